@@ -1,6 +1,6 @@
 /**
- * Finds what the pages' scripts use and the oldest browsers of docs/using/pages.md lack. TypeScript says which interface a name
- * belongs to, and MDN's data since when browsers have it.
+ * Reports the APIs that the pages' scripts use but the oldest supported browsers (docs/using/pages.md) lack. TypeScript
+ * resolves each name to its interface, and MDN's data gives the first browser version that supports it.
  */
 
 import { readFileSync } from 'node:fs';
@@ -9,19 +9,19 @@ import ts from 'typescript';
 
 const oldest = { chrome: 96, firefox: 95, safari: 15.2, safari_ios: 15.2 };
 
-/** Functions that a page looks for before it uses them, or can do without. */
+/** The APIs that the pages feature-detect or can do without. */
 const optional = [
   'BarcodeDetector', // the student types the number of the seat
   'HTMLDialogElement.showModal', 'HTMLDialogElement.close', // staff/dialog.js
   'supportedValuesOf', // staff type the time zone
-  'TouchEvent.touches', 'TouchList.length', // no event comes where nobody can touch
-  // student/messages/phone.js looks for PushManager first, and nobody else makes notifications.
+  'TouchEvent.touches', 'TouchList.length', // only used on touch devices
+  // student/messages/phone.js checks for PushManager first, and no other script creates notifications.
   'Notification', 'Notification.permission', 'Notification.requestPermission', 'Notification.data',
   'PushManager.subscribe', 'PushManager.getSubscription', 'ServiceWorkerRegistration.pushManager',
   'PushSubscription.toJSON', 'PushSubscription.unsubscribe', 'PushSubscription.endpoint',
 ];
 
-/** Interfaces that browsers' own documentation spreads over others. */
+/** The interfaces to search if MDN lists a member under a different interface than TypeScript does. */
 const elsewhere = ['Element', 'HTMLElement', 'SVGElement', 'Document', 'Node', 'Window', 'Navigator', 'Response'];
 
 const data = JSON.parse(readFileSync(new URL('node_modules/@mdn/browser-compat-data/data.json', import.meta.url), 'utf8'));
@@ -37,12 +37,15 @@ function compat(owner, member) {
 }
 
 /** @param {any} support @param {number} version */
-function isThere(support, version) {
+function isSupported(support, version) {
   return [support ?? []].flat().some((each) => typeof each.version_added === 'string' && !each.flags && !each.prefix
     && !each.alternative_name && Number.parseFloat(each.version_added.replace('≤', '')) <= version);
 }
 
-/** The interface in which a declaration stands. @param {ts.Node} declaration */
+/**
+ * Returns the name of the interface that contains a declaration.
+ * @param {ts.Node} declaration
+ */
 function ownerOf(declaration) {
   for (let node = declaration.parent; node; node = node.parent) {
     if (ts.isInterfaceDeclaration(node) || ts.isVariableDeclaration(node)) {
@@ -54,13 +57,13 @@ function ownerOf(declaration) {
 
 const config = ts.parseJsonConfigFileContent(
   ts.readConfigFile('tsconfig.json', ts.sys.readFile).config, ts.sys, process.cwd());
-// All that TypeScript knows: what is too new is to be named, not unknown.
+// Use the newest library types, so that APIs that are too new are reported instead of staying unresolved.
 const program = ts.createProgram(config.fileNames, { ...config.options, lib: ['lib.esnext.d.ts', 'lib.dom.d.ts'] });
 const checker = program.getTypeChecker();
 const problems = new Set();
 
 /** @param {ts.Identifier} name */
-function look(name) {
+function checkSupport(name) {
   for (const declaration of checker.getSymbolAtLocation(name)?.declarations ?? []) {
     if (!program.isSourceFileDefaultLibrary(declaration.getSourceFile())) {
       continue;
@@ -69,7 +72,7 @@ function look(name) {
       ? undefined : ownerOf(declaration);
     const text = owner ? `${owner}.${name.text}` : name.text;
     const support = (owner ? compat(owner, name.text) : compat(name.text) ?? compat('Window', name.text))?.support;
-    const lacking = support && Object.entries(oldest).filter(([browser, version]) => !isThere(support[browser], version));
+    const lacking = support && Object.entries(oldest).filter(([browser, version]) => !isSupported(support[browser], version));
     if (lacking?.length && !optional.includes(text)) {
       const file = name.getSourceFile();
       const line = file.getLineAndCharacterOfPosition(name.getStart()).line + 1;
@@ -82,7 +85,7 @@ function look(name) {
 for (const file of program.getSourceFiles().filter((each) => config.fileNames.includes(each.fileName))) {
   const visit = (/** @type {ts.Node} */ node) => {
     if (ts.isIdentifier(node)) {
-      look(node);
+      checkSupport(node);
     }
     ts.forEachChild(node, visit);
   };

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks the OpenAPI document with a public validator, and the pages' scripts with the types that follow from it. Needs
-# target/openapi.json, which OpenApiTest writes. Names what older browsers lack. The tools are installed under target/.
+# Validates the OpenAPI document, checks the pages' scripts against the types generated from it, and reports APIs that
+# older browsers lack. Needs target/openapi.json, which OpenApiTest writes. The tools are installed under target/.
 set -euo pipefail
 cd "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/../../.."
 rm -rf target/pages/scripts

@@ -3,7 +3,7 @@ import js from '@eslint/js';
 import imports from 'eslint-plugin-import-x';
 import globals from 'globals';
 
-/** Missing in the oldest browsers of docs/using/pages.md. The pages can do without, or have another line beside it. */
+/** CSS features that the oldest supported browsers (docs/using/pages.md) lack. Each is optional or has a fallback. */
 const optional = {
   allowAtRules: ['page'],
   allowFunctions: ['color-mix'],

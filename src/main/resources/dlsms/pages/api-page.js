@@ -1,5 +1,2 @@
-/**
- * Shows the API's documentation, from which readers can send requests. A session that began on the page `/` is valid
- * here, too.
- */
+/** Shows the interactive API documentation. Its requests can use a session that was started on the page `/`. */
 SwaggerUIBundle({ url: 'v1/openapi.json', dom_id: '#api', deepLinking: true, docExpansion: 'none' });

@@ -1,13 +1,16 @@
-/** Sends requests to the API as the user of this page. */
+/** Sends API requests on behalf of the signed-in user. */
 
 import { sentence } from './refusals.js';
 import { write } from './taps.js';
 import { setClock } from './times.js';
 import { language } from './words.js';
 
-/** The error of a request that was refused or not answered. Its message is a sentence for people. */
+/** A request that was refused or got no response. The message can be shown to users. */
 export class Problem extends Error {
-  /** @param {number} status 0: no answer came @param {import('./refusals.js').Refused} body */
+  /**
+   * @param {number} status the HTTP status, or 0 if there was no response
+   * @param {import('./refusals.js').Refused} body
+   */
   constructor(status, body) {
     super(sentence(body));
     this.status = status;
@@ -16,17 +19,17 @@ export class Problem extends Error {
     this.field = this.details.field ?? '';
   }
 
-  /** Whether the session is over. A wrong password has the same HTTP status, so the reason decides. */
+  /** Whether the session has ended. Checks the reason, because a wrong password has the same HTTP status. */
   get isSignedOut() {
     return this.reason.startsWith('TOKEN_');
   }
 
-  /** Whether the same request may succeed in a moment. */
+  /** Whether the failure is transient, so that a retry may succeed. */
   get isPassing() {
     return this.status === 0 || this.status === 503;
   }
 
-  /** Whether the same request may succeed with other digits of a screen, or with the same ones later. */
+  /** Whether a retry may succeed, either with a different presence code or with the same code later. */
   get allowsAnotherCode() {
     return this.reason.startsWith('CODE_') || this.status === 429 || this.isPassing;
   }
@@ -34,25 +37,25 @@ export class Problem extends Error {
 
 const attempts = 3;
 
-/** The time limit for the beginning of an answer: nobody waits longer than this for a page. */
+/** The timeout for the response headers of a read. Users don't wait longer for a page. */
 const readMillisMax = 6_000;
 
-/** The time limit for the rest of an answer: long lists arrive slowly on a slow network. */
+/** The timeout for the response body. Long lists take time on a slow network. */
 const restMillisMax = 60_000;
 
-/** The time limit for a write. Nodes give up after ten seconds and then answer what became of it. */
+/** The timeout for a write. Nodes time out after ten seconds and then report the outcome. */
 const writeMillisMax = 12_000;
 
-/** The lowest speed at which the body of a request may be sent, in bytes per millisecond. */
+/** The minimum upload speed that the write timeout allows for, in bytes per millisecond. */
 const bytesOfMilli = 10;
 
 /**
- * Sends a request, and repeats it if no answer comes. A repeated write has the same idempotency key, so the API
- * executes it only once.
- *
+ * Sends a request and retries if there is no response. A retried write keeps its idempotency key, so the API executes
+ * it only once.
  * @param {string} path
- * @param {{verb?: string, body?: object, token?: string, millisMax?: number}} [what] token: the session to use; absent:
- *   the browser's own; empty: none. millisMax: the time limit until the answer begins
+ * @param {{verb?: string, body?: object, token?: string, millisMax?: number}} [what] `token` is the session token: omit
+ *     it to use the browser's session, or leave it empty to send no credentials. `millisMax` is the timeout for the
+ *     response headers.
  * @returns {Promise<any>}
  */
 export function ask(path, { verb = 'GET', body, token, millisMax = readMillisMax } = {}) {
@@ -72,7 +75,9 @@ export function ask(path, { verb = 'GET', body, token, millisMax = readMillisMax
 }
 
 /**
- * @param {string} path @param {RequestInit} request @param {number} millisMax the time limit until the answer begins
+ * @param {string} path
+ * @param {RequestInit} request
+ * @param {number} millisMax the timeout for the response headers
  */
 async function repeat(path, request, millisMax) {
   const stop = new AbortController();
@@ -110,9 +115,8 @@ async function repeat(path, request, millisMax) {
 }
 
 /**
- * Gives the branches and areas in an answer their names in the reader's language. Forms find the name that the API has
- * sent in `usual_name`.
- *
+ * Replaces the names of branches and areas in a response with their translations into the user's language. The original
+ * name is kept in `usual_name` for forms.
  * @param {any} answer
  */
 function useLocalNames(answer) {
@@ -124,7 +128,7 @@ function useLocalNames(answer) {
   return answer;
 }
 
-/** Returns a key that no other request has. Browsers offer `randomUUID` only to pages served over HTTPS. */
+/** Returns a random idempotency key. `randomUUID` is not used because it requires HTTPS. */
 function key() {
   return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('-');
 }

@@ -1,4 +1,4 @@
-/** The student's pages: find a seat, reserve it, check in, give it back. */
+/** Entry point of the student's pages: finding a seat, reserving it, checking in and checking out. */
 
 import { Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
@@ -13,20 +13,22 @@ import { say } from './words.js';
 
 const minute = 60_000;
 
-/** After this time without an answer, the page shows what it kept last, or says that the library is slow. */
+/** After this time without a response, the page shows its saved data or reports that the server is slow. */
 const patienceMillis = 1_500;
 
-/** The other pages are loaded after this time, so that they don't delay the seats. */
+/** The delay before the other pages are preloaded, so that they don't slow down the seat page. */
 const workLater = 2_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
-/** These pages are loaded at once: most people open the seats first. @type {Record<string, () => unknown>} */
+/**
+ * The pages that are loaded. The seat page is loaded up front because most users open it first.
+ * @type {Record<string, () => unknown>}
+ */
 const pages = { seats: seatsTab };
 
 /**
- * These pages are loaded when they are opened, or once the first page is complete.
- *
+ * The lazily loaded pages. Each is loaded when it is opened, or once the first page is complete.
  * @type {Record<string, () => Promise<any>>}
  */
 const others = {
@@ -45,7 +47,7 @@ async function load(name) {
   try {
     pages[name] = await others[name]();
   } catch {
-    setTimeout(() => { delete pages[name]; show(); }, workLater); // the drawing then loads it again
+    setTimeout(() => { delete pages[name]; show(); }, workLater); // the next render retries the import
   }
   show();
 }
@@ -76,7 +78,7 @@ drawWith(() => {
 
 let wasLost = false;
 
-/** A request shows whether only the stream of seats is lost. If it fails too, the buttons wait. */
+/** When the seat stream is lost, sends a request to check the connection. If that fails too, buttons are disabled. */
 function probe() {
   const isLost = Boolean(page.live?.isKnown && page.live.isOld());
   if (isLost && !wasLost) {
@@ -87,7 +89,7 @@ function probe() {
 
 const waits = () => html`<main class="reads"><h1>${say('seats.title')}</h1><p role="status">${say('slow')}</p></main>`;
 
-// If the button that had the focus is gone, people who use the keyboard continue with the next useful one.
+// Returns the button that should get the keyboard focus after the focused button has disappeared.
 const next = () => ['.undo .again', '.mine .next', '.offer .main', '.main', 'button']
   .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each))).find((each) => each);
 
@@ -115,40 +117,39 @@ const notice = () => (page.notice ? html`
   <div class="alert notice" role="alert"><p>${page.notice}</p>
     ${page.wayOut ? html`<button @click=${page.wayOut.act}>${page.wayOut.text}</button>` : nothing}</div>` : nothing);
 
-/** Loads the other pages in advance, and keeps them for use without a network. */
+/** Preloads the other pages and caches them for offline use. */
 async function prepare() {
   if (page.user) {
-    loadLibrary(show); // whoever signs in has seen it already
+    loadLibrary(show); // otherwise the sign-in page has loaded it
   }
   page.isSettled = true;
-  const missing = Object.keys(others).filter((name) => !pages[name] && name !== 'loans'); // most libraries have none
+  const missing = Object.keys(others).filter((name) => !pages[name] && name !== 'loans'); // loans are rarely used
   await Promise.all([loadParts(), ...missing.map(load)]);
-  await keepPages().catch(() => {}); // a browser may refuse this: the pages then need a network
+  await keepPages().catch(() => {}); // if the browser refuses, the pages only work online
   lookAfterPhone();
 }
 
-/** Somebody else may have had notifications in this browser. */
+/** Updates the push subscription, which may belong to a previous user of this browser. */
 const lookAfterPhone = () => import('./student/messages/phone.js').then((phone) => phone.lookAfterPhone(), () => {});
 
-// Begin --------------------------------------------------------------------------------------------------------------
+// Startup ------------------------------------------------------------------------------------------------------------
 
 window.addEventListener('popstate', () => { takeScan(); arrive(); });
 page.notice = comeBack();
 takeScan();
 arrive();
 
-// The remaining time and the free seats are written on the page, so the page is drawn again regularly.
+// Render periodically, because the remaining time and the free seats depend on the clock.
 setInterval(() => { if (!document.hidden) { show(); } }, minute / 6);
 
 const refresh = () => {
   if (page.user && !document.hidden && !page.isBusy) {
-    // Everything is requested again if the page shows kept data or has no branches. What fails is repeated a minute
-    // later.
+    // Reload everything if the page shows saved data or has no branches. A failure is retried a minute later.
     (page.asOf || !page.branches.length ? enter() : refreshMine())
       .catch((error) => {
         if (error.status === 0) {
           showKept();
-          page.live?.renew(); // the event stream may be dead, too, without an error
+          page.live?.renew(); // the event stream may have failed silently too
         }
       })
       .finally(() => { lookAfterPhone(); show(); });
@@ -166,7 +167,7 @@ document.addEventListener('keydown', (event) => {
   }
 });
 
-/** Shows the data of the last visit, or says that nothing is known yet. */
+/** Shows the data saved at the last visit, or a message that the server is slow. */
 function wait() {
   if (!page.user && showKept() && page.tab !== 'here' && page.tab !== 'loans') {
     page.tab = 'mine';
@@ -176,7 +177,7 @@ function wait() {
   show();
 }
 
-/** Asks for the session until the library answers. Until then, a user who was signed in stays signed in. */
+/** Requests the session, retrying until the server responds. A signed-in user stays signed in meanwhile. */
 async function begin() {
   const slow = setTimeout(wait, patienceMillis);
   while (mayHaveSession()) {

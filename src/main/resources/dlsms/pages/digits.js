@@ -1,4 +1,4 @@
-/** The form for the six digits of an area's screen. Phones and the kiosk show the same one. */
+/** The form for entering the six-digit presence code from an area's screen. Used by phones and the kiosk. */
 
 import { html } from './lib/lit-html.js';
 import { say } from './words.js';
@@ -8,7 +8,7 @@ export function digitsForm(send, cancel) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const field = /** @type {HTMLInputElement} */ (/** @type {HTMLElement} */ (event.target).querySelector('input'));
-    field.select(); // the next attempt replaces a wrong code
+    field.select(); // so that typing replaces a wrong code
     send(field.value);
   };
   return html`

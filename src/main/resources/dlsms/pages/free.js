@@ -1,6 +1,7 @@
 /**
- * Shows the free seats on the library's own website, at the place of its script element. docs/using/pages.md names the
- * attributes. It is a classic script that imports nothing, sends no cookies and leaves all styling to the site.
+ * A widget that shows the free seats on the library's own website, at the position of its script element. See
+ * docs/using/pages.md for the attributes. It is a classic script that imports nothing, sends no cookies and leaves all
+ * styling to the site.
  */
 (() => {
   const refreshMillis = 30_000;
@@ -28,7 +29,10 @@
   list.lang = language;
   script.after(list);
 
-  /** Returns all branches, the areas of the chosen branch, or the chosen area. @param {FreePlace[]} branches */
+  /**
+   * Returns all branches, the areas of the chosen branch, or the chosen area.
+   * @param {FreePlace[]} branches
+   */
   function chosen(branches) {
     const areas = branches.find((each) => each.id === branch)?.areas ?? [];
     return branch ? areas.filter((each) => !area || each.id === area) : branches;

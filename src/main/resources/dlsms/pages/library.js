@@ -1,4 +1,4 @@
-/** What staff have said of the whole library: its name and logo, and the links that each page must offer. */
+/** The library's branding: its name, its logo and the links that every page must show. */
 
 import { ask } from './api.js';
 import { html, nothing } from './lib/lit-html.js';
@@ -9,7 +9,10 @@ import { say } from './words.js';
 /** @type {Library} */
 let known = {};
 
-/** Loads it. The pages work without it. @param {() => void} show draws the page again */
+/**
+ * Loads the library's branding. Failures are ignored, because the pages work without it.
+ * @param {() => void} show renders the page
+ */
 export async function loadLibrary(show) {
   try {
     useLibrary(await ask('/v1/library', { token: '' }));
@@ -26,13 +29,13 @@ export function useLibrary(library) {
   document.documentElement.toggleAttribute('data-library', Boolean(library.colour));
 }
 
-/** The library's name and logo. */
+/** Renders the library's name and logo. */
 export function brand(library = known) {
   const logo = library.logo ? html`<img src=${library.logo} alt=${library.name ? '' : say('library.logo')}>` : nothing;
   return library.name || library.logo ? html`<p class="brand">${logo}${library.name}</p>` : nothing;
 }
 
-/** The links that the law asks for. */
+/** Renders the legally required links: imprint, privacy and accessibility. */
 export function links(library = known) {
   const all = /** @type {const} */ ([
     ['library.imprint', library.imprint_url],
@@ -43,5 +46,8 @@ export function links(library = known) {
     <a href=${address ?? ''} rel="noopener">${say(text)}</a>`)}</p>` : nothing;
 }
 
-/** Adds the word for a floor where staff typed only a number. @param {string} [floor] */
+/**
+ * Returns a floor's display name. A plain number gets the word "Floor".
+ * @param {string} [floor]
+ */
 export const floorName = (floor = '') => (/^-?\d+$/.test(floor) ? say('seats.floor-number', { floor }) : floor);

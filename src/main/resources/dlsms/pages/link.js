@@ -1,6 +1,6 @@
 /**
- * The page to which the links in mails lead. It shows what a link is for and has one button that does it, without
- * signing in. Opening the page changes nothing, because mail scanners open every link.
+ * The landing page for links in emails. It describes the link's action and has one button to perform it, without
+ * sign-in. Opening the page changes nothing, because email scanners open every link.
  */
 
 import { ask, Problem } from './api.js';
@@ -15,7 +15,7 @@ import { language, say } from './words.js';
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 const path = `/v1/actionLinks/${location.pathname.split('/').pop()}`;
 
-/** Each action has three texts: before it, on the button, and after it. */
+/** The three texts of each action: the prompt, the button label and the confirmation. */
 const texts = /** @type {const} */ ({
   TAKE_SEAT: ['link.free', 'link.take', 'link.yours'],
   CHECK_IN: ['link.yours', 'mine.check-in', 'link.there'],
@@ -26,7 +26,7 @@ const texts = /** @type {const} */ ({
   DECLINE_INVITATION: ['link.invited', 'invitation.decline', 'invitation.declined'],
 });
 
-/** These refusals mean that an offer has ended before its link was opened. */
+/** The refusals that mean that an offer ended before its link was opened. */
 const tooLate = ['SEAT_TAKEN', 'OFFERED', 'WAITLIST_ENTRY_UNKNOWN'];
 
 /** @type {ActionLink | undefined} */
@@ -34,7 +34,10 @@ let link;
 let refused = '';
 let isBusy = false;
 
-/** Asks what the link is for, or does it. @param {string} [what] */
+/**
+ * Fetches the link's description, or performs its action if `what` is given.
+ * @param {string} [what]
+ */
 async function run(what) {
   if (isBusy) {
     return;
@@ -42,7 +45,7 @@ async function run(what) {
   isBusy = true;
   draw();
   try {
-    // Whoever is signed in here may be somebody else.
+    // Send no credentials: the signed-in user may not be the recipient of the link.
     link = await ask(path + (what ?? ''), what ? { verb: 'POST', body: {}, token: '' } : { token: '' });
     refused = '';
   } catch (error) {
@@ -96,5 +99,5 @@ function shown({ action, state, reason, text, details, ...seat }) {
 run();
 loadLibrary(draw);
 
-// Something may have changed while the page was in the background.
+// Reload when the page becomes visible, because the link's state may have changed.
 document.addEventListener('visibilitychange', () => { if (!document.hidden) { run(); } });

@@ -11,8 +11,8 @@ export class LiveSeats {
   /**
    * @param {string} branch
    * @param {() => void} changed is called after each change
-   * @param {() => void} [own] is called when the user's own data may have changed: a notice arrived, or the library
-   *   answers again
+   * @param {() => void} [own] is called when the user's own data may have changed: a notice arrived, or the connection
+   *     is back
    */
   constructor(branch, changed, own = () => {}) {
     this.branch = branch;
@@ -21,13 +21,16 @@ export class LiveSeats {
     /** @type {Map<number, Seat>} */
     this.seats = new Map();
     this.index = '0';
-    /** Whether the seats have been received at all. */
+    /** Whether any seat data has been received yet. */
     this.isKnown = false;
-    /** @type {number | undefined} since when there has been no connection */
+    /**
+     * The time at which the connection was lost, or undefined while connected.
+     * @type {number | undefined}
+     */
     this.lostAt = Date.now();
     /** @type {ReturnType<typeof setTimeout> | undefined} */
     this.again = undefined;
-    /** Changes whenever a seat is added, removed or moved. */
+    /** A counter that is incremented whenever a seat is added, removed or moved. */
     this.layout = 0;
     /** @type {EventSource | undefined} */
     this.events = undefined;
@@ -36,12 +39,12 @@ export class LiveSeats {
     this.look();
   }
 
-  /** Whether the seats may be outdated. A connection that is back within two seconds is not worth a message. */
+  /** Whether the seats may be stale. Outages of up to two seconds are ignored. */
   isOld() {
     return this.lostAt !== undefined && Date.now() - this.lostAt > patienceMillis;
   }
 
-  /** Replaces a connection that no longer works. */
+  /** Closes a broken connection and reconnects. */
   renew() {
     this.lose();
     this.pause();
@@ -53,14 +56,14 @@ export class LiveSeats {
     setTimeout(() => this.changed(), patienceMillis + 1);
     clearTimeout(this.again);
     this.again = setTimeout(() => {
-      if (this.lostAt !== undefined && this.events) { // a server may accept a connection and never answer
+      if (this.lostAt !== undefined && this.events) { // a server may accept but never respond
         this.pause();
         this.look();
       }
     }, answerMillisMax);
   }
 
-  // A browser allows few connections to one host, so a hidden page gives up its own.
+  // Closes the stream. Hidden pages do this because browsers limit the number of connections per host.
   pause() {
     this.events?.close();
     this.events = undefined;
@@ -119,5 +122,8 @@ export class LiveSeats {
   }
 }
 
-/** A text that identifies the place of a seat. @param {Seat | undefined} seat */
+/**
+ * Returns a string that identifies a seat's area and position.
+ * @param {Seat | undefined} seat
+ */
 const place = (seat) => seat && !seat.retired && [seat.area, seat.position?.x, seat.position?.y].join();

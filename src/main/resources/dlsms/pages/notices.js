@@ -9,10 +9,10 @@ import { say } from './words.js';
 const lastSeen = 'dlsms.seen';
 const shownFor = 3 * 24 * 3_600_000;
 
-/** Further notices are only shown under "My seats". */
+/** The maximum number of notices on the card. The rest are shown only under "My seats". */
 const shownMax = 2;
 
-/** These have a card or a line of their own for as long as they hold. */
+/** The kinds of notice that have their own card or line for as long as they apply. */
 const shownElsewhere = ['SEAT_FREE', 'PLACE_OFFERED', 'KEY_OVERDUE'];
 
 /** @param {Notice[]} notices the newest first */
@@ -24,7 +24,7 @@ export function unseen(notices) {
 
 /**
  * @param {Notice} notice
- * @param {string} seat its name
+ * @param {string} seat the seat's name
  */
 export function sentence(notice, seat) {
   const when = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))} – ${clock(time(notice.end_time))}`;
@@ -68,8 +68,8 @@ export function sentence(notice, seat) {
 
 /**
  * @param {Notice[]} notices the newest first
- * @param {(id: number) => string} nameOf a seat
- * @param {() => void} putAway is called when the user dismisses them
+ * @param {(id: number) => string} nameOf returns a seat's name
+ * @param {() => void} putAway is called when the user dismisses the notices
  */
 export function noticeCard(notices, nameOf, putAway) {
   const seen = () => {

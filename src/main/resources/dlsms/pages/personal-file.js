@@ -1,4 +1,4 @@
-/** Gets what the library stores about a person, and saves it as a file. */
+/** Fetches the personal data that the library stores about a user, and saves it as a file. */
 
 import { ask } from './api.js';
 import { saveFile } from './save-file.js';
@@ -6,7 +6,7 @@ import { date, time } from './times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['PersonalData']} PersonalData */
 
-/** The library searches its whole history for it. */
+/** The request timeout. It is long because the server searches its whole history. */
 const millisMax = 60_000;
 
 /** @param {number | 'me'} user @returns {Promise<PersonalData>} */

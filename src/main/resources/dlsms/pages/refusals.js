@@ -1,4 +1,7 @@
-/** Explains a refusal in a sentence that says what to do next. src/test/resources/refusals.md lists all of them. */
+/**
+ * Turns a refusal into a sentence that tells the user what to do next. src/test/resources/refusals.md lists all
+ * sentences.
+ */
 
 import { texts } from './texts/en-refusals.js';
 import { clock, date, libraryNow, shortDay, time } from './times.js';
@@ -7,8 +10,7 @@ import { locale, say } from './words.js';
 /** @typedef {import('./words.js').Text} Text */
 
 /**
- * A problem as the API reports it.
- *
+ * An error response of the API.
  * @typedef {object} Refused
  * @property {string} [reason]
  * @property {string} [detail] one line in English, for reasons that are newer than this page
@@ -18,7 +20,10 @@ import { locale, say } from './words.js';
 
 const minutesOfAnHour = 60;
 
-/** The limits that have a sentence of their own, with the name of its case. @type {Record<string, string>} */
+/**
+ * Maps each limit that has its own sentence to the suffix of that sentence's text key.
+ * @type {Record<string, string>}
+ */
 const cases = {
   directoryFailuresMax: 'directory', emailCodesMax: 'code', wrongEmailCodesMax: 'code', wrongScreenCodesMax: 'screen',
   unknownGuestsMax: 'guests', guestsMax: 'guests', wishesMax: 'wishes', allocationPlacesMax: 'places',
@@ -33,7 +38,7 @@ export function sentence(refused) {
   }
   const values = { detail: detail ?? '', wait: wait(refused.retry_after_ms), ...valuesOf(details) };
   const said = say(text ?? 'NO_ANSWER', values);
-  if (detail && /\{\w+\}/.test(said)) { // the API did not send a detail that the sentence needs
+  if (detail && /\{\w+\}/.test(said)) { // the response lacks a value that the sentence needs
     return detail;
   }
   const says = [said];
@@ -55,11 +60,18 @@ function textOf(reason, details) {
   return /** @type {Text | undefined} */ (found);
 }
 
-/** Writes each detail for people. @param {Record<string, string>} details */
+/**
+ * Formats the details of a refusal for display.
+ * @param {Record<string, string>} details
+ */
 const valuesOf = (details) =>
   Object.fromEntries(Object.entries(details).map(([name, value]) => [name, valueOf(name, value, details.start_time)]));
 
-/** @param {string} name @param {string} value @param {string} [start] the start that belongs to an end */
+/**
+ * @param {string} name
+ * @param {string} value
+ * @param {string} [start] the start time, used to format an end time
+ */
 function valueOf(name, value, start) {
   if (name.endsWith('_time')) {
     return when(time(value), name === 'end_time' && start ? time(start) : libraryNow());
@@ -76,21 +88,28 @@ function valueOf(name, value, start) {
 }
 
 /**
- * The time of a moment, with its day unless that is known already.
- *
- * @param {Date} moment @param {Date} known a moment of the day that is known
+ * Formats a time, adding the date if it is not on the same day as `known`.
+ * @param {Date} moment
+ * @param {Date} known
  */
 const when = (moment, known) => (date(moment) === date(known)
   ? clock(moment) : say('refusal-moment', { day: shortDay(moment), clock: clock(moment) }));
 
-/** A duration in words, such as “4 hours”. @param {number} count @param {string} unit */
+/**
+ * Formats a duration, such as “4 hours”.
+ * @param {number} count
+ * @param {string} unit
+ */
 function span(count, unit) {
   const areHours = unit === 'minute' && count > minutesOfAnHour && count % minutesOfAnHour === 0;
   return new Intl.NumberFormat(locale, { style: 'unit', unit: areHours ? 'hour' : unit, unitDisplay: 'long' })
     .format(areHours ? count / minutesOfAnHour : count);
 }
 
-/** A waiting time in words, such as “in 30 seconds”. @param {number} [millis] */
+/**
+ * Formats a waiting time, such as “in 30 seconds”.
+ * @param {number} [millis]
+ */
 function wait(millis = 0) {
   const seconds = Math.max(Math.ceil(millis / 1000), 1);
   const format = new Intl.RelativeTimeFormat(locale);

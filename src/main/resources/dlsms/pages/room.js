@@ -1,4 +1,4 @@
-/** Draws the seats of an area: at their positions if staff have set all of them, else in rows. */
+/** Renders the seats of an area: at their positions if every seat has one, otherwise in rows. */
 
 import { html, nothing, svg } from './lib/lit-html.js';
 import { isRoom, nameOf } from './standing.js';
@@ -10,28 +10,31 @@ import { say } from './words.js';
  * @typedef {object} Shown
  * @property {Seat} seat
  * @property {import('./standing.js').Standing} now
- * @property {boolean} fits whether it has the features that the user looks for
+ * @property {boolean} fits whether the seat matches the user's filters
  */
 /** @typedef {{x: number, y: number}} Point */
 /** @typedef {{kind?: string, x?: number, y?: number, width?: number, height?: number, text?: string}} Shape */
 /** @typedef {{shapes?: Shape[]}} Plan in ten-thousandths of its width and height */
 
-/** The distance between the centres of the two nearest seats, in pixels, so that a finger hits only one of them. */
+/** The distance in pixels between the centres of the two closest seats, large enough for a finger to hit just one. */
 const apart = 50;
 
-/** The number of characters that fit on a seat. The sheet shows the whole name. */
+/** The number of characters that fit on a seat. The seat's detail sheet shows the full name. */
 const letters = 5;
 
-/** Up to this number, seats that stand in rows are drawn large. */
+/** Seats that are laid out in rows are drawn large if there are at most this many. */
 const few = 12;
 
-/** The greatest width of a plan in pixels, so that two seats that almost cover each other don't stretch it further. */
+/** The maximum width of a plan in pixels, so that two almost overlapping seats can't stretch it without limit. */
 const widthMax = 4_000;
 
-/** A time that lies further ahead is written with its day. */
+/** Times more than one day ahead are shown with their date. */
 const dayMillis = 86_400_000;
 
-/** Describes the state of a seat in words. @param {import('./standing.js').Standing} now */
+/**
+ * Describes the state of a seat in words.
+ * @param {import('./standing.js').Standing} now
+ */
 export function words({ kind, until }) {
   const isFar = until && until.getTime() - libraryNow().getTime() > dayMillis;
   const time = !until ? '' : isFar ? `${shortDay(until)}, ${clock(until)}` : clock(until);
@@ -46,7 +49,7 @@ export function words({ kind, until }) {
   }
 }
 
-/** The last label of each seat. It is kept because a filter must not write thousands of labels anew. */
+/** Caches each seat's label, so that changing a filter does not rebuild thousands of labels. */
 /** @type {WeakMap<Seat, {kind: string, until: number | undefined, zone: string | undefined, text: string}>} */
 const labels = new WeakMap();
 
@@ -88,7 +91,10 @@ export function room(seats, chosen, plan) {
         ${seats.map((each) => seatButton(each, chosen.includes(each), each === first))}</ul></div>`;
 }
 
-/** The name of a room stands at its top, because there are seats in its middle. @param {Shape} shape */
+/**
+ * Renders a shape of the plan. A room's name goes at the top, because seats occupy the middle.
+ * @param {Shape} shape
+ */
 function drawn({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
   const label = !text ? nothing
     : kind === 'WALL' ? svg`<text class="room-name" x=${x} y=${y} dx=".5em" dy="1em">${text}</text>`
@@ -99,13 +105,12 @@ function drawn({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
 }
 
 /**
- * Moves the seats to their places. The script sets these, because the page's security policy forbids styles in its
- * HTML.
- *
+ * Positions the seats. This is done by script because the content security policy forbids inline styles.
  * @param {HTMLElement} floor
- * @param {Seat[]} area all its seats, in the order of the list
+ * @param {Seat[]} area all seats of the area, in list order
  * @param {Plan | undefined} plan
- * @returns {{width: number, height: number} | undefined} the size of the plan; undefined: the seats stand in rows
+ * @returns {{width: number, height: number} | undefined} the size of the plan, or undefined if the seats are laid out
+ *     in rows
  */
 export function arrange(floor, area, plan) {
   const list = /** @type {HTMLElement} */ (floor.querySelector('.room'));
@@ -139,14 +144,20 @@ export function arrange(floor, area, plan) {
   return size;
 }
 
-/** The smallest and the largest number. @param {number[]} numbers */
+/**
+ * Returns the minimum and the maximum.
+ * @param {number[]} numbers
+ */
 const ends = (numbers) => numbers.reduce(([least, most], each) => [Math.min(least, each), Math.max(most, each)],
   [Infinity, -Infinity]);
 
 /** @param {Seat} seat */
 export const place = (seat) => ({ x: seat.position?.x ?? 0, y: seat.position?.y ?? 0 });
 
-/** @param {Point[]} points @returns {number} the distance between the nearest two */
+/**
+ * @param {Point[]} points
+ * @returns {number} the distance between the two closest points
+ */
 export function nearest(points) {
   const sorted = [...points].sort((one, other) => one.x - other.x);
   let least = Infinity;

@@ -1,4 +1,4 @@
-/** Lets the browser save data as a file. */
+/** Saves data as a file download. */
 
 /** @param {string} name @param {Blob} content */
 export function saveFile(name, content) {

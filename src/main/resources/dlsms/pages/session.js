@@ -1,6 +1,4 @@
-/**
- * Remembers whether somebody is signed in in this browser. The session itself is in a cookie that scripts can't read.
- */
+/** Tracks whether a user is signed in in this browser. The session itself is in a cookie that scripts can't read. */
 
 import { ask } from './api.js';
 import { html } from './lib/lit-html.js';
@@ -9,18 +7,21 @@ import { say } from './words.js';
 
 const key = 'dlsms.signed-in';
 
-/** Says that a sign-in service of the university has sent somebody here, who may still be signed in there. */
+/** Storage key, set when the user signed in through the university's service and may still have a session there. */
 const fromUniversity = 'dlsms.from-university';
 
-/** This tab keeps the part of the address after `#` while the user signs in at another site. */
+/** Storage key for the URL fragment, which is saved while the user signs in at another site. */
 const wantedPart = 'dlsms.wanted-part';
 
-/** Notes where the user goes on after signing in at the university. @param {string} part such as `#loans`, or empty */
+/**
+ * Saves the URL fragment to return to after signing in at the university.
+ * @param {string} part such as `#loans`, or empty
+ */
 export const comeBackTo = (part) => sessionStorage.setItem(wantedPart, part);
 
 export const mayHaveSession = () => localStorage.getItem(key) !== null;
 
-/** Whether the university has confirmed somebody who must still show that the account with their ID is theirs. */
+/** Whether the university has authenticated a user who must still prove that they own the account with their ID. */
 let isUnlinked = false;
 
 export const needsLink = () => isUnlinked;
@@ -33,10 +34,9 @@ export function sessionBegins() {
 export const sessionEnds = () => localStorage.removeItem(key);
 
 /**
- * Notes that somebody came back from the university's account service, signed in or refused. An invalid ID token is not
- * reported to people who are signed in already, through another tab or before they pressed the back button.
- *
- * @returns {string} why they were refused; empty: they were not
+ * Handles the redirect back from the university's sign-in service. An invalid ID token is not reported if the user is
+ * already signed in, for example in another tab or before pressing the back button.
+ * @returns {string} the refusal message, or an empty string if there is none
  */
 export function comeBack() {
   const told = new URLSearchParams(location.search);
@@ -55,8 +55,8 @@ export function comeBack() {
 }
 
 /**
- * Signs somebody out at the university's service too, after the session here has ended. Else the next person at this
- * computer would be signed in as they were. The service sends the browser back to this page.
+ * Signs the user out of the university's service after the local session has ended. Otherwise the next person at this
+ * computer would be signed in as the same user. The service redirects back to this page.
  */
 export function leaveUniversity() {
   if (localStorage.getItem(fromUniversity)) {
@@ -65,10 +65,10 @@ export function leaveUniversity() {
   }
 }
 
-/** The latest input of somebody who signs in, until it is answered; else empty. */
+/** The latest sign-in input as JSON while a request is pending, otherwise empty. */
 let typed = '';
 
-/** Sends the input until the newest one is answered: people correct a mistake before the library has answered. */
+/** Sends the sign-in request, and sends it again if the user corrected the input before the response arrived. */
 async function answer() {
   for (;;) {
     const tried = typed;
@@ -87,11 +87,10 @@ async function answer() {
 }
 
 /**
- * Signs somebody in. What is typed before the answer comes replaces the earlier input.
- *
+ * Signs a user in. Input that is submitted while a request is pending replaces the earlier input.
  * @param {string} path
  * @param {object} body
- * @param {(work: () => Promise<void>) => Promise<void>} attempt runs work that may be refused, and shows why it was
+ * @param {(work: () => Promise<void>) => Promise<void>} attempt runs work and shows any refusal
  * @param {(user: import('dlsms/api').components['schemas']['User']) => Promise<void>} enter
  */
 export async function signInWith(path, body, attempt, enter) {
@@ -114,12 +113,15 @@ let isAsked = false;
 
 const againMillis = 3_000;
 
-/** How people can sign in here; undefined: not known yet. @param {() => void} known is called once it is */
+/**
+ * Returns the available sign-in methods, or undefined while they are loading.
+ * @param {() => void} known is called when they have loaded
+ */
 export function signInWays(known) {
   if (!isAsked) {
     isAsked = true;
     ask('/v1/sessions:ways').catch(() => {
-      // Until then, passwords are assumed: most libraries have them.
+      // Retry later, and meanwhile assume password sign-in, which most libraries use.
       setTimeout(() => { isAsked = false; known(); }, againMillis);
       return { passwords: true };
     }).then((answer) => { ways = answer; known(); });
@@ -127,7 +129,7 @@ export function signInWays(known) {
   return ways;
 }
 
-/** The texts name the links if the university has several sign-in services. */
+/** The link labels that are used if the university has several sign-in services. */
 const services = /** @type {const} */ ({
   '/sign-in': 'enter.university',
   '/sign-in/cas': 'enter.cas',
@@ -135,8 +137,7 @@ const services = /** @type {const} */ ({
 });
 
 /**
- * The form that links an account. The browser keeps in a cookie who the university says it is.
- *
+ * Renders the form that links an account to a university identity. The identity is held in a cookie.
  * @param {(event: SubmitEvent) => unknown} submit posts the fields to `/v1/sessions`
  */
 export const linkForm = (submit) => html`
@@ -147,10 +148,9 @@ export const linkForm = (submit) => html`
   </form>`;
 
 /**
- * Links to the university's sign-in services, which lead back to a page.
- *
+ * Renders links to the university's sign-in services.
  * @param {SignInWays} here
- * @param {string} [page] this one, unless another is named
+ * @param {string} [page] the page to return to, by default the current one
  */
 export const universityLinks = ({ university_pages: found = ['/sign-in'] }, page = location.pathname) =>
   found.map((each) => html`

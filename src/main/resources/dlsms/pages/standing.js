@@ -1,4 +1,4 @@
-/** The state of a seat for somebody who wants it for a certain time, and of those who wait for one. */
+/** Computes a seat's availability for a requested period, and the state of waitlist entries. */
 
 import { libraryNow, time } from './times.js';
 
@@ -8,13 +8,13 @@ import { libraryNow, time } from './times.js';
 
 /**
  * @typedef {object} Standing
- * @property {'free' | 'short' | 'taken' | 'offered' | 'closed' | 'lent' | 'yours'} kind short: free at first, but not
- *   for the whole time; offered: held for somebody who waits
- * @property {Date | undefined} until free until then, or taken until then; undefined: nobody knows an end
+ * @property {'free' | 'short' | 'taken' | 'offered' | 'closed' | 'lent' | 'yours'} kind `short` means free at first but
+ *     not for the whole period, and `offered` means held for a user on the waitlist
+ * @property {Date | undefined} until when this state ends, or undefined if unknown
  */
 
 /**
- * @typedef {object} Wish when a seat is wanted
+ * @typedef {object} Wish the period for which a seat is requested
  * @property {Date} from
  * @property {Date} until
  * @property {Date} closing when the area closes next; equal to `from` if it is closed then
@@ -23,13 +23,16 @@ import { libraryNow, time } from './times.js';
 /** @typedef {{start: number, end: number, offered?: boolean, closed?: boolean, lent?: boolean}} Span */
 
 /**
- * The parsed times of each seat, kept because parsing takes longer than everything else.
- *
+ * Caches each seat's parsed times, because parsing is the slowest step.
  * @type {WeakMap<Seat, Span[]>}
  */
 const spans = new WeakMap();
 
-/** The times at which others have the seat, in order. @param {Seat} seat @returns {Span[]} */
+/**
+ * Returns the periods in which the seat is taken, in order.
+ * @param {Seat} seat
+ * @returns {Span[]}
+ */
 export function takenOf(seat) {
   let known = spans.get(seat);
   if (!known) {
@@ -74,37 +77,41 @@ export function standing(seat, { from, until, closing }, mine) {
   return { kind, until: kind === 'offered' ? undefined : moment(freeFrom(taken, inTheWay.end)) };
 }
 
-/** A wish for now begins with the current minute. A reservation that starts within that minute makes the seat taken. */
+/**
+ * A request for "now" starts at the current minute. A reservation that starts within that minute makes the seat taken.
+ */
 const minute = 60_000;
 
-/** The latest possible date. It stands for an unknown end, and is never shown. */
+/** The latest possible date. It represents an unknown end and is never shown. */
 const never = new Date(8.64e15);
 
 /** @param {number} at */
 const moment = (at) => (at < never.getTime() ? new Date(at) : undefined);
 
-// Reservations often follow each other without a gap: the seat is not free in between.
+// Returns when the seat is free again, skipping over back-to-back reservations.
 /** @param {Span[]} taken @param {number} end */
 const freeFrom = (taken, end) =>
   taken.reduce((last, each) => (each.start <= last && each.end > last ? each.end : last), end);
 
 /**
- * Returns when the area closes next. Days that are open all night follow each other without a gap.
- *
- * @param {Period[] | undefined} open by time; undefined: not known yet
+ * Returns when the area closes next. Adjacent opening periods, as on days that are open all night, count as one.
+ * @param {Period[] | undefined} open sorted by time, or undefined if not loaded yet
  * @param {Date} from
- * @returns {Date} `from` itself where it is closed then
+ * @returns {Date} `from` itself if the area is closed at that time
  */
 export function closes(open, from) {
   const follows = (/** @type {Date} */ last, /** @type {Period} */ each) =>
     (time(each.start_time) <= last && time(each.end_time) > last ? time(each.end_time) : last);
   const end = open ? open.reduce(follows, from) : never;
-  // The end of the known hours is no closing time if it is more than two days ahead.
+  // If the loaded opening hours run out more than two days ahead, don't treat their end as a closing time.
   return open?.length && end >= time(open[open.length - 1].end_time) && end.getTime() - from.getTime() > 48 * 3.6e6
     ? never : end;
 }
 
-/** @param {Period[]} open by time @param {Date} from */
+/**
+ * @param {Period[]} open sorted by time
+ * @param {Date} from
+ */
 export function opensNext(open, from) {
   const next = open.find((each) => time(each.start_time) > from);
   return next && time(next.start_time);
@@ -115,26 +122,45 @@ export function overlaps(slot, from, until) {
   return time(slot.start_time) < until && time(slot.end_time) > from;
 }
 
-/** Whether staff have closed the seat. A loan ends without news, so its times decide instead. @param {Seat} seat */
+/**
+ * Whether staff have closed the seat. Lent seats are judged by their times instead: no update marks a loan's end.
+ * @param {Seat} seat
+ */
 export const isClosed = (seat) => seat.state === 'CLOSED' && !seat.lent;
 
-/** Returns the long loan or allocation that has the seat at that moment. @param {Seat} seat @param {Date} at */
+/**
+ * Returns the period of the loan or allocation that occupies the seat at the given time, if any.
+ * @param {Seat} seat
+ * @param {Date} at
+ */
 export const lentAt = (seat, at) =>
   seat.lent_periods?.find((each) => time(each.start_time) <= at && time(each.end_time) > at);
 
-/** Whether the seat is a room for a group. @param {Seat | undefined} seat */
+/**
+ * Whether the seat is a group room.
+ * @param {Seat | undefined} seat
+ */
 export const isRoom = (seat) => Boolean(seat?.features?.includes('group_room'));
 
-/** The name that is written on the desk. @param {{id: number, label?: string}} seat */
+/**
+ * Returns the seat's label, or its id if it has none.
+ * @param {{id: number, label?: string}} seat
+ */
 export const nameOf = (seat) => seat.label || String(seat.id);
 
 /** @typedef {import('dlsms/api').components['schemas']['WaitlistEntry']} WaitlistEntry */
 
-/** Whether the user was not notified yet, and the desired time is not over. @param {WaitlistEntry} entry */
+/**
+ * Whether a waitlist entry is still waiting: the user has not been notified and the requested period is not over.
+ * @param {WaitlistEntry} entry
+ */
 export const stillWaits = (entry) => !entry.notify_time
   && (!entry.desired_end_time || time(entry.desired_end_time) > libraryNow());
 
-/** A text that changes whenever another seat is offered to somebody who waits. @param {Seat[]} seats */
+/**
+ * Returns a fingerprint of the current waitlist offers, used to detect changes.
+ * @param {Seat[]} seats
+ */
 export const offersOf = (seats) => seats.flatMap((seat) => (seat.taken ?? [])
   .filter((each) => each.offered)
   .map((each) => `${seat.id} ${each.start_time}`)).join();

@@ -1,31 +1,29 @@
 /**
- * Ignores the second tap of a double tap. The pages answer so fast that the next button may lie under the finger before
- * the second tap, or have the focus before Enter is pressed again, although that tap was meant for the previous button.
- * A tap at the same place therefore has no effect until people could see what is there now. This applies to all buttons
- * and links of a page.
+ * Ignores the second tap of a double tap on any button or link. The pages respond so fast that a new button may appear
+ * under the finger, or get the focus, before a second tap or Enter that was meant for the previous button. A tap at the
+ * same position is therefore ignored until the user has had time to see what is there now.
  */
 
-/** Nobody notices a new button and decides to press it within this time. */
+/** The minimum time that a user needs to notice a new button and decide to press it. */
 const seeMillis = 400;
 
-/** Later changes at the place of a tap are not caused by it. */
+/** How long after a tap a change at its position is attributed to that tap. */
 const watchMillis = 5_000;
 
 const controls = 'button, a, summary';
 const surroundings = 'li, tr, form, section, dialog';
 
 /**
- * The last tap that had an effect.
- *
+ * The last accepted tap.
  * @typedef {object} Tap
  * @property {Element} control
- * @property {string} looks how the control looked
- * @property {DOMRect} box where it was; a key acts on what has the focus
+ * @property {string} looks the control's fingerprint
+ * @property {DOMRect} box the control's position; unused for key presses, which go to the focused element
  * @property {boolean} isKey
  * @property {number} at
- * @property {boolean} writes whether it changes the library: a second tap at once is then ignored even on the same
- *   control
- * @property {string} now what is at its place
+ * @property {boolean} writes whether the tap caused a write; if so, an immediate second tap is ignored even on the same
+ *     control
+ * @property {string} now the fingerprint of the control that is now at that position
  */
 /** @type {Tap | undefined} */
 let last;
@@ -33,8 +31,7 @@ let seenAt = 0;
 let writing = 0;
 
 /**
- * Describes how a control looks: the same control with another text does something else.
- *
+ * Returns a fingerprint of a control. It includes the text, because a relabelled control has a different action.
  * @param {Element | null | undefined} control
  */
 const looks = (control) => (control ? ['aria-label', 'aria-pressed', 'aria-expanded', 'href', 'value']
@@ -92,7 +89,10 @@ function remember(control, isKey, at) {
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });
 }
 
-/** Shows that a tap was noticed but ignored. @param {Element} control */
+/**
+ * Briefly marks a control to show that its tap was ignored.
+ * @param {Element} control
+ */
 function show(control) {
   control.setAttribute('data-too-soon', '');
   setTimeout(() => control.removeAttribute('data-too-soon'), seeMillis);
@@ -104,7 +104,7 @@ function pressed(event) {
   const { target } = event;
   if (event.key === 'Enter' && target instanceof HTMLInputElement && !event.repeat) {
     const at = event.timeStamp;
-    // Enter may press the form's button, in a later task than this one. That is remembered when the key is released.
+    // Enter may click the form's button in a later task, so record the press when the key is released.
     addEventListener('keyup', () => {
       if (!last || last.at < at) {
         remember(target, true, at);
@@ -113,11 +113,11 @@ function pressed(event) {
   } else if (event.key === 'Enter' && event.repeat && !(target instanceof HTMLTextAreaElement)) {
     event.preventDefault(); // holding a key down counts as one press
   } else if (!isPress && last?.isKey) {
-    last = undefined; // after another key, the next press is intended
+    last = undefined; // after a different key, the next press is deliberate
   }
 }
 
-/** Typing after a tap shows that the next tap is intended. */
+/** Forgets the last tap when the user types, because the next tap is then deliberate. */
 function typed() {
   last = undefined;
 }
@@ -127,8 +127,7 @@ addEventListener('keydown', pressed, true);
 addEventListener('input', typed, true);
 
 /**
- * Runs work that changes the library, as an effect of the last tap.
- *
+ * Runs a write request and attributes it to the last tap.
  * @template T
  * @param {() => Promise<T>} work
  */

@@ -1,11 +1,17 @@
-/** Writes dates, times and durations in the time zone of the branch and in the format of the reader. */
+/** Formats dates, times and durations in the branch's time zone and the user's locale. */
 
 import { count, locale, say } from './words.js';
 
-/** @type {string | undefined} the browser's own until the branch's is known */
+/**
+ * The branch's time zone. The browser's zone is used until it is set.
+ * @type {string | undefined}
+ */
 let zone;
 
-/** @type {Map<string, Intl.DateTimeFormat>} kept because creating one takes as long as using it a thousand times */
+/**
+ * Caches formatters, because creating one costs as much as using it a thousand times.
+ * @type {Map<string, Intl.DateTimeFormat>}
+ */
 const formats = new Map();
 
 /** @param {string | undefined} name such as `Europe/Berlin` */
@@ -16,10 +22,14 @@ export function useZone(name) {
   }
 }
 
-/** The time zone in which times are written. */
+/** Returns the time zone that is used for formatting. */
 export const zoneNow = () => zone;
 
-/** @param {Date} moment @param {Intl.DateTimeFormatOptions} how @param {string} [written] another locale */
+/**
+ * @param {Date} moment
+ * @param {Intl.DateTimeFormatOptions} how
+ * @param {string} [written] the locale, by default the user's
+ */
 function format(moment, how, written = locale) {
   const key = written + JSON.stringify(how);
   const known = formats.get(key) ?? new Intl.DateTimeFormat(written, { timeZone: zone, ...how });
@@ -30,16 +40,28 @@ function format(moment, how, written = locale) {
 /** @param {Date} moment */
 export const clock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' });
 
-/** The hour alone, for a scale. @param {Date} moment */
+/**
+ * Formats only the hour, for the labels of a time axis.
+ * @param {Date} moment
+ */
 export const hourOf = (moment) => format(moment, { hour: 'numeric' });
 
-/** The day with its weekday, in full. @param {Date} moment */
+/**
+ * Formats a date with the full names of weekday and month.
+ * @param {Date} moment
+ */
 export const day = (moment) => format(moment, { weekday: 'long', day: 'numeric', month: 'long' });
 
-/** The day with its weekday, abbreviated for narrow places. @param {Date} moment */
+/**
+ * Formats a date with abbreviated names of weekday and month.
+ * @param {Date} moment
+ */
 export const shortDay = (moment) => format(moment, { weekday: 'short', day: 'numeric', month: 'short' });
 
-/** The day with its year, for times that last for months. @param {Date} moment */
+/**
+ * Formats a date with its year, for periods that last months.
+ * @param {Date} moment
+ */
 export const fullDate = (moment) => format(moment, { dateStyle: 'medium' });
 
 /**
@@ -48,18 +70,26 @@ export const fullDate = (moment) => format(moment, { dateStyle: 'medium' });
  */
 export const calendarDay = (day) => format(new Date(day), { dateStyle: 'medium', timeZone: 'UTC' });
 
-/** The last day of a time that ends at this moment, which is often midnight. @param {Date} end */
+/**
+ * Formats the last day of a period, given its exclusive end (often midnight).
+ * @param {Date} end
+ */
 export const lastDay = (end) => fullDate(new Date(end.getTime() - 1));
 
-/** The date in the format of an input field, such as `2026-12-24`. @param {Date} moment */
+/**
+ * Formats a date for an input field, such as `2026-12-24`.
+ * @param {Date} moment
+ */
 export const date = (moment) => format(moment, { year: 'numeric', month: '2-digit', day: '2-digit' }, 'sv-SE');
 
-/** The time in the format of an input field, such as `08:30`. @param {Date} moment */
+/**
+ * Formats a time for an input field, such as `08:30`.
+ * @param {Date} moment
+ */
 export const timeOfDay = (moment) => format(moment, { hour: '2-digit', minute: '2-digit' }, 'sv-SE');
 
 /**
- * Returns the moment at which clocks in the branch show this date and time.
- *
+ * Converts a local date and time in the branch's time zone to an instant.
  * @param {string} date such as `2026-12-24`
  * @param {string} time such as `08:30`
  */
@@ -70,19 +100,19 @@ export function moment(date, time) {
       year: 'numeric', month: '2-digit', day: '2-digit', hour: '2-digit', minute: '2-digit',
     }, 'sv-SE').replace(' ', 'T')}Z`);
   const near = wall - (shows(wall) - wall);
-  return new Date(near - (shows(near) - wall)); // once more, in case the clocks change in between
+  return new Date(near - (shows(near) - wall)); // again, in case of a daylight saving change
 }
 
-/** A smaller difference between the clocks is ignored: nodes send their time in whole seconds. */
+/** Clock offsets up to this value are ignored, because nodes send their time in whole seconds. */
 const errorMillisMax = 3_000;
 
-/** The library's clock minus the clock of this device, in milliseconds. */
+/** The server's clock minus this device's clock, in milliseconds. */
 let ahead = 0;
 
-/** The current time by which nodes check deadlines: the clocks of phones may be wrong by minutes. */
+/** Returns the current server time, which decides deadlines. A phone's own clock may be minutes off. */
 export const libraryNow = () => new Date(Date.now() + ahead);
 
-/** @param {string | null} date the header `Date` of an answer */
+/** @param {string | null} date the `Date` header of a response */
 export function setClock(date) {
   const difference = Date.parse(date ?? '') - Date.now();
   if (!Number.isNaN(difference)) {
@@ -90,7 +120,10 @@ export function setClock(date) {
   }
 }
 
-/** Parses a time from a message of the API. @param {string | undefined} text */
+/**
+ * Parses a timestamp from the API.
+ * @param {string | undefined} text
+ */
 export const time = (text) => new Date(text ?? 0);
 
 const minute = 60_000;
@@ -104,14 +137,20 @@ export function span(minutes) {
   return rest ? say('span.hours-minutes', { hours, minutes: rest }) : say('span.hours', { hours });
 }
 
-/** The time of day, with the day unless it is today. @param {Date} moment */
+/**
+ * Formats a time, adding the date unless it is today.
+ * @param {Date} moment
+ */
 export const when = (moment) =>
   (date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`);
 
 /** @param {Date} from @param {Date} until */
 export const period = (from, until) => `${when(from)} – ${clock(until)}`;
 
-/** The time that remains until then. @param {Date} moment */
+/**
+ * Formats the time remaining until `moment`.
+ * @param {Date} moment
+ */
 export function left(moment) {
   const minutes = Math.floor((moment.getTime() - libraryNow().getTime()) / minute);
   if (minutes < 1) {

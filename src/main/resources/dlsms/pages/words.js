@@ -1,6 +1,6 @@
 /**
- * The texts of the pages in the reader's language. The folder texts/ has files for each language, and the checks find
- * missing texts.
+ * Provides the pages' texts in the user's language. The folder texts/ has the files for each language, and the build
+ * checks for missing texts.
  */
 
 import { texts as booking } from './texts/en-booking.js';
@@ -12,8 +12,7 @@ import { texts as student } from './texts/en-student.js';
 /** @typedef {{texts: Partial<Record<Text, string>>}} Texts */
 
 /**
- * Pages for students load only their own texts, because phones may be slow.
- *
+ * The text loaders by language. Student pages load only their own texts, because phones may be slow.
  * @type {Record<string, () => Promise<Texts>>}
  */
 const files = document.documentElement.dataset.texts === 'all'
@@ -30,7 +29,7 @@ export const languages = { en: 'English', de: 'Deutsch', zh: '中文' };
 const chosen = 'dlsms.language';
 const wanted = [localStorage.getItem(chosen) ?? '', ...navigator.languages];
 
-/** The reader's locale, such as `en-GB`. The country decides how dates are written. */
+/** The user's locale, such as `en-GB`. The country determines the date format. */
 export const locale = wanted.find((each) => each.slice(0, 2) in languages) ?? 'en';
 
 export const language = locale.slice(0, 2);
@@ -45,12 +44,15 @@ export function speak(next) {
   location.reload();
 }
 
-/** Replaces the names in braces by their values. @param {string} text @param {Values} [values] */
+/**
+ * Replaces each `{name}` placeholder with its value.
+ * @param {string} text
+ * @param {Values} [values]
+ */
 export const fillIn = (text, values = {}) => text.replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
 
 /**
- * Returns a text in which the names in braces are replaced by their values.
- *
+ * Returns the translated text for a key, with its placeholders filled in.
  * @param {Text} text
  * @param {Values} [values]
  */
@@ -58,21 +60,26 @@ export function say(text, values = {}) {
   return fillIn(texts[text] ?? text, values);
 }
 
-/** Compares names: floor 2 comes before floor 10, and case and accents don't matter. */
+/** Compares names in natural order (floor 2 before floor 10), ignoring case and accents. */
 export const byName = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' }).compare;
 
-/** Letters that Unicode does not decompose. @type {Record<string, string>} */
+/**
+ * Replacements for the letters that Unicode normalisation does not decompose.
+ * @type {Record<string, string>}
+ */
 const letters = { ß: 'ss', ı: 'i', ø: 'o', đ: 'd', ð: 'd', ł: 'l', ħ: 'h', þ: 'th', æ: 'ae', œ: 'oe' };
 
-/** The form in which texts are compared for searching: lower case, without accents. @param {string} text */
+/**
+ * Normalises a text for searching: lower case, without accents.
+ * @param {string} text
+ */
 export const plain = (text) => text.normalize('NFKD').toLowerCase().replace(/[\u0300-\u036f]+/g, '')
   .replace(/[ßıøđðłħþæœ]/g, (letter) => letters[letter]).trim();
 
 const plural = new Intl.PluralRules(locale);
 
 /**
- * Returns the text for a number of things, in the singular or plural. The number is the value `count`.
- *
+ * Returns the singular or plural text for a number, which fills the `{count}` placeholder.
  * @param {Text} one
  * @param {Text} many
  * @param {number} count

@@ -1,19 +1,22 @@
 /**
- * The service worker that keeps the student's pages for use without a network, and shows notifications. It never keeps
- * answers of the library.
+ * The service worker that caches the student's pages for offline use and shows push notifications. It never caches API
+ * responses.
  */
 
-/** @type {any} the types for pages don't include service workers */
+/**
+ * The worker's global scope. It is untyped because the DOM types don't cover service workers.
+ * @type {any}
+ */
 const worker = self;
 const cache = 'dlsms-pages';
 
-/** Only these pages are kept: the others are of no use without the library. */
+/** The paths of the student's pages. Only these are cached, because the other pages are useless offline. */
 const students = /^\/(s\/\d+)?$/;
 
 worker.addEventListener('install', () => worker.skipWaiting());
 worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(worker.clients.claim()));
 
-// On the first visit the pages are loaded before this worker runs, so they send it the list of their files.
+// On the first visit the page loads before this worker runs, so it sends the worker a list of files to cache.
 worker.addEventListener('message', (/** @type {any} */ event) =>
   event.waitUntil(caches.open(cache).then((kept) => kept.addAll(event.data))));
 
@@ -26,10 +29,10 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
   }
 });
 
-/** After this time without an answer, the kept file is used. */
+/** After this time without a response, the cached file is used. */
 const patienceMillis = 2_000;
 
-/** All files of a page must come from the same source: until this time, the kept ones are used. */
+/** After a timeout, cached files are served until this time, so that a page does not mix cached and new files. */
 let slowUntil = 0;
 const slowMillis = 10_000;
 
@@ -39,7 +42,7 @@ async function newest(request, name) {
   if (kept && slowUntil > Date.now()) {
     return kept;
   }
-  const stop = new AbortController(); // frees the connection: a browser allows few to one host
+  const stop = new AbortController(); // frees the connection; browsers limit them per host
   const timer = setTimeout(() => {
     if (kept) {
       slowUntil = Date.now() + slowMillis;
@@ -62,7 +65,7 @@ async function newest(request, name) {
 
 // Notifications -------------------------------------------------------------------------------------------------------
 
-/** A phone that comes online gets several messages at once. They are shown in turn, so that the newest one stays. */
+/** Serialises notifications. A phone that comes online gets several at once, and the newest must be shown last. */
 let showing = Promise.resolve();
 
 worker.addEventListener('push', (/** @type {any} */ event) => {
@@ -72,9 +75,7 @@ worker.addEventListener('push', (/** @type {any} */ event) => {
 });
 
 /**
- * Shows a notification in place of an older one about the same thing. A message may arrive twice, which must not
- * disturb anybody.
- *
+ * Shows a notification, replacing any older one with the same tag. A duplicate message does not alert the user again.
  * @param {{id: string, title: string, body: string, lang: string, tag: string, page: string}} message
  */
 async function notify({ id, title, body, lang, tag, page }) {
@@ -88,7 +89,10 @@ worker.addEventListener('notificationclick', (/** @type {any} */ event) => {
   event.waitUntil(open(new URL(event.notification.data.page, location.origin)));
 });
 
-/** Opens a page in the window that shows the student's pages already, or in a new one. @param {URL} page */
+/**
+ * Opens a page in an existing window of the student's pages, or else in a new window.
+ * @param {URL} page
+ */
 async function open(page) {
   const windows = await worker.clients.matchAll({ type: 'window' });
   const own = windows.find((/** @type {any} */ each) => students.test(new URL(each.url).pathname));

@@ -1,4 +1,4 @@
-/** Shows what was announced, and what has happened since. */
+/** Shows an allocation's announced terms and its history. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { locale } from '../words.js';
@@ -40,8 +40,7 @@ export function announcement(allocation) {
 }
 
 /**
- * Something that has happened or is to come.
- *
+ * A past or upcoming event in an allocation's history.
  * @typedef {object} Step
  * @property {string | undefined} at
  * @property {unknown} what

@@ -1,4 +1,4 @@
-/** The part of the page with which people check an allocation themselves. */
+/** The section of the page in which visitors verify an allocation themselves. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { saveFile } from '../save-file.js';
@@ -9,7 +9,10 @@ import { figure, sourceLink, tell } from './words.js';
 /** @typedef {'hash' | 'number'} Compared */
 
 export class Check {
-  /** @param {import('./record.js').DrawRecord} record @param {() => void} show draws the page again */
+  /**
+   * @param {import('./record.js').DrawRecord} record
+   * @param {() => void} show renders the page
+   */
   constructor(record, show) {
     this.record = record;
     this.show = show;

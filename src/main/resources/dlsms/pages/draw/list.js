@@ -1,4 +1,4 @@
-/** Reads the frozen list of an allocation, and writes its lines from the announcement. */
+/** Parses an allocation's frozen list, and derives the lines that the list should contain from the announcement. */
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {Schemas['Allocation']} Allocation */
@@ -6,13 +6,12 @@
 /** @typedef {Schemas['NumberSource']} NumberSource */
 
 /**
- * A ticket as the list has it.
- *
+ * A ticket as it appears in the frozen list.
  * @typedef {object} Listed
  * @property {string} code
  * @property {number} weight
- * @property {number[]} wishes the numbers of places, the best one first
- * @property {boolean} anyOther whether any other place is welcome after the wishes
+ * @property {number[]} wishes place ids in order of preference
+ * @property {boolean} anyOther whether the applicant accepts any other place if no wish is available
  */
 
 /** @param {string} text */
@@ -43,13 +42,19 @@ function readTicket(line) {
 /** @param {unknown[]} values */
 const line = (...values) => values.join(' ').replace(/[\r\n]/g, ' ');
 
-/** A line break at the end of a text begins no further line. @param {string} text */
+/**
+ * Splits a text into lines. A trailing line break does not add an empty line.
+ * @param {string} text
+ */
 const linesOf = (text) => text.split(/\r\n|[\r\n]/).filter((each, at, all) => each || at < all.length - 1);
 
 /** @param {NumberSource} source */
 const numberValues = (source) => [source.time, source.count || 'hex', source.url, source.name];
 
-/** Returns the lines that the list must have for this announcement. @param {Allocation} allocation */
+/**
+ * Returns the lines that the frozen list must contain for the announced terms.
+ * @param {Allocation} allocation
+ */
 export const termLines = ({ id, terms }) => [
   line('allocation', id, terms.title),
   line('branch', terms.branch),
@@ -65,19 +70,29 @@ export const termLines = ({ id, terms }) => [
   line('extension-days', terms.extension_days),
 ];
 
-/** Returns the lines that the list must have for these places. @param {Allocation} allocation */
+/**
+ * Returns the lines that the frozen list must contain for the allocation's places.
+ * @param {Allocation} allocation
+ */
 export const placeLines = ({ places }) => places.map(({ id, area, label }) => line('place', id, area, '/', label));
 
-/** Returns the source of the number that decides. @param {Allocation} allocation */
+/**
+ * Returns the source of the public number that decides the draw.
+ * @param {Allocation} allocation
+ */
 export const decidingSource = ({ terms, substituted }) => (substituted ? terms.substitute : terms.number);
 
-/** Whether a number existed before the list was frozen. @param {Allocation} allocation @param {NumberSource} source */
+/**
+ * Whether the source published its number before the list was frozen.
+ * @param {Allocation} allocation
+ * @param {NumberSource} source
+ */
 export const isFrozenAfter = ({ freeze_time: frozen }, source) => Date.parse(frozen ?? '') >= Date.parse(source.time);
 
 /**
- * Returns the one spelling of a public number, or an empty text if the source has no such number.
- *
- * @param {string} pasted @param {NumberSource} source
+ * Returns the canonical form of a public number, or an empty string if the input is not valid for this source.
+ * @param {string} pasted
+ * @param {NumberSource} source
  */
 export function canonical(pasted, { count }) {
   const text = pasted.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/\s+/g, ' ').toLowerCase();

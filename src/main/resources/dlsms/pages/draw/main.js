@@ -1,6 +1,6 @@
 /**
- * The public page of an allocation at `/draw/N`, and the list of all allocations at `/draw`. It needs no account and
- * shows no name.
+ * The public page of an allocation at `/draw/N`, and the list of all allocations at `/draw`. It needs no sign-in and
+ * shows no personal names.
  */
 
 import { ask, Problem } from '../api.js';
@@ -18,7 +18,7 @@ import { periodOf, stageOf, tell } from './words.js';
 const root = /** @type {HTMLElement} */ (document.getElementById('draw'));
 const number = location.pathname.split('/')[2];
 
-/** Thousands of applicants open the page at the same moment, so the answer may take longer than others. */
+/** A longer request timeout, because thousands of applicants open the page at the same time. */
 const millisMax = 20_000;
 
 /** @type {{record: DrawRecord, tickets: Tickets, check: Check} | undefined} */
@@ -27,7 +27,10 @@ let one;
 let all;
 /** @type {Problem | undefined} */
 let problem;
-/** Holds the names of branches in the reader's language. @type {Map<string, string>} */
+/**
+ * The branch names in the user's language, by id.
+ * @type {Map<string, string>}
+ */
 let branches = new Map();
 
 async function load() {
@@ -49,14 +52,14 @@ async function load() {
   arrive();
 }
 
-/** The page works without these names, and shows the branch's id then. */
+/** Loads the branch names. If that fails, the page shows branch ids instead. */
 async function loadBranches() {
   const found = await ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }));
   branches = new Map(found.branches.map((/** @type {{id: string, name: string}} */ each) => [each.id, each.name]));
   show();
 }
 
-/** Shows the ticket that the address names. */
+/** Shows the ticket that is named in the URL fragment. */
 function arrive() {
   one?.tickets.choose([...new URLSearchParams(location.hash.slice(1)).keys()].join(''));
   show();
@@ -96,7 +99,7 @@ const overview = (allocations) => html`
     <li class="card"><h2><a href=${`/draw/${each.id}`}>${each.terms.title}</a></h2>
       ${whereAndWhen(each)}<p>${stageOf(each)}</p></li>`)}</ul>` : html`<p class="card">${tell('none')}</p>`}`;
 
-/** The address names a ticket, so buttons lead to the sections instead of links. */
+/** Renders the table of contents. It uses buttons instead of links because the URL fragment names a ticket. */
 const contents = () => html`
   <nav class="buttons" aria-label=${tell('contents')}>${/** @type {const} */ ([
     ['check', 'check.title'], ['tickets', 'contents.tickets'], ['places', 'terms.places'],
@@ -133,7 +136,7 @@ const allocationPage = ({ record: { allocation, draw }, tickets, check }) => htm
 
 window.addEventListener('hashchange', arrive);
 
-// A link to the ticket that is shown already changes no address.
+// Clicking a link to the current ticket fires no `hashchange` event, so handle that click here.
 root.addEventListener('click', ({ target }) => {
   if (target instanceof HTMLAnchorElement && target.hash && target.href === location.href) {
     setTimeout(arrive);

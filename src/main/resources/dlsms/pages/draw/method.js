@@ -1,27 +1,30 @@
 /**
- * Computes the order of the tickets and their places, as docs/using/allocations.md describes it. The work pauses often, so
- * that the page stays usable.
+ * Computes the order of the tickets and their places, as described in docs/using/allocations.md. The computation yields
+ * often to keep the page responsive.
  */
 
 import { sha256 } from './sha256.js';
 
 /** @typedef {import('./list.js').Draw} Draw */
 /** @typedef {import('./list.js').Listed} Listed */
-/** @typedef {(share: number) => void} Progress receives the share of a step that is done, from 0 to 1 */
+/** @typedef {(share: number) => void} Progress receives the completed fraction of a step, from 0 to 1 */
 
-/** The work pauses after this time, so that the browser can draw and handle input. */
+/** The computation yields after this time, so that the browser can render and handle input. */
 const workMillisMax = 30;
 
-/** Tickets are hashed in batches of this size, and the work can pause after each batch. */
+/** Tickets are hashed in batches of this size. The computation can yield after each batch. */
 const ticketsAtOnce = 100;
 
-/** Returns a function that reports progress and lets the browser draw, if that is due. @param {Progress} progress */
+/**
+ * Returns a function that reports progress and yields to the browser when the time slice is used up.
+ * @param {Progress} progress
+ */
 function pacer(progress) {
   let since = performance.now();
   return async (/** @type {number} */ share) => {
     if (performance.now() - since > workMillisMax) {
       progress(share);
-      await new Promise((resolve) => { // Timers would wait for a second each in a hidden tab.
+      await new Promise((resolve) => { // not a timer: those take a second each in a hidden tab
         const { port1, port2 } = new MessageChannel();
         port1.onmessage = () => resolve(port1.close());
         port2.postMessage('');
@@ -50,21 +53,21 @@ export async function orderOf(number, tickets, progress) {
 }
 
 /**
- * A ticket during the rounds.
- *
+ * The state of a ticket during the rounds.
  * @typedef {object} Claim
  * @property {Listed} ticket
- * @property {number} place its place so far, or 0
- * @property {boolean} isKept whether it stays at that place
+ * @property {number} place the ticket's current place, or 0
+ * @property {boolean} isKept whether the ticket keeps that place instead of moving up
  * @property {number[]} keptAfter
  * @property {number} leavesAfter
  */
 
 /**
- * Plays all rounds, and returns the place of each ticket at the end, or 0.
- *
- * @param {Draw} draw says who left or stayed, and which places were out, after how many rounds
- * @param {Listed[]} order @param {number[]} places in ascending order @param {Progress} progress
+ * Replays all rounds and returns each ticket's final place, or 0 if it has none.
+ * @param {Draw} draw records after which round tickets left or kept their place, and places were withdrawn
+ * @param {Listed[]} order
+ * @param {number[]} places in ascending order
+ * @param {Progress} progress
  */
 export async function placesOf(draw, order, places, progress) {
   const pause = pacer(progress);
@@ -97,9 +100,10 @@ export async function placesOf(draw, order, places, progress) {
 }
 
 /**
- * Takes places out and puts them back. Returns those that were taken out, because their holders lose them either way.
- *
- * @param {Set<number>} out @param {Draw['changes']} changes
+ * Applies withdrawals and reinstatements of places to `out`. Returns every place that was withdrawn, because its holder
+ * loses it even if it was reinstated.
+ * @param {Set<number>} out
+ * @param {Draw['changes']} changes
  */
 export function changePlaces(out, changes) {
   const lost = new Set();
@@ -115,13 +119,17 @@ export function changePlaces(out, changes) {
 }
 
 /**
- * Plays one round. The first ticket that can get a better place takes it, and its old place becomes free. That repeats
- * until no ticket can.
- *
- * @param {Claim[]} claims @param {Set<number>} free @param {() => Promise<void>} pause
+ * Runs one round. The first ticket that can get a better place takes it and frees its old place. This repeats until no
+ * ticket can improve.
+ * @param {Claim[]} claims
+ * @param {Set<number>} free
+ * @param {() => Promise<void>} pause
  */
 async function fill(claims, free, pause) {
-  /** Holds for each place the position of the first ticket that would rather have it. @type {Map<number, number>} */
+  /**
+   * Maps each place to the position of the first ticket that prefers it to its current place.
+   * @type {Map<number, number>}
+   */
   const missedAt = new Map();
   for (let at = 0; at < claims.length && free.size; at++) {
     const claim = claims[at];

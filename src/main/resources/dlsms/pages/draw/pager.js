@@ -1,4 +1,4 @@
-/** Shows a long list a page at a time, with a field to search it. */
+/** Shows a long list in pages, with a search field. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { figure, tell } from './words.js';
@@ -22,7 +22,10 @@ export class Pager {
     Object.assign(this, { query, page: 0, rows: this.find(query) });
   }
 
-  /** Goes to the page that has this row. @param {Row} row */
+  /**
+   * Switches to the page that contains the given row.
+   * @param {Row} row
+   */
   turnTo(row) {
     this.search('');
     this.page = Math.floor(this.rows.indexOf(row) / rowsOfPage);
@@ -46,7 +49,7 @@ export class Pager {
   }}></label>`;
   }
 
-  /** @param {(row: Row) => unknown} item draws a row as an `li` */
+  /** @param {(row: Row) => unknown} item renders a row as an `li` */
   list(item) {
     const first = this.page * rowsOfPage;
     const shown = this.rows.slice(first, first + rowsOfPage);

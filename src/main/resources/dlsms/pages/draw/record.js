@@ -1,4 +1,4 @@
-/** Joins the parts of an allocation's public record for the page, and searches them. */
+/** Combines and indexes the parts of an allocation's public record, and searches them. */
 
 import { byName, plain } from '../words.js';
 import { readList } from './list.js';
@@ -8,12 +8,11 @@ import { changePlaces } from './method.js';
 /** @typedef {import('./list.js').Schemas['LoanPlace']} Place */
 
 /**
- * A ticket with its wishes and what became of it. Its rank is 0 before the draw.
- *
+ * A ticket with its wishes and its outcome. The rank is 0 before the draw.
  * @typedef {Draw['tickets'][number] & import('./list.js').Listed & {rank: number}} Ticket
  */
 
-/** A shorter text would be part of too many codes. */
+/** The minimum query length for matching ticket codes. A shorter query would match too many. */
 const codeDigitsMin = 4;
 
 /** @param {string} code */
@@ -27,7 +26,10 @@ export class DrawRecord {
     this.isDrawn = Boolean(draw.allocation.draw_time);
     this.list = readList(draw.list);
     const listed = new Map(this.list.tickets.map((ticket) => [ticket.code, ticket]));
-    /** Weights and wishes come from the hashed list alone. @type {Ticket[]} */
+    /**
+     * The tickets. Their weights and wishes are taken only from the hashed list.
+     * @type {Ticket[]}
+     */
     this.tickets = draw.tickets.map((ticket, at) => ({
       ...ticket, weight: 0, wishes: [], anyOther: false, ...listed.get(ticket.code), rank: this.isDrawn ? at + 1 : 0,
     }));
@@ -37,7 +39,10 @@ export class DrawRecord {
       .sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
     this.byId = new Map(this.places.map((place) => [place.id, place]));
     this.hasUniqueLabels = new Set(this.places.map((place) => place.label)).size === this.places.length;
-    /** Holds the places that staff have taken out. @type {Set<number>} */
+    /**
+     * The ids of the places that staff have withdrawn.
+     * @type {Set<number>}
+     */
     this.out = new Set();
     changePlaces(this.out, draw.changes);
   }
@@ -47,13 +52,19 @@ export class DrawRecord {
     return this.byCode.get(digitsOf(code));
   }
 
-  /** Returns the label of a place, with its area if the label alone could mean another one. @param {number} id */
+  /**
+   * Returns the label of a place, prefixed with its area if labels are not unique.
+   * @param {number} id
+   */
   nameOf(id) {
     const place = this.byId.get(id);
     return !place ? `#${id}` : this.hasUniqueLabels ? place.label : `${place.area} / ${place.label}`;
   }
 
-  /** Finds tickets by a part of their code, or by a place that they have or wish for. @param {string} query */
+  /**
+   * Finds tickets by part of their code, or by a place that they hold or wish for.
+   * @param {string} query
+   */
   findTickets(query) {
     const [text, digits] = [plain(query), digitsOf(query)];
     if (!text) {

@@ -1,11 +1,14 @@
 /**
- * Computes SHA-256. Browsers offer their own only to pages that come over HTTPS or from the same computer, so this file
- * also has the method of FIPS 180-4 for all other pages.
+ * Computes SHA-256. Browsers provide it only over HTTPS or on localhost, so this file includes an implementation of
+ * FIPS 180-4 as a fallback.
  */
 
 const encoder = new TextEncoder();
 
-/** Returns 64 hexadecimal digits in lower case, as `sha256sum` prints them. @param {string} text */
+/**
+ * Returns 64 hexadecimal digits in lower case, as `sha256sum` prints them.
+ * @param {string} text
+ */
 export async function sha256(text) {
   const bytes = encoder.encode(text);
   const hash = new DataView(crypto.subtle ? await crypto.subtle.digest('SHA-256', bytes) : digest(bytes));
@@ -20,10 +23,13 @@ for (let number = 2; primes.length < 64; number++) {
   }
 }
 
-/** Returns the first 32 bits after the point. @param {number} root */
+/**
+ * Returns the first 32 bits of the fractional part.
+ * @param {number} root
+ */
 const fraction = (root) => (root % 1) * 2 ** 32 | 0;
 
-const constants = primes.map((prime) => fraction(Math.cbrt(prime))); // §4.2.2
+const constants = primes.map((prime) => fraction(Math.cbrt(prime))); // FIPS 180-4 §4.2.2
 const firstState = primes.slice(0, 8).map((prime) => fraction(Math.sqrt(prime))); // §5.3.3
 
 /** @param {number} word @param {number} bits */
@@ -47,7 +53,12 @@ function digest(bytes) {
 
 const words = new Int32Array(64);
 
-/** Adds one block of 64 bytes (§6.2.2). @param {number[]} state @param {DataView} message @param {number} block */
+/**
+ * Processes one 64-byte block (FIPS 180-4 §6.2.2).
+ * @param {number[]} state
+ * @param {DataView} message
+ * @param {number} block
+ */
 function compress(state, message, block) {
   let [a, b, c, d, e, f, g, h] = state;
   for (let t = 0; t < 64; t++) {

@@ -1,4 +1,4 @@
-/** Shows the tickets, the places, and what staff have changed. */
+/** Shows an allocation's tickets, its places and the changes made by staff. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { time } from '../times.js';
@@ -9,21 +9,26 @@ import { figure, moment, tell } from './words.js';
 /** @typedef {import('./record.js').Ticket} Ticket */
 /** @typedef {import('./words.js').Text} Text */
 
-/** Tickets that left for these causes did so by the hand of staff. A cancellation is listed once for all tickets. */
+/**
+ * The reasons for leaving that are staff actions. Cancellation is omitted because it is listed once for all tickets.
+ */
 const byStaff = ['REMOVED', 'ERASED', 'GAVE_BACK_AT_DESK'];
 
 /** @param {Ticket} ticket */
 const link = ({ code }) => html`<a class="code" href=${`#${code}`}>${code}</a>`;
 
 export class Tickets {
-  /** @param {import('./record.js').DrawRecord} record @param {() => void} show draws the page again */
+  /**
+   * @param {import('./record.js').DrawRecord} record
+   * @param {() => void} show renders the page
+   */
   constructor(record, show) {
     this.record = record;
     this.isRunning = record.allocation.stage === 'DRAWN';
     this.tickets = new Pager('tickets', (query) => record.findTickets(query), show);
     this.places = new Pager('places', (query) => record.findPlaces(query), show);
     this.changes = new Pager('changes', () => this.allChanges(), show);
-    /** The code in the page's address. */
+    /** The ticket code from the URL fragment. */
     this.wanted = '';
   }
 
@@ -36,7 +41,7 @@ export class Tickets {
     }
   }
 
-  /** Draws the ticket that the address names, with the tickets that have its wishes. */
+  /** Renders the ticket that is named in the URL, and the tickets that hold the places it wished for. */
   chosen() {
     const { record, wanted } = this;
     const ticket = record.ticket(wanted);
@@ -82,7 +87,11 @@ export class Tickets {
     return tell(this.isRunning ? 'fate.waits' : isUndecided ? 'fate.listed' : 'fate.none');
   }
 
-  /** Says which ticket has a place. @param {number} id @param {Ticket} [own] */
+  /**
+   * Renders the ticket that holds a place.
+   * @param {number} id
+   * @param {Ticket} [own]
+   */
   holder(id, own) {
     const ticket = this.record.holders.get(id);
     if (!ticket) {
@@ -134,7 +143,7 @@ export class Tickets {
       </section>`;
   }
 
-  /** Returns what staff have done, the oldest first. */
+  /** Returns the changes made by staff, oldest first. */
   allChanges() {
     const { record } = this;
     const { allocation } = record;

@@ -10,14 +10,13 @@ import { figure, tell } from './words.js';
 /** @typedef {'list' | 'terms' | 'places' | 'tickets' | 'number' | 'order' | 'rounds'} Step */
 
 /**
- * The result of one step.
- *
+ * The result of one verification step.
  * @typedef {object} Finding
  * @property {Step} step
- * @property {string[]} differences has a sentence for each of the first differences, and is empty if all agrees
+ * @property {string[]} differences a sentence for each of the first few differences; empty if the step passed
  */
 
-/** A finding names at most this number of differences, and counts the others. */
+/** A finding lists at most this many differences and only counts the rest. */
 const differencesMax = 5;
 
 const hourMillis = 3_600_000;
@@ -65,13 +64,12 @@ function wrongWeights({ list, allocation }) {
 }
 
 /**
- * Returns the rounds that must have taken place. While no offer is open and the line still moves, no ticket can be
- * waiting for a free place, so one more round must change nothing. That shows a round that was left out.
- *
+ * Returns the number of rounds to replay. If no offer is open and offers can still be made, no ticket should be waiting
+ * for a free place, so an extra round must change nothing. Replaying it detects a skipped round.
  * @param {import('./list.js').Draw} draw
  */
 function roundsDue({ allocation: { stage, terms }, tickets, rounds }) {
-  const marginMillis = 24 * hourMillis; // The last day ends at another moment in each time zone.
+  const marginMillis = 24 * hourMillis; // The last day ends at a different time in each time zone.
   const lastOffer = Date.parse(terms.last_day) - terms.answer_hours * hourMillis - marginMillis;
   const moves = stage === 'DRAWN' && libraryNow().getTime() < lastOffer;
   return rounds + (moves && !tickets.some((ticket) => ticket.offered) ? 1 : 0);
@@ -84,7 +82,11 @@ function finding(step, all) {
   return { step, differences: [...all.slice(0, differencesMax), ...rest] };
 }
 
-/** Names the lines that one side has more often than the other. @param {string[]} listed @param {string[]} shown */
+/**
+ * Reports the lines that occur more often in one list than in the other.
+ * @param {string[]} listed
+ * @param {string[]} shown
+ */
 function unmatched(listed, shown) {
   /** @type {Map<string, number>} */
   const surplus = new Map();
@@ -95,8 +97,7 @@ function unmatched(listed, shown) {
 }
 
 /**
- * Staff must have no choice of the number's spelling or source.
- *
+ * Checks the spelling and source of the public number, which staff must not be able to choose.
  * @param {import('./list.js').Allocation} allocation
  */
 function numberDifferences(allocation) {

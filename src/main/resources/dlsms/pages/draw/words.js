@@ -1,4 +1,4 @@
-/** The texts of the public page, and its way to write figures and times. */
+/** The texts of the public draw page, and its formats for numbers and times. */
 
 import { html } from '../lib/lit-html.js';
 import { calendarDay, time } from '../times.js';
@@ -15,7 +15,11 @@ export const tell = (text, values = {}) =>
 
 export const figure = new Intl.NumberFormat(locale).format;
 
-/** Writes a moment with its year. @param {string | undefined} at @param {string} zone */
+/**
+ * Formats a date and time, including the year.
+ * @param {string | undefined} at
+ * @param {string} zone
+ */
 export const moment = (at, zone) =>
   time(at).toLocaleString(locale, { timeZone: zone || undefined, dateStyle: 'medium', timeStyle: 'short' });
 
@@ -25,6 +29,9 @@ export const periodOf = ({ terms }) => `${calendarDay(terms.first_day)} – ${ca
 /** @param {import('./list.js').Allocation} allocation */
 export const stageOf = ({ stage }) => tell(/** @type {Text} */ (`stage.${stage}`));
 
-/** Links to the page that publishes a number. @param {import('./list.js').NumberSource} source */
+/**
+ * Renders a link to the site that publishes the public number.
+ * @param {import('./list.js').NumberSource} source
+ */
 export const sourceLink = ({ name, url }) => (/^https:\/\//i.test(url)
   ? html`<a href=${url} rel="noopener noreferrer" target="_blank">${name}</a> (${url.split('/')[2]})` : name);

@@ -1,7 +1,7 @@
 /**
- * The account of a screen. Nobody signs in there again after a day, so the screen keeps a password that nobody knows.
- * It never uses the session of a person who was signed in on the same device. The account can only read, so a screen
- * can be set up even where students can't create accounts. Staff find the account among the people and may erase it.
+ * Manages the account of a hall screen. A screen runs unattended, so it stores a random password and signs in by
+ * itself. It never uses the session of a person who signed in on the same device. The account is read-only, so a screen
+ * can be set up even if students can't create accounts. Staff see the account in the list of people and can erase it.
  */
 
 import { ask, Problem } from '../api.js';
@@ -13,8 +13,8 @@ const renewMillis = 3_600_000;
 let session;
 
 /**
- * Whether the account was refused: staff have erased it, or a node does not know it yet. The screen tries again, so
- * that it is never lost.
+ * Whether sign-in was refused, because staff erased the account or a node does not have it yet. The screen keeps the
+ * credentials and retries.
  */
 let isRefused = false;
 
@@ -22,7 +22,10 @@ export const hasAccount = () => localStorage.getItem(kept) !== null;
 
 export const isSetUp = () => hasAccount() && !isRefused;
 
-/** Creates the account. @param {string} name for staff */
+/**
+ * Creates the screen's account.
+ * @param {string} name the name that staff see
+ */
 export async function setUp(name) {
   const account = { student_id: `screen-${secret().slice(0, 10)}`, password: secret() };
   take(await ask('/v1/users:register', { verb: 'POST', body: { ...account, name }, token: '' }));

@@ -1,6 +1,6 @@
 /**
- * The address that is printed on codes and slips. They are used for years, so it must be the one that people open, not
- * the one by which the printing computer reaches the server.
+ * The base URL that is printed on QR codes and slips. They are used for years, so it must be the public URL, which may
+ * differ from the one that the printing computer uses.
  */
 
 import { html, nothing } from '../lib/lit-html.js';
@@ -8,7 +8,7 @@ import { say } from '../words.js';
 
 const kept = 'dlsms.codes-address';
 
-/** With a longer host name, no phone reads the code from a chair. */
+/** The maximum length of the host name. A longer one makes the QR code too dense to scan from a chair. */
 const hostMax = 150;
 
 const thisComputer = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/;
@@ -21,7 +21,10 @@ const thisNetwork = [
 
 const typed = () => localStorage.getItem(kept) ?? location.origin;
 
-/** The address without a path. @returns {URL | undefined} undefined: what was typed is no website's address */
+/**
+ * Returns the base URL to print, without a path.
+ * @returns {URL | undefined} undefined if the input is not a valid web address
+ */
 export function printedAddress() {
   try {
     const url = new URL(typed());
@@ -37,7 +40,10 @@ function warning() {
     : thisNetwork.some((each) => each.test(host)) ? 'codes-network' : undefined;
 }
 
-/** The field for the address, and what is wrong with it. @param {() => void} changed */
+/**
+ * Renders the input field for the base URL, with a warning if the URL is unsuitable.
+ * @param {() => void} changed
+ */
 export function addressField(changed) {
   const flaw = warning();
   const take = (/** @type {Event} */ event) => {
@@ -51,6 +57,6 @@ export function addressField(changed) {
     ${flaw ? html`<p id="address-flaw" class="alert address" role="alert">${say(flaw)}</p>` : nothing}`;
 }
 
-/** The warning that is printed on each slip, so that nobody hands out useless ones. */
+/** Renders a warning on each slip if the URL only works on this computer, so that staff don't hand the slip out. */
 export const slipWarning = () => (warning() === 'codes-local'
   ? html`<small class="trial">${say('codes-trial')}</small>` : nothing);

@@ -1,4 +1,4 @@
-/** Shows the areas of a branch as cards. The number of free seats can be read from far away. */
+/** Shows the areas of a branch as cards, with the number of free seats large enough to read from a distance. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { floorName } from '../library.js';
@@ -11,14 +11,14 @@ import { nextFree, summary } from './free.js';
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('./hours.js').Hours} Hours */
 
-/** @typedef {(area: string) => string} Address of an area's plan */
+/** @typedef {(area: string) => string} Address returns the URL of an area's plan */
 
-/** @typedef {{now: Date, known: Date}} Times with the moment to which the figures belong */
+/** @typedef {{now: Date, known: Date}} Times `known` is the time to which the seat counts refer */
 
-/** More cards at once would be too small. */
+/** The maximum number of cards on the screen. More would be too small to read. */
 const cardsMax = 9;
 
-/** If there are more areas, each group of cards is shown for this time. */
+/** How long each group of cards is shown if the areas don't fit on one screen. */
 const turnMillis = 15_000;
 
 const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing']);

@@ -1,4 +1,4 @@
-/** Prints a sheet with a code for each desk. Scanning the code opens the page of the seat. */
+/** Prints a sheet with a QR code for each desk. Scanning a code opens that seat's page. */
 
 import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';

@@ -1,14 +1,14 @@
-/** Counts the free seats for a screen, and finds out when the next one is free. */
+/** Counts the free seats for a hall screen, and computes when the next seat becomes free. */
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 
 import { isClosed } from '../standing.js';
 import { time } from '../times.js';
 
-/** A seat that somebody else has within this time is of no use to people who come from the hall. */
+/** A seat does not count as free if a reservation starts within this time. */
 const usefulMillis = 15 * 60_000;
 
-/** An area has only few free seats if at most one in ten is free. */
+/** An area is shown as nearly full if at most this fraction of its seats is free. */
 const fewShare = 0.1;
 
 /** @param {Seat} seat @param {Date} now */
@@ -19,11 +19,10 @@ const inTheWay = (seat, from) => (seat.taken ?? []).find((each) =>
   time(each.start_time).getTime() < from + usefulMillis && time(each.end_time).getTime() > from);
 
 /**
- * Returns when the first of the seats is free.
- *
+ * Returns the earliest time at which one of the seats is free.
  * @param {Seat[]} seats
  * @param {Date} now
- * @returns {Date | undefined} undefined: nobody knows
+ * @returns {Date | undefined} undefined if there is no open seat
  */
 export function nextFree(seats, now) {
   const moments = seats.filter((seat) => !isClosed(seat)).map((seat) => {

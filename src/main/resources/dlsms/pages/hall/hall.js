@@ -1,4 +1,4 @@
-/** The page for public places: a screen that shows free seats, or a kiosk at which people check in. */
+/** Entry point for public displays: a screen that shows free seats, or a check-in kiosk. */
 
 import { say } from '../words.js';
 

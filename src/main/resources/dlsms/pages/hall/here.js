@@ -1,6 +1,6 @@
 /**
- * The screen that shows the changing code with which people prove that they are there. It measures time only with
- * `performance.now`, because the clock of such a device is often wrong.
+ * The screen that shows the rotating presence code. It measures time only with `performance.now`, because the clock of
+ * such a device is often wrong.
  */
 
 import { ask, Problem } from '../api.js';
@@ -15,12 +15,12 @@ import { renew } from './version.js';
 const keptKey = 'dlsms.screen-key';
 const stepMillis = 30_000;
 
-/** The screen asks at least this often, so that the free seats are fresh. */
+/** The maximum polling interval, which keeps the number of free seats current. */
 const askMillisMax = 10_000;
 const againMillis = 3_000;
 const pictureMillisMax = 3_000;
 
-/** A code stays this long after its change while the next one is on its way. */
+/** How long an outdated code stays on the screen while the next one is loading. */
 const graceMillis = 5_000;
 
 /** The screen warns for two weeks before its key expires. */
@@ -34,28 +34,28 @@ const state = {
   isLost: false,
   /** @type {ScreenCode | undefined} */
   code: undefined,
-  /** The QR code as a data URL. If it is empty, the digits must do. */
+  /** The QR code as a data URL, or empty if only the digits can be shown. */
   picture: '',
   /** The value of `performance.now` at which the code changes. */
   changeAt: 0,
   /** @type {FreePlace[]} */
   branches: [],
   areCountsFresh: false,
-  /** Only the latest round of requests counts. */
+  /** Counts the refreshes, so that responses to earlier ones can be ignored. */
   round: 0,
 };
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let next;
 
-/** @param {string} text a key, or an address with one */
+/** @param {string} text a screen key, or a URL that contains one */
 function useKey(text) {
   state.key = text.replace(/^.*#key=/, '').trim();
   Object.assign(state, { isInvalid: false, isLost: false, code: undefined });
   localStorage.setItem(keptKey, state.key);
 }
 
-/** Takes the key out of the address, where everybody who passes could read it. */
+/** Starts the screen. Removes the key from the URL, where passers-by could read it. */
 function begin() {
   const given = new URLSearchParams(location.hash.slice(1)).get('key');
   if (given) {
@@ -104,7 +104,10 @@ async function fetchCode() {
   }
 }
 
-/** The picture is loaded before it is shown, so that it changes together with the digits. @param {string} code */
+/**
+ * Fetches the QR code image in advance, so that it changes together with the digits.
+ * @param {string} code
+ */
 async function fetchPicture(code) {
   const stop = new AbortController();
   setTimeout(() => stop.abort(), pictureMillisMax);
@@ -195,7 +198,7 @@ const keyForm = () => html`
 addEventListener('hashchange', begin);
 addEventListener('online', refresh);
 document.addEventListener('visibilitychange', () => {
-  // The measured time stands still while a device sleeps, so the code may be older than it seems.
+  // Discard the code: `performance.now` stops while a device sleeps, so the code may be older than it seems.
   state.code = undefined;
   refresh();
 });

@@ -1,7 +1,4 @@
-/**
- * The opening hours of a branch and its areas. They are loaded for a week, so that a night without a network does no
- * harm.
- */
+/** The opening hours of a branch and its areas. A week is loaded in advance, so that a night offline does no harm. */
 
 import { time, useZone } from '../times.js';
 import { read } from './account.js';
@@ -15,7 +12,10 @@ export class Hours {
   /** @param {string} branch */
   constructor(branch) {
     this.branch = branch;
-    /** @type {Map<string, {start: number, end: number}[]>} by area; empty: the branch */
+    /**
+     * The opening periods by area. The empty key is the branch itself.
+     * @type {Map<string, {start: number, end: number}[]>}
+     */
     this.periods = new Map();
   }
 
@@ -29,22 +29,30 @@ export class Hours {
     }
   }
 
-  /** @param {string} area @param {Date} now @returns {Date | undefined} when it closes; undefined: it is closed */
+  /**
+   * @param {string} area
+   * @param {Date} now
+   * @returns {Date | undefined} the next closing time, or undefined if the area is closed
+   */
   closes(area, now) {
     const open = this.of(area).find((each) => each.start <= now.getTime() && now.getTime() < each.end);
     return open && new Date(open.end);
   }
 
-  /** @param {string} area @param {Date} now @returns {Date | undefined} undefined: not in the next days */
+  /**
+   * @param {string} area
+   * @param {Date} now
+   * @returns {Date | undefined} the next opening time, or undefined if there is none in the loaded days
+   */
   opens(area, now) {
     const next = this.of(area).find((each) => each.start > now.getTime());
     return next && new Date(next.start);
   }
 
   /**
-   * Whether the end is so far ahead that it is only the end of the known hours.
-   *
-   * @param {Date} closes @param {Date} now
+   * Whether a closing time is so far ahead that it only marks the end of the loaded hours.
+   * @param {Date} closes
+   * @param {Date} now
    */
   isEndless(closes, now) {
     return closes.getTime() - now.getTime() > (daysAhead - 2) * 24 * hourMillis;
@@ -56,7 +64,10 @@ export class Hours {
   }
 }
 
-/** Joins open periods without a gap between them, such as days that are open all night. @param {OpenDay[]} days */
+/**
+ * Merges adjacent opening periods, such as those of days that are open all night.
+ * @param {OpenDay[]} days
+ */
 export function periods(days) {
   /** @type {{start: number, end: number}[]} */
   const joined = [];

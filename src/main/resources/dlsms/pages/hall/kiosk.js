@@ -1,6 +1,6 @@
 /**
- * A form in a public place at which people check in, take a free seat or end their stay. They sign in for a moment: the
- * token is only in the page's memory, and everything is forgotten when nobody touches the page for 15 seconds.
+ * A public kiosk at which users check in, take a free seat or check out. Sign-in is temporary: the token is kept only
+ * in memory, and everything is cleared after 15 seconds without input.
  */
 
 import { ask, Problem } from '../api.js';
@@ -15,17 +15,22 @@ const idleSecondsMax = 15;
 const warnSeconds = 5;
 const renewMillis = 600_000;
 
-/** The language of the device, not of the last person who chose one. */
+/** Storage key for the kiosk's default language, which is restored after each user. */
 const ownLanguage = 'dlsms.kiosk-language';
 
-/** The page's address, for the way back from the university's account service. */
+/** Storage key for the kiosk's query string, which is restored after a sign-in at the university. */
 const ownAddress = 'dlsms.kiosk-address';
 
-/** Browsers offer to save the content of password fields, which must not happen in a public place. */
+/**
+ * Whether CSS can mask a text field. The kiosk avoids password fields, because browsers offer to save their content.
+ */
 const hidesText = CSS.supports('-webkit-text-security', 'disc');
 
 export class Kiosk {
-  /** @param {HTMLElement} root @param {string} branch its id; empty: the first one */
+  /**
+   * @param {HTMLElement} root
+   * @param {string} branch the branch id, or empty for the first branch
+   */
   constructor(root, branch) {
     this.root = root;
     this.branch = branch;
@@ -59,18 +64,18 @@ export class Kiosk {
     if (told.has('signed-in')) {
       await this.attempt(() => new Visit(undefined, this.branch).look());
     } else {
-      // Staff may have signed in here to set up the kiosk, and students must not find their session.
+      // End any session that staff left behind when they set up the kiosk, so that students can't use it.
       await this.signOut();
     }
   }
 
-  /** Ends the browser's session, such as that of somebody who came back from the university's account service. */
+  /** Ends the browser's cookie session, such as one from a sign-in at the university. */
   async signOut() {
     try {
       await ask('/v1/sessions/current', { verb: 'DELETE' });
       this.hasCookie = false;
     } catch {
-      // Signing out is tried again when the page is idle.
+      // Sign-out is retried when the kiosk is idle.
     }
   }
 
@@ -90,7 +95,7 @@ export class Kiosk {
     }
   }
 
-  /** Removes everything that belongs to the last person. */
+  /** Resets the kiosk and clears all data of the previous user. */
   startAgain() {
     this.touchedAt = Date.now();
     this.visit = undefined;
@@ -100,7 +105,7 @@ export class Kiosk {
     this.notice = '';
     this.isBusy = false;
     if (!this.isUntouched()) {
-      render(nothing, this.root); // removes the fields together with what was typed
+      render(nothing, this.root); // discards the fields and their input
       this.show();
     }
     this.focus();
@@ -110,7 +115,7 @@ export class Kiosk {
     }
   }
 
-  /** Puts the cursor into the first field, because scanners type where it is. */
+  /** Focuses the first field, because card scanners type into the focused field. */
   focus() {
     this.root.querySelector('input')?.focus();
   }
@@ -166,7 +171,7 @@ export class Kiosk {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.target);
     const missing = [...form.querySelectorAll('input')].find((each) => !each.value.trim());
-    if (missing) { // scanners press Enter after a number, which submits the form
+    if (missing) { // scanners send Enter after the number, which submits the form early
       missing.focus();
       return;
     }
@@ -180,8 +185,7 @@ export class Kiosk {
   }
 
   /**
-   * Runs work that may be refused. Once the person has left, neither they nor the next person see its result.
-   *
+   * Runs an action and shows any refusal. If the kiosk has been reset meanwhile, the result is discarded.
    * @param {() => Promise<Visit>} work
    */
   async attempt(work) {
@@ -206,7 +210,7 @@ export class Kiosk {
     } finally {
       if (!isGone()) {
         this.isBusy = false;
-        this.touchedAt = Date.now(); // waiting for an answer does not count as idle
+        this.touchedAt = Date.now(); // waiting for a response is not idle time
         this.show();
         if (this.visit?.asked) {
           this.focus();

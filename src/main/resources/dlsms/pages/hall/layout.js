@@ -8,17 +8,17 @@ import { nearest, place } from '../room.js';
 /** @typedef {Point & Size & {kind?: string, text?: string, isTurned?: boolean}} Shape */
 /** @typedef {Size & {places: (Point & {seat: Schemas['Seat']})[], shapes: Shape[]}} Layout */
 
-/** The size of a seat with the space around it, in units of the picture. Browsers draw no tiny letters. */
+/** The size of a seat including its spacing, in SVG units. It is large because browsers don't render tiny fonts. */
 export const apart = 100;
 
 /** The space around a plan, so that the lines of its walls are not cut off. */
 const margin = 6;
 
-/** The plan's editor draws seats between these sizes, in the units of the API. */
+/** The range of seat sizes that the plan editor uses, in API units. */
 const cellMin = 40;
 const cellMax = 400;
 
-/** A plan is turned by a quarter only if it becomes this much larger. */
+/** A plan is rotated by 90 degrees only if that enlarges it by at least this factor. */
 const turnGain = 1.3;
 
 /**
@@ -26,12 +26,12 @@ const turnGain = 1.3;
  * @param {Schemas['PlanShape'][]} shapes
  * @param {Size} screen
  * @param {boolean} mayTurn
- * @returns {Layout & {isBeside: boolean}} with whether the figures stand beside the plan or above it
+ * @returns {Layout & {isBeside: boolean}} `isBeside` is true if the seat count goes beside the plan instead of above it
  */
 export function arrange(seats, shapes, screen, mayTurn) {
   const sorted = [...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0));
   const drawn = sorted.length && sorted.every((seat) => seat.position) ? asDrawn(sorted, shapes) : undefined;
-  // These shares of the screen are what hall.css leaves for the plan.
+  // The fractions of the screen that hall.css leaves for the plan.
   const above = { width: screen.width * 0.96, height: screen.height - 0.27 * Math.min(screen.width, screen.height) };
   const beside = { width: screen.width * 0.73, height: screen.height * 0.94 };
   const choices = (screen.width > screen.height ? [above, beside] : [above]).flatMap((room) =>
@@ -43,7 +43,12 @@ export function arrange(seats, shapes, screen, mayTurn) {
 /** @param {Size} room @param {Size} plan */
 const scaleIn = (room, plan) => Math.min(room.width / plan.width, room.height / plan.height);
 
-/** Seats without positions stand in rows. @param {Schemas['Seat'][]} seats @param {Size} room @returns {Layout} */
+/**
+ * Lays out seats without positions in rows.
+ * @param {Schemas['Seat'][]} seats
+ * @param {Size} room
+ * @returns {Layout}
+ */
 function inRows(seats, room) {
   const sizeWith = (/** @type {number} */ columns) =>
     ({ width: apart * columns, height: apart * Math.max(1, Math.ceil(seats.length / columns)) });
@@ -74,7 +79,11 @@ function asDrawn(seats, given) {
   };
 }
 
-/** Seats grow until they touch each other, a table or a wall. @param {Point[]} points @param {Shape[]} shapes */
+/**
+ * Returns the largest size at which seats don't overlap each other, a table or a wall.
+ * @param {Point[]} points
+ * @param {Shape[]} shapes
+ */
 function seatSize(points, shapes) {
   let free = Infinity;
   for (const { x, y, width, height } of shapes) {
@@ -86,7 +95,11 @@ function seatSize(points, shapes) {
   return size === Infinity ? cellMax : Math.max(size, cellMin);
 }
 
-/** Turns a plan clockwise by a quarter. It is never mirrored. @param {Layout} plan @returns {Layout} */
+/**
+ * Rotates a plan 90 degrees clockwise, without mirroring it.
+ * @param {Layout} plan
+ * @returns {Layout}
+ */
 const turned = ({ width, height, places, shapes }) => ({
   width: height,
   height: width,

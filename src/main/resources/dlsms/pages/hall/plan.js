@@ -1,7 +1,4 @@
-/**
- * Draws the plan of an area as one picture that fills the screen. A free seat has a frame, and a taken one has a bar
- * across.
- */
+/** Renders an area's plan as a full-screen SVG. Free seats have a frame, and taken seats have a bar. */
 
 import { html, nothing, svg } from '../lib/lit-html.js';
 import { nameOf } from '../standing.js';
@@ -14,14 +11,14 @@ import { apart } from './layout.js';
 
 const edge = 7;
 
-/** A letter is about this wide, as a share of its height. Chinese ones are as wide as high. */
+/** The approximate width of a character relative to its height. Chinese characters are square. */
 const letterShare = 0.68;
 
-/** The width that the name of a seat may have, and the largest height of its letters. */
+/** The maximum width and the maximum font size of a seat's name. */
 const nameWidth = 68;
 const letterMax = 36;
 
-/** A longer name with several words has two lines. */
+/** A seat name that is longer than this and contains a space is split into two lines. */
 const lineCharsMax = 6;
 
 /** @param {Layout} layout @param {Date} now @param {boolean} isOpen */
@@ -48,10 +45,10 @@ const outline = ({ kind, x, y, width, height }) => (kind === 'LABEL' ? nothing :
     width=${Math.max(width, 1)} height=${Math.max(height, 1)}></rect>`);
 
 /**
- * The name of a room stands at its top, because there are seats in its middle. In a plan that was turned, the text is
- * turned with its shape, so that it still has room.
- *
- * @param {import('./layout.js').Shape} shape @param {number} letters their largest height
+ * Renders a shape's caption. A room's name goes at the top, because seats occupy the middle. In a rotated plan, the
+ * text is rotated with its shape so that it still fits.
+ * @param {import('./layout.js').Shape} shape
+ * @param {number} letters the maximum font size
  */
 function caption({ kind, x, y, width, height, text, isTurned }, letters) {
   if (!text) {
@@ -65,10 +62,18 @@ function caption({ kind, x, y, width, height, text, isTurned }, letters) {
     x=${isRoom ? size / 2 : along / 2} y=${isRoom ? size : across / 2}>${text}</text>`;
 }
 
-/** The estimated width of a text, in heights of its letters. @param {string} text */
+/**
+ * Estimates the width of a text in em units.
+ * @param {string} text
+ */
 const ems = (text) => [...text].reduce((sum, letter) => sum + (letter > '\u2e7f' ? 1 : letterShare), 0);
 
-/** @param {Seat} seat @param {number} x @param {number} y of its centre @param {boolean} free */
+/**
+ * @param {Seat} seat
+ * @param {number} x the centre's x coordinate
+ * @param {number} y the centre's y coordinate
+ * @param {boolean} free
+ */
 function drawn(seat, x, y, free) {
   const name = nameOf(seat);
   const gap = name.length > lineCharsMax ? name.lastIndexOf(' ') : -1;

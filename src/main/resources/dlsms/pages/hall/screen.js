@@ -1,4 +1,4 @@
-/** Shows free seats on a screen in the hall. Once set up, it runs for weeks without being touched. */
+/** Shows free seats on a screen in the hall. Once set up, it runs unattended for weeks. */
 
 import { Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
@@ -72,7 +72,7 @@ export class Screen {
     this.seats = new ScreenSeats(id, () => this.show());
   }
 
-  /** Loads the areas and opening hours again, because both may have changed. */
+  /** Reloads the areas and opening hours. */
   async findAreas() {
     this.lookedAt = Date.now();
     this.branches = (await read('/v1/branches')).branches;
@@ -86,7 +86,7 @@ export class Screen {
     const hasMoved = this.wanted.has('area') && this.seats?.layout !== this.layout;
     this.layout = this.seats?.layout;
     if (this.seats && (hasMoved || Date.now() - (this.lookedAt ?? 0) > lookMillis)) {
-      this.findAreas().catch(() => {}); // the known hours are valid for days
+      this.findAreas().catch(() => {}); // the loaded hours stay valid for days
     }
     this.show();
   }
@@ -148,7 +148,7 @@ export class Screen {
     const area = this.areas.find((each) => each.id === this.wanted.get('area'));
     const layout = area && arrange(seats.filter((each) => each.area === area.id), area.plan?.shapes ?? [],
       { width: innerWidth, height: innerHeight }, !this.wanted.has('upright'));
-    // Without a connection the figures stay as they were. Else seats would seem to fall free as reservations end.
+    // Freeze the seat counts while offline. Otherwise seats would appear to become free as reservations end.
     const isStale = this.isStale();
     const known = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
     const since = { time: withDay(known, now) };
@@ -167,7 +167,7 @@ export class Screen {
         : hours.closes('', now) ? say('hall-hint') : ''}</p><p>${this.opening(now)}</p></footer>`;
   }
 
-  /** Links to all branches. They are hidden once a branch has been chosen. */
+  /** Renders links to all branches. They are hidden once a branch has been chosen. */
   choice() {
     return html`<nav aria-label=${say('hall-choose')}>${this.branches.map((each) => html`
       <a href=${this.address(each)} aria-current=${each === this.branch ? 'true' : nothing}>${each.name}</a>`)}</nav>`;
@@ -194,5 +194,9 @@ export class Screen {
   }
 }
 
-/** The time, with its day unless that is today. @param {Date} moment @param {Date} now */
+/**
+ * Formats a time, adding the date unless it is today.
+ * @param {Date} moment
+ * @param {Date} now
+ */
 const withDay = (moment, now) => `${date(moment) === date(now) ? '' : `${shortDay(moment)} `}${clock(moment)}`;

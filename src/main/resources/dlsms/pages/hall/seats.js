@@ -1,4 +1,4 @@
-/** Watches the seats of a branch for a screen that nobody looks after. It reconnects by itself after every failure. */
+/** Watches the seats of a branch for an unattended screen, and reconnects after every failure. */
 
 import { LiveSeats } from '../live.js';
 import { forget, token } from './account.js';
@@ -10,7 +10,7 @@ const pauseMillisMax = 30_000;
 /** The server sends something every 15 seconds, so a longer silence means that the connection is lost. */
 const silenceMillisMax = 40_000;
 
-// The browser's own EventSource can't send a token, and would use the session of whoever is signed in.
+// Streams seats with `fetch`, because EventSource can't send a token and would use the signed-in user's session.
 export class ScreenSeats extends LiveSeats {
   pause() {
     this.stopper?.abort();
@@ -39,8 +39,8 @@ export class ScreenSeats extends LiveSeats {
 
   /**
    * Reads the stream until it ends.
-   *
-   * @param {AbortSignal} stop @param {() => void} heard is called after each sign of life
+   * @param {AbortSignal} stop
+   * @param {() => void} heard is called whenever data arrives
    */
   async watch(stop, heard) {
     const over = new AbortController();
@@ -48,8 +48,8 @@ export class ScreenSeats extends LiveSeats {
     stop.addEventListener('abort', end);
     let timer = setTimeout(end, silenceMillisMax);
     try {
-      // Each stream begins with all seats and lasts half an hour at most. This corrects what has changed only because
-      // time has passed.
+      // Each stream starts with a full list of seats and lasts at most half an hour. That refreshes any state that has
+      // changed only through the passing of time.
       const response = await fetch(`/v1/branches/${encodeURIComponent(this.branch)}/live`, {
         headers: { Authorization: `Bearer ${await token()}` }, credentials: 'omit', signal: over.signal,
       });
@@ -76,7 +76,10 @@ export class ScreenSeats extends LiveSeats {
     }
   }
 
-  /** @param {string} text @returns {string} the rest, which is not a complete event yet */
+  /**
+   * @param {string} text
+   * @returns {string} the trailing text of an incomplete event
+   */
   takeEvents(text) {
     const events = text.split('\n\n');
     const rest = events.pop() ?? '';
@@ -89,7 +92,10 @@ export class ScreenSeats extends LiveSeats {
     return rest;
   }
 
-  /** The time since the last sign of life. @returns {number} in milliseconds */
+  /**
+   * Returns the time since data was last received.
+   * @returns {number} in milliseconds
+   */
   silentMillis() {
     return Date.now() - (this.heardAt ?? 0);
   }

@@ -1,4 +1,4 @@
-/** Shows what somebody who is signed in at the kiosk can do now. Their name is never shown. */
+/** Shows the actions available to the user who is signed in at the kiosk. The user's name is never shown. */
 
 import { ask, Problem } from '../api.js';
 import { digitsForm } from '../digits.js';
@@ -17,13 +17,15 @@ import { periods } from './hours.js';
 const hourMillis = 3_600_000;
 const minuteMillis = 60_000;
 
-/** People can sit down for these numbers of hours, if the seat is free and the library open for that long. */
+/**
+ * The durations offered for taking a seat, in hours. A stay ends earlier if the seat is reserved or the branch closes.
+ */
 const lengths = [1, 2, 3];
 
 /**
- * Returns the end of a stay. It is a quarter of an hour on the clock where the rules allow that.
- *
- * @param {number} now @param {number} millis the desired length
+ * Returns the end time of a stay, rounded to a quarter of an hour if the rules allow that.
+ * @param {number} now
+ * @param {number} millis the desired length
  * @param {Partial<import('dlsms/api').components['schemas']['BookingRules']>} rules
  */
 function roundEnd(now, millis, rules) {
@@ -38,7 +40,10 @@ function roundEnd(now, millis, rules) {
 const methods = /** @type {const} */ ({ CHECK_IN: 'checkIn', END: 'end' });
 
 export class Visit {
-  /** @param {string | undefined} token undefined: the browser's own session is used @param {string} branch */
+  /**
+   * @param {string | undefined} token the session token, or undefined to use the browser's session
+   * @param {string} branch
+   */
   constructor(token, branch) {
     this.token = token;
     this.branch = branch;
@@ -47,13 +52,19 @@ export class Visit {
     /** @type {Seat[]} */
     this.free = [];
     this.area = '';
-    /** @type {Map<string, string>} of the areas, by id */
+    /**
+     * The area names by id.
+     * @type {Map<string, string>}
+     */
     this.names = new Map();
     this.hours = 2;
     /** @type {{start: number, end: number}[]} */
     this.open = [];
     this.done = '';
-    /** @type {((code?: string) => Promise<Visit>) | undefined} the action that waits for the digits of a screen */
+    /**
+     * The action that is waiting for the user to enter a presence code.
+     * @type {((code?: string) => Promise<Visit>) | undefined}
+     */
     this.asked = undefined;
   }
 
@@ -63,8 +74,8 @@ export class Visit {
   }
 
   /**
-   * Loads the current state. All of it changes at once, because the page may be drawn meanwhile.
-   *
+   * Loads the user's reservations and the free seats. The fields are updated together at the end, because the page may
+   * render during loading.
    * @param {string} [done]
    */
   async look(done = '') {
@@ -157,9 +168,9 @@ export class Visit {
   }
 
   /**
-   * Runs an action, and asks for the digits of a screen if the library wants them.
-   *
-   * @param {(code?: string) => Promise<Visit>} work @param {string} [digits]
+   * Runs an action, and prompts for the presence code if the server requires one.
+   * @param {(code?: string) => Promise<Visit>} work
+   * @param {string} [digits]
    */
   async proven(work, digits) {
     try {
@@ -191,9 +202,9 @@ export class Visit {
   }
 
   /**
-   * Sends a change. After a refusal, the state is loaded again, because somebody else has often changed it.
-   *
-   * @param {string} path @param {object} body
+   * Sends a write. After a refusal, reloads the state, because the usual cause is a change by another user.
+   * @param {string} path
+   * @param {object} body
    */
   async change(path, body) {
     try {

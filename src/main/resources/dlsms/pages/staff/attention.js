@@ -1,6 +1,6 @@
 /**
- * Keeps track of what needs staff on every page: reservations that wait for approval, screens that are off, public
- * numbers that must be entered, and overdue keys.
+ * Tracks the items that need staff attention on every page: pending approvals, offline screens, public numbers that
+ * must be entered, and overdue keys.
  */
 
 import { html, nothing } from '../lib/lit-html.js';
@@ -25,7 +25,7 @@ const none = { branch: '', needsApproval: false, screensOff: [] };
 
 let known = none;
 
-/** Requests are numbered, so that a late answer doesn't replace a newer one. */
+/** Requests are numbered, so that a late response doesn't overwrite a newer one. */
 const numbers = { asked: 0, answered: 0 };
 
 export const attention = () => (known.branch === desk.branch ? known : none);
@@ -52,10 +52,10 @@ export async function loadAttention() {
   }
 }
 
-/** More overdue keys than this are not counted, because each comes with its whole loan. */
+/** Overdue keys are counted only up to this number, because the response includes the whole loan for each. */
 const overdueMax = 20;
 
-/** What long loans need. It is loaded apart, because a node of an earlier version knows no loans. */
+/** The loan items that need attention. They are loaded separately, because older nodes don't support loans. */
 const lending = { branch: '', asked: 0, awaited: /** @type {Schemas['Allocation'][]} */ ([]), overdue: 0 };
 
 async function loadLending() {

@@ -1,4 +1,4 @@
-/** The state that all pages of the staff share, and the functions that load data and run actions. */
+/** The state shared by all staff pages, and the functions that load data and run actions. */
 
 import { ask, Problem } from '../api.js';
 import { LiveSeats } from '../live.js';
@@ -16,25 +16,25 @@ import { closeDialog } from './dialog.js';
 
 /**
  * @typedef {object} Page one entry of the menu
- * @property {() => void} [enter] when it is opened, and when another branch is chosen
+ * @property {() => void} [enter] called when the page is opened, and when another branch is chosen
  * @property {() => void} [seatsChanged]
  * @property {() => Drawn} view
- * @property {() => void} [drawn] after each drawing
+ * @property {() => void} [drawn] called after each render
  */
 
 const lastBranch = 'dlsms.branch';
 
-/** Faster actions show no sign of waiting. */
+/** The busy indicator appears only if an action takes longer than this. */
 const patienceMillis = 200;
 
 const saidMillis = 8_000;
 
-/** Screen readers need a moment to find the page again after a dialog. They would miss what it says earlier. */
+/** The delay before announcing a message after a dialog closes. Screen readers would miss an earlier announcement. */
 const returnMillis = 150;
 
 export const desk = {
   isKnown: false,
-  /** The library has not answered for a while. */
+  /** Whether the server has not responded for a while. */
   isSlow: false,
   /** @type {User | undefined} */
   user: undefined,
@@ -48,12 +48,12 @@ export const desk = {
   /** The number of people on the waitlist. */
   waiting: 0,
   isBusy: false,
-  /** Sentences about what went wrong, and about what was done. */
+  /** The error message and the confirmation message to show. */
   problem: '',
   said: '',
-  /** A dialog was closed a moment ago. */
+  /** Whether a dialog has just been closed. */
   isReturning: false,
-  /** The API's name for the reason of the last refusal. */
+  /** The API reason code of the last refusal. */
   refusal: '',
   /** @type {(() => Drawn) | undefined} */
   dialog: undefined,
@@ -72,9 +72,8 @@ export const show = () => draw();
 
 /**
  * Loads all pages of a list.
- *
- * @param {string} path with a question mark
- * @param {string} name the name of the list in the answer
+ * @param {string} path must contain a question mark
+ * @param {string} name the name of the list in the response
  * @returns {Promise<any[]>}
  */
 export async function all(path, name) {
@@ -99,16 +98,18 @@ const againMillis = 3_000;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let again;
 
-/** The requests of pages that are not answered yet. @type {Set<Promise<void>>} */
+/**
+ * The pending requests that load page data.
+ * @type {Set<Promise<void>>}
+ */
 const underWay = new Set();
 
-/** Waits until these requests are answered, so that none of them is refused because the session has just ended. */
+/** Waits for the pending page requests, so that signing out does not make them fail. */
 export const looked = () => Promise.allSettled(underWay);
 
 /**
- * Loads data for the page. Nobody pressed a button for it, so no action has to wait. If the library does not answer,
- * the request is repeated as long as the page is shown.
- *
+ * Loads page data in the background, without blocking actions. After a transient failure, retries for as long as the
+ * page is open.
  * @param {() => Promise<void>} work
  */
 export async function look(work) {
@@ -118,7 +119,7 @@ export async function look(work) {
   try {
     await answered;
     if (desk.problem === unseen) {
-      desk.problem = ''; // the server answers again
+      desk.problem = ''; // the server is responding again
     }
   } catch (error) {
     refused(error);
@@ -134,8 +135,7 @@ export async function look(work) {
 }
 
 /**
- * Loads data that only adds a hint to the page. A failure is not shown, because the caller asks again soon.
- *
+ * Loads optional data, such as a hint. Failures are not shown, because the caller polls again soon.
  * @param {() => Promise<void>} work
  */
 export async function glance(work) {
@@ -157,11 +157,10 @@ export async function glance(work) {
 let current = { done: Promise.resolve(), pressed: /** @type {Element | null} */ (null) };
 
 /**
- * Runs an action that may be refused, and shows why it was. Only one runs at a time: a second press of the same button
- * is ignored, and another button waits for the first.
- *
+ * Runs an action and shows any refusal. Only one action runs at a time: a second press of the same button is ignored,
+ * and a press of another button is queued.
  * @param {() => Promise<void>} work
- * @param {string} [said] what to say when it is done
+ * @param {string} [said] the confirmation message
  */
 export async function attempt(work, said = '') {
   const pressed = document.activeElement;
@@ -193,7 +192,10 @@ export async function attempt(work, said = '') {
   }
 }
 
-/** Removes the message about a finished action after a while. @param {string} said */
+/**
+ * Clears a confirmation message after a delay.
+ * @param {string} said
+ */
 function forget(said) {
   if (said) {
     setTimeout(() => {
@@ -219,21 +221,21 @@ export function refused(error) {
 
 // Dialogs ------------------------------------------------------------------------------------------------------------
 
-/** @param {() => Drawn} view is drawn anew whenever anything changes */
+/** @param {() => Drawn} view is called on every render */
 export function open(view) {
   desk.problem = '';
   desk.refusal = '';
   desk.said = '';
   desk.dialog = view;
   show();
-  // The focus goes to the first field, not to the button that closes the dialog.
+  // Focus the first field instead of the close button.
   const first = document.querySelector('dialog [autofocus]')
     ?? document.querySelector('dialog :is(input, select, footer button)');
   /** @type {HTMLElement | null} */ (first)?.focus();
 }
 
 export function close() {
-  // The dialog is closed before it is removed, so that the browser returns the focus to where it came from.
+  // Close the dialog before removing it, so that the browser restores the previous focus.
   closeDialog(document.querySelector('dialog'));
   desk.dialog = undefined;
   desk.problem = '';
@@ -241,7 +243,7 @@ export function close() {
   setTimeout(() => { desk.isReturning = false; show(); }, returnMillis);
   show();
   if (document.activeElement === document.body) {
-    // If the element that had the focus is gone, people who use the keyboard continue at the beginning of the page.
+    // If the previously focused element is gone, move the focus to the start of the page's content.
     document.getElementById('content')?.focus({ preventScroll: true });
   }
 }
@@ -251,7 +253,10 @@ export function close() {
 /** @param {User | undefined} user */
 export const isStaff = (user) => user?.role === 'STAFF' || Boolean(user?.staff_branches?.length);
 
-/** Whether the user looks after the servers. Such users see nothing of the library. @param {User | undefined} user */
+/**
+ * Whether the user is an operator. Operators manage the cluster and can't see library data.
+ * @param {User | undefined} user
+ */
 export const isOperator = (user) => user?.role === 'OPERATOR';
 
 /** @param {User | undefined} user */
@@ -263,7 +268,7 @@ export async function enter(user) {
     const last = desk.branches.find((each) => each.id === localStorage.getItem(lastBranch));
     await choose(last?.id ?? desk.branches[0]?.id ?? '');
   } else {
-    desk.page = undefined; // the page was opened before anybody signed in, and has loaded nothing
+    desk.page = undefined; // the page was opened before sign-in and has no data
   }
 }
 
@@ -286,7 +291,7 @@ export async function refreshAreas() {
   desk.areas = desk.branch ? (await ask(`${path(desk.branch)}/areas`)).areas : [];
 }
 
-/** @param {string} branch its id; empty: there is none yet */
+/** @param {string} branch the branch id, or empty if no branch exists yet */
 export async function choose(branch) {
   desk.live?.close();
   desk.live = undefined;
@@ -317,7 +322,11 @@ export const areaName = (id) => desk.areas.find((each) => each.id === id)?.name 
 
 export const branchName = () => desk.branches.find((each) => each.id === desk.branch)?.name || desk.branch;
 
-/** The seats of the branch or of an area, in the order of their names. @param {string} [area] @returns {Seat[]} */
+/**
+ * Returns the seats of the branch or of one area, sorted by name.
+ * @param {string} [area]
+ * @returns {Seat[]}
+ */
 export const seats = (area) => [...(desk.live?.seats.values() ?? [])]
   .filter((seat) => area === undefined || seat.area === area)
   .sort((one, other) => byName(seatName(one), seatName(other)));

@@ -1,6 +1,6 @@
 /**
- * Dialogs, also for browsers without the element `dialog`: Firefox before 98 and Safari before 15.4. There, a dialog
- * lies above the page, keeps the focus and closes with the Escape key.
+ * Opens and closes dialogs, with a fallback for browsers without the `dialog` element (Firefox before 98, Safari before
+ * 15.4). The fallback overlays the page, traps the focus and closes on Escape.
  */
 
 /** @type {HTMLElement | null} */
@@ -32,7 +32,10 @@ export function openDialog(dialog) {
   });
 }
 
-/** Closes a dialog, and returns the focus to where it came from. @param {HTMLDialogElement | null} dialog */
+/**
+ * Closes a dialog and restores the previous focus.
+ * @param {HTMLDialogElement | null} dialog
+ */
 export function closeDialog(dialog) {
   if (dialog && 'close' in dialog) {
     dialog.close();

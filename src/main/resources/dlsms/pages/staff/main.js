@@ -1,4 +1,4 @@
-/** The staff's application: signing in, the menu, and the page that is chosen in it. */
+/** Entry point of the staff pages: sign-in, the menu and the selected page. */
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../api.js';
@@ -20,21 +20,20 @@ import { today } from './reservations/today.js';
 
 /** @typedef {import('./desk.js').Page} Page */
 
-/** After this time without an answer, the page says that the library is slow. */
+/** After this time without a response, the page reports that the server is slow. */
 const patienceMillis = 1_500;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
 /**
- * An entry of the menu. Its page is loaded when it is opened first.
- *
+ * A menu entry. Its page is loaded when it is first opened.
  * @typedef {object} Entry
  * @property {import('../words.js').Text} title
  * @property {() => Page | Promise<Page>} page
- * @property {boolean} [isForAll] also for staff of single branches
- * @property {boolean} [isOfLibrary] shows nothing before there is a branch
- * @property {boolean} [isOfCluster] also for operators, who see no other pages
- * @property {() => boolean} [isNeeded] whether the menu lists it; absent: always
+ * @property {boolean} [isForAll] whether branch-level staff can open it too
+ * @property {boolean} [isOfLibrary] whether the page needs at least one branch
+ * @property {boolean} [isOfCluster] whether operators can open it; they see no other pages
+ * @property {() => boolean} [isNeeded] whether the menu lists it; always listed if omitted
  * @property {() => number | undefined} [count]
  */
 
@@ -77,7 +76,7 @@ function chosen() {
   return isThere ? name : isOperator(desk.user) ? 'cluster' : 'today';
 }
 
-/** The name of the page that is shown. Another one that was chosen may still be loading. */
+/** The name of the visible page. A newly selected page may still be loading. */
 let shown = chosen();
 
 const mayEnter = () => isStaff(desk.user) || isOperator(desk.user);
@@ -123,7 +122,7 @@ const signOut = () => attempt(async () => {
 function submit(event) {
   return signInWith('/v1/sessions', fields(event), attempt, async (user) => {
     await enter(user);
-    await turn(); // this user may start with another page
+    await turn(); // this user may have a different start page
   });
 }
 
@@ -222,7 +221,7 @@ async function start() {
         signedOut();
         break;
       }
-      desk.user = undefined; // the user's data was not loaded completely
+      desk.user = undefined; // the user's data is incomplete
       await new Promise((resolve) => setTimeout(resolve, patienceMillis));
     }
   }
@@ -233,6 +232,6 @@ async function start() {
   show();
 }
 
-// A page that was shown during the start would be entered again at its end, and lose what was typed meanwhile.
+// Ignore navigation during startup. The page would be entered again when startup ends, and lose any input.
 addEventListener('hashchange', () => desk.isKnown && turn());
 start();

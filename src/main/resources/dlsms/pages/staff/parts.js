@@ -1,4 +1,4 @@
-/** The elements that the staff's pages share. */
+/** UI components shared by the staff pages. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
@@ -14,15 +14,17 @@ import { xlsx } from './imports/xlsx.js';
 export const value = (event) => /** @type {HTMLInputElement} */ (event.target).value;
 
 /**
- * Returns the values of a form by the names of its fields. A ticked box has the value `on`.
- *
+ * Returns a form's values by field name. A checked box has the value `on`.
  * @param {HTMLFormElement} filled
  * @returns {Record<string, string>}
  */
 export const valuesOf = (filled) => Object.fromEntries([...new FormData(filled)]
   .map(([name, text]) => [name, typeof text === 'string' ? text.trim() : '']));
 
-/** Returns the values of a form that is submitted, and keeps the browser from sending it. @param {Event} event */
+/**
+ * Returns the values of a submitted form, and prevents the browser's default submission.
+ * @param {Event} event
+ */
 export function fields(event) {
   event.preventDefault();
   return valuesOf(/** @type {HTMLFormElement} */ (event.target));
@@ -31,12 +33,11 @@ export function fields(event) {
 export const problem = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);
 
 /**
- * A dialog with a form. The button that sends it stands last.
- *
+ * Renders a dialog's form, with the submit button last.
  * @param {string} title
  * @param {Drawn | Drawn[]} content
  * @param {{text: string, send: (values: Record<string, string>) => Promise<void>, said?: string}} [does]
- * @param {Drawn} [others] more buttons
+ * @param {Drawn} [others] additional buttons
  */
 export const form = (title, content, does, others) => html`
   <form class="sheet" @submit=${(/** @type {SubmitEvent} */ event) => {
@@ -65,7 +66,10 @@ export const field = (label, name, text = '', how = {}) => html`
 
 const foundMax = 8;
 
-/** @param {string} text of a card, an ID or a name @returns {Promise<import('./desk.js').User[]>} */
+/**
+ * @param {string} text a card number, an ID or a name
+ * @returns {Promise<import('./desk.js').User[]>}
+ */
 export const findPeople = async (text) =>
   (await ask(`/v1/users?page_size=${foundMax}&query=${encodeURIComponent(text)}`)).users;
 
@@ -93,24 +97,30 @@ export const areaChoices = () => desk.areas.map((each) => ({ id: each.id ?? '', 
 export const seatChoices = (fits = () => true) => seats().filter(fits).map((seat) => (
   { id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
-/** The box for cancelling reservations. It is shown once the API has said that reservations prevent the change. */
+/** Renders the checkbox for cancelling reservations, once the API has refused a change because of them. */
 export const cancelBox = () => (desk.refusal === 'CLOSING_HITS_RESERVATIONS'
   ? box(say('staff.cancel-those'), 'cancel_reservations') : nothing);
 
-/** The field for a reason. The person concerned reads it, or only those who read the log. */
+/**
+ * Renders the reason field. The hint says whether the affected user sees the reason or it only goes to the audit log.
+ */
 export const reason = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });
 
 /**
- * Saves a table as a file. The first character tells spreadsheets that a text is in UTF-8.
- *
- * @param {string} name @param {string[][]} rows
+ * Saves a table as an XLSX or CSV file. A byte order mark tells spreadsheets that the CSV is UTF-8.
+ * @param {string} name
+ * @param {string[][]} rows
  */
 export function save(name, rows) {
   saveFile(name, name.endsWith('.xlsx') ? xlsx(rows)
     : new Blob([`\uFEFF${csv(rows, language === 'de' ? ';' : ',')}`], { type: 'text/csv' }));
 }
 
-/** Returns a file in the form that the API expects. @param {Blob} file @returns {Promise<string>} */
+/**
+ * Returns a file's content in Base64, as the API expects it.
+ * @param {Blob} file
+ * @returns {Promise<string>}
+ */
 export const inBase64 = (file) => new Promise((resolve, reject) => {
   const reader = new FileReader();
   reader.onload = () => resolve(String(reader.result).replace(/^[^,]*,/, ''));

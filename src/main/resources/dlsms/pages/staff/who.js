@@ -1,4 +1,6 @@
-/** Lets staff choose the person for whom they do something. Only one dialog is open at a time, so all share it. */
+/**
+ * The picker for the user on whose behalf staff act. Its state is global, because only one dialog is open at a time.
+ */
 
 import { html } from '../lib/lit-html.js';
 import { say } from '../words.js';
@@ -18,7 +20,7 @@ const state = {
   next: undefined,
 };
 
-/** If several people match the name, staff must choose one. */
+/** Returns the selected user, or the only search result. With several results, staff must select one. */
 export const chosenPerson = () => state.user ?? (state.people.length === 1 ? state.people[0] : undefined);
 
 /** @param {User | undefined} user */

@@ -19,10 +19,9 @@ import { fromNow } from './reservations/wish.js';
 const post = (path, body = {}) => ask(path, { verb: 'POST', body });
 
 /**
- * Runs an action and loads the user's data again. It does so even after a refusal, because somebody else may have been
- * faster, or staff may have set other hours.
- *
- * @param {() => Promise<string>} work returns what was done, in words
+ * Runs an action and reloads the user's data. It reloads even after a refusal, because another user may have been
+ * faster or staff may have changed the opening hours.
+ * @param {() => Promise<string>} work returns the confirmation message
  */
 export const act = (work) => attempt(async () => {
   const { undo } = page;
@@ -46,13 +45,17 @@ function isYours(id, until) {
   return say('seats.said-yours', { seat: seatName(id), time: clock(until) });
 }
 
-/** Makes all reservations or none. @param {Wanted[]} all @param {People} [people] */
+/**
+ * Creates the reservations atomically.
+ * @param {Wanted[]} all
+ * @param {People} [people]
+ */
 async function make(all, people) {
   const [{ seat_id: seat, start_time: from, end_time: until }] = all;
   const first = all.length > 1 ? await makeSeveral(all, people)
     : await post('/v1/reservations', { ...all[0], ...people });
   Object.assign(page, { together: 1, weeks: 1, isAsking: false });
-  if (from > libraryNow()) { // the plan for now does not show it
+  if (from > libraryNow()) { // the current plan would not show it
     page.start = undefined;
     go('mine');
   }
@@ -61,7 +64,11 @@ async function make(all, people) {
     : all.length > 1 ? say('several.said', { count: all.length }) : said;
 }
 
-/** A refusal names its seat and day, and offers the other weeks. @param {Wanted[]} all @param {People} [people] */
+/**
+ * Creates a batch of reservations. On a refusal, names the seat and day and offers to reserve the other weeks.
+ * @param {Wanted[]} all
+ * @param {People} [people]
+ */
 async function makeSeveral(all, people) {
   try {
     return (await post('/v1/reservations:batchCreate', { reservations: all, ...people })).reservations[0];
@@ -83,7 +90,7 @@ async function makeSeveral(all, people) {
 /** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
 export const reserveAll = (all, people) => act(() => make(all, people).catch((error) => {
   if (all.length === 1 && ['SEAT_TAKEN', 'OFFERED'].includes(error.reason)) {
-    page.chosen = all[0].seat_id; // its sheet offers the nearest free seat
+    page.chosen = all[0].seat_id; // the sheet then offers the nearest free seat
   }
   throw error;
 }));
@@ -93,9 +100,10 @@ export const reserve = (seat, from, until, people) =>
   reserveAll([{ seat_id: seat.id, start_time: from, end_time: until }], people);
 
 /**
- * Runs an action for which the library may ask for the code of a screen.
- *
- * @param {(code?: string) => Promise<string>} work @param {string} [digits] @returns {Promise<void>}
+ * Runs an action that may require a presence code.
+ * @param {(code?: string) => Promise<string>} work
+ * @param {string} [digits]
+ * @returns {Promise<void>}
  */
 export const proven = (work, digits) => act(() => withProof(work, digits, (typed) => proven(work, typed)));
 
@@ -116,7 +124,7 @@ export const moveTo = (old, seat, times) => proven(async (code) => {
   const [from, until] = [time(moved.start_time), time(moved.end_time)];
   const before = times && { start_time: time(old.start_time), end_time: time(old.end_time) };
   const name = seatName(seat.id);
-  page.undo = times && from <= libraryNow() ? undefined : { // what has begun can't move back to its time
+  page.undo = times && from <= libraryNow() ? undefined : { // a started reservation can't be moved back
     text: say('undo.changed', { to: times ? `${name}, ${period(from, until)}` : name }),
     freed: [old],
     act: () => moveTo(moved, { id: old.seat_id }, before),
@@ -129,7 +137,7 @@ export const moveTo = (old, seat, times) => proven(async (code) => {
 
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */
 export function change(group, what) {
-  const left = [...group]; // those that are done are not repeated with a code
+  const left = [...group]; // a retry with a code skips the finished ones
   return proven(async (code) => {
     for (; left.length; left.shift()) {
       await post(`/v1/reservations/${left[0].id}:${what}`, { code });
@@ -139,7 +147,10 @@ export function change(group, what) {
   });
 }
 
-/** Cancels reservations, or ends them after the check-in. @param {Reservation[]} all */
+/**
+ * Cancels reservations, or checks out of those that are checked in.
+ * @param {Reservation[]} all
+ */
 export const giveBack = (all) => act(async () => {
   /** @type {Reservation[]} */
   const freed = [];
@@ -153,7 +164,7 @@ export const giveBack = (all) => act(async () => {
       if (!(error instanceof Problem) || error.isPassing) {
         throw error;
       }
-      refusal ??= error; // it may be too late for this week, but not for the others
+      refusal ??= error; // continue: later weeks may still be cancellable
     }
   }
   if (refusal) {
@@ -163,7 +174,10 @@ export const giveBack = (all) => act(async () => {
   return say('mine.said-over', { seat: seatNames(all) });
 });
 
-/** Reserves again what was given back. Somebody who was there is checked in at once. @param {Reservation[]} freed */
+/**
+ * Undoes a cancellation or check-out by reserving again. A user who was checked in is checked in again.
+ * @param {Reservation[]} freed
+ */
 async function takeAgain(freed) {
   const all = freed.map((each) =>
     ({ seat_id: each.seat_id, start_time: fromNow(time(each.start_time)), end_time: time(each.end_time) }));

@@ -1,4 +1,4 @@
-/** Loads what the pages show. */
+/** Loads the data of the student's pages. */
 
 import { ask } from '../api.js';
 import { LiveSeats } from '../live.js';
@@ -21,7 +21,10 @@ const zones = 'dlsms.zone';
 /** The number of notices that are shown. */
 export const noticesMax = 20;
 
-/** The booking rules by branch and area. @type {Map<string, import('./page.js').BookingRules>} */
+/**
+ * The booking rules by branch and area.
+ * @type {Map<string, import('./page.js').BookingRules>}
+ */
 const rules = new Map();
 
 useZone(localStorage.getItem(zones) ?? undefined);
@@ -37,9 +40,8 @@ const pathOf = (branch, area) =>
   `/v1/branches/${encodeURIComponent(branch)}${area ? `/areas/${encodeURIComponent(area)}` : ''}`;
 
 /**
- * Loads everything for a user. Requests that don't depend on each other are sent at the same time.
- *
- * @param {import('dlsms/api').components['schemas']['User'] | undefined} [known] who has just signed in
+ * Loads all data for a user. Independent requests are sent in parallel.
+ * @param {import('dlsms/api').components['schemas']['User'] | undefined} [known] the user, if they have just signed in
  */
 export async function enter(known) {
   const last = localStorage.getItem(lastBranch);
@@ -49,7 +51,7 @@ export async function enter(known) {
   const [session, { branches }] = await Promise.all([
     known ? { user: known } : ask('/v1/sessions/current'), ask('/v1/branches'), refreshMine(),
   ]);
-  if (page.asOf) { // kept data was shown meanwhile
+  if (page.asOf) { // saved data was shown meanwhile
     await refreshMine();
   }
   page.branches = branches;
@@ -71,8 +73,8 @@ export async function refreshMine() {
     ask('/v1/users/me/reservations?upcoming_only=true&statuses=CONFIRMED&statuses=CHECKED_IN'),
     ask('/v1/users/me/waitlist'),
   ]);
-  // Nobody waits for the notices: a node that has just started needs a moment to find them. They are requested last,
-  // because the seats need the six connections that a browser has.
+  // Don't wait for the notices, which are slow on a node that has just started. Request them last, because the seats
+  // need the browser's six connections first.
   refreshNotices().catch(() => {});
   page.mine = mine.reservations;
   page.asOf = undefined;
@@ -91,19 +93,22 @@ export async function refreshMine() {
   }
 }
 
-/** @type {string | undefined} id of the newest notice */
+/**
+ * The id of the newest notice.
+ * @type {string | undefined}
+ */
 let newest;
 
 async function refreshNotices() {
   const { notices } = await ask('/v1/users/me/notices');
   await getNames(unseen(notices));
   const last = notices[0]?.id ?? '';
-  if (newest !== undefined && newest !== last) { // staff may have closed what the page shows
+  if (newest !== undefined && newest !== last) { // staff may have closed this area
     refreshPlace();
     const news = unseen(notices).filter((each) => !page.told.some(({ id }) => id === each.id));
     if (news.length) {
       page.heard = news.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
-      page.said = ''; // it may no longer be true
+      page.said = ''; // the last confirmation may be outdated
     }
   }
   newest = last;
@@ -111,7 +116,7 @@ async function refreshNotices() {
   show();
 }
 
-/** Loads the reservations that are over. */
+/** Loads the user's past reservations. */
 export async function refreshPast() {
   const over = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
   const past = await ask(`/v1/users/me/reservations?page_size=20&${over}`);
@@ -127,17 +132,23 @@ async function getNames(records) {
     .filter((id) => !names.has(id) && !page.live?.seats.has(id)));
   unknown.delete(0); // a notice without a seat
   await Promise.all([...unknown].map(async (id) => {
-    const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // the seat's number is shown then
+    const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // falls back to the seat's id
     if (seat) {
       names.set(id, nameOf(seat));
     }
   }));
 }
 
-/** The branches whose areas were requested for their names. @type {Set<string>} */
+/**
+ * The branches whose area names have been requested.
+ * @type {Set<string>}
+ */
 const named = new Set();
 
-/** Nobody waits for the names of areas, because their ids stand in. @param {{branch?: string}[]} records */
+/**
+ * Loads the area names for the records' branches in the background. Area ids are shown until then.
+ * @param {{branch?: string}[]} records
+ */
 export function getAreas(records) {
   for (const { branch } of records) {
     if (branch && branch !== page.branch && !named.has(branch)) {
@@ -166,7 +177,11 @@ async function getRules({ branch = '', area = '' }) {
   rules.set(placeOf({ branch, area }), answer);
 }
 
-/** Shows the seats of a branch from now on. @param {string} branch @param {string} [area] */
+/**
+ * Switches to a branch and starts watching its seats.
+ * @param {string} branch
+ * @param {string} [area]
+ */
 export function watch(branch, area = '') {
   page.live?.close();
   page.branch = branch;
@@ -181,7 +196,7 @@ export function watch(branch, area = '') {
   refreshAreas();
 }
 
-/** Whether the areas could not be loaded. They are requested again when the library answers. */
+/** Whether loading the areas failed. If so, it is retried when the connection is back. */
 let lacksAreas = false;
 
 /** Loads the areas with their plans. */
@@ -198,12 +213,15 @@ export function watchArea(area) {
   changed();
 }
 
-/** Shows the plan with the seat of a reservation, at the reservation's time. @param {Reservation} reservation */
+/**
+ * Shows a reservation's seat on the plan, at the reservation's time.
+ * @param {Reservation} reservation
+ */
 export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_time: end }) {
   const isLater = time(start) > libraryNow();
   page.start = isLater ? time(start) : undefined;
   page.minutes = isLater ? (time(end).getTime() - time(start).getTime()) / 60_000 : page.minutes;
-  page.open = undefined; // those that are known may end before that day
+  page.open = undefined; // the loaded hours may not cover that day
   asked = '';
   if (branch !== page.branch) {
     watch(branch, area);
@@ -217,16 +235,16 @@ function refreshOwn() {
   if (lacksAreas) {
     refreshAreas();
   }
-  if (page.asOf) { // kept data is shown without buttons
-    enter().catch(() => {}).finally(show); // if this fails, it is tried again every minute
-  } else if (page.live?.seats.size) { // else the data was requested just now
+  if (page.asOf) { // the page shows saved data, without buttons
+    enter().catch(() => {}).finally(show); // a failure is retried every minute
+  } else if (page.live?.seats.size) { // otherwise the data was just requested
     refreshMine().catch(() => {}).finally(show);
   }
 }
 
 let offers = '';
 
-// Another offer may be one to this user, so their own data is loaded again.
+// Handles a seat update. Reloads the user's data if the offers have changed, because one may be for this user.
 function changed() {
   const seats = [...(page.live?.seats.values() ?? [])];
   if ((seats.length || !page.area) && !seats.some((each) => each.area === page.area)) {
@@ -244,16 +262,16 @@ function changed() {
 
 let asked = '';
 
-/** Counts the requests for rules and hours. Only the newest is for the time that is chosen now. */
+/** Counts the requests for rules and opening hours, so that outdated responses can be ignored. */
 let requests = 0;
 
-/** Loads the rules and opening hours now, because they may have changed. */
+/** Reloads the booking rules and opening hours immediately. */
 export function refreshPlace() {
   asked = '';
   keepPlace();
 }
 
-/** Loads two weeks of opening hours, and the days around a start that lies beyond them. */
+/** Loads two weeks of opening hours, plus the days around the chosen start if that is later. */
 async function openDays(/** @type {string} */ branch, /** @type {string} */ area) {
   const path = `${pathOf(branch)}/openDays?day_count=${daysMax + 1}&area=${encodeURIComponent(area)}`;
   const beyond = daysAfter(date(libraryNow()), daysMax + 1);
@@ -263,7 +281,7 @@ async function openDays(/** @type {string} */ branch, /** @type {string} */ area
   return { ...near, days: [...near.days, ...(far ? far.days : [])] };
 }
 
-/** Loads the rules and the opening hours, once an hour. */
+/** Loads the booking rules and opening hours of the current area, at most once an hour. */
 function keepPlace() {
   const place = [page.branch, page.area, new Date().toISOString().slice(0, 13)].join();
   if (!page.area || asked === place) {

@@ -1,4 +1,4 @@
-/** Keeps the pages and the user's reservations for use without a network. */
+/** Saves the pages and the user's reservations for offline use. */
 
 import { areasOf, names, page, seatName } from './page.js';
 
@@ -11,7 +11,10 @@ export function keep() {
   localStorage.setItem(key, JSON.stringify({ user, mine, called, branches, areas, asOf: Date.now() }));
 }
 
-/** Shows the kept reservations. @returns {boolean} whether anything was kept */
+/**
+ * Shows the saved reservations.
+ * @returns {boolean} whether anything was saved
+ */
 export function showKept() {
   const text = localStorage.getItem(key);
   if (!text) {
@@ -26,7 +29,7 @@ export function showKept() {
   return true;
 }
 
-/** Makes the browser keep the pages. Browsers do that only for pages served over HTTPS or by the same machine. */
+/** Registers the service worker that caches the pages. Browsers allow that only over HTTPS or on localhost. */
 export async function keepPages() {
   const workers = navigator.serviceWorker;
   if (!workers) {

@@ -17,7 +17,7 @@ const usualMinutes = 120;
 
 export const page = {
   isKnown: false,
-  /** Whether the first view is complete, so that further requests don't delay it. */
+  /** Whether the first view has finished loading, so that further requests can't delay it. */
   isSettled: false,
   /** @type {import('dlsms/api').components['schemas']['User'] | undefined} */
   user: undefined,
@@ -25,35 +25,47 @@ export const page = {
   tab: 'seats',
   /** @type {number | undefined} the seat whose code was scanned */
   desk: undefined,
-  /** Changes whenever the user goes to a page. */
+  /** A counter that is incremented on every navigation. */
   visit: 0,
 
   /** @type {import('dlsms/api').components['schemas']['Branch'][]} */
   branches: [],
-  /** @type {Area[]} of the branch */
+  /**
+   * The areas of the current branch.
+   * @type {Area[]}
+   */
   areas: [],
   branch: '',
   area: '',
   /** @type {import('../live.js').LiveSeats | undefined} */
   live: undefined,
-  /** @type {import('../standing.js').Period[] | undefined} when the area is open; undefined: not known yet */
+  /**
+   * The area's opening periods, or undefined if not loaded yet.
+   * @type {import('../standing.js').Period[] | undefined}
+   */
   open: undefined,
-  /** @type {BookingRules} of the area */
+  /**
+   * The booking rules of the current area.
+   * @type {BookingRules}
+   */
   rules: {},
 
-  /** @type {Date | undefined} when a seat is wanted; undefined: now */
+  /**
+   * The requested start time, or undefined for now.
+   * @type {Date | undefined}
+   */
   start: undefined,
-  /** The desired duration; 0: until the library closes or the seat is taken. */
+  /** The requested duration. 0 means until closing time or the seat's next reservation. */
   minutes: usualMinutes,
   /** @type {Set<string>} */
   features: new Set(),
-  /** The least size of a room; 0: any. */
+  /** The minimum room capacity, or 0 for any. */
   people: 0,
-  /** The number of seats that must stand together. */
+  /** The number of adjacent seats requested. */
   together: 1,
-  /** The number of weeks in which the seat is wanted. */
+  /** The number of consecutive weeks to reserve. */
   weeks: 1,
-  /** Whether the choice of the time is open. */
+  /** Whether the time picker is open. */
   isAsking: false,
   /** @type {Reservation | undefined} the reservation for which another seat or time is being chosen */
   changing: undefined,
@@ -61,33 +73,51 @@ export const page = {
   /** @type {number | undefined} */
   chosen: undefined,
 
-  /** @type {Reservation[]} not over */
+  /**
+   * The user's current and future reservations.
+   * @type {Reservation[]}
+   */
   mine: [],
-  /** @type {Reservation[]} over */
+  /**
+   * The user's past reservations.
+   * @type {Reservation[]}
+   */
   past: [],
   /** @type {WaitlistEntry[]} */
   waiting: [],
   /** @type {Notice[]} */
   told: [],
-  /** @type {Date | undefined} there is no network, and the data is from this moment */
+  /**
+   * When the saved data was fetched. Set only while the page is offline.
+   * @type {Date | undefined}
+   */
   asOf: undefined,
 
   isBusy: false,
-  /** The library has not answered for a while, and nothing is known yet. */
+  /** Whether the first request has gone unanswered for a while. */
   isSlow: false,
-  /** A sentence about what went wrong. */
+  /** The error message to show. */
   notice: '',
-  /** A sentence about what was done, for people who can't see it. */
+  /** The confirmation of the user's last action, for screen readers. */
   said: '',
-  /** A sentence about what others have done, for people who can't see it. */
+  /** An announcement of a change made by someone else, for screen readers. */
   heard: '',
-  /** @type {{text: string, act: () => void} | undefined} what can be done instead of what was refused */
+  /**
+   * An alternative to the action that was refused.
+   * @type {{text: string, act: () => void} | undefined}
+   */
   wayOut: undefined,
-  /** @type {{text: string, freed: Reservation[], act: () => void} | undefined} how the last action is taken back */
+  /**
+   * The action that undoes the user's last action.
+   * @type {{text: string, freed: Reservation[], act: () => void} | undefined}
+   */
   undo: undefined,
 };
 
-/** The names of seats that don't belong to the branch on the page. @type {Map<number, string>} */
+/**
+ * The names of seats outside the current branch, by id.
+ * @type {Map<number, string>}
+ */
 export const names = new Map();
 
 /** @param {number | undefined} id */
@@ -99,31 +129,43 @@ export function seatName(id = 0) {
 /** @param {Reservation[]} reservations */
 export const seatNames = (reservations) => [...new Set(reservations.map((each) => seatName(each.seat_id)))].join(', ');
 
-/** @param {string} [id] of an area of the branch on the page */
+/** @param {string} [id] the id of an area in the current branch */
 export const areaName = (id = '') => page.areas.find((each) => each.id === id)?.name ?? id;
 
-/** The areas of the branches in which the user has seats or waits. @type {Map<string, Area[]>} */
+/**
+ * The areas of each branch in which the user has a reservation or a waitlist entry.
+ * @type {Map<string, Area[]>}
+ */
 export const areasOf = new Map();
 
-/** Such as “Silent Study Zone · Floor 2 · City Campus”. @param {{branch?: string, area?: string}} place */
+/**
+ * Returns a location, such as “Silent Study Zone · Floor 2 · City Campus”.
+ * @param {{branch?: string, area?: string}} place
+ */
 export function whereIs({ branch = '', area = '' }) {
   const found = areasOf.get(branch)?.find((each) => each.id === area);
   const library = page.branches.find((each) => each.id === branch)?.name ?? branch;
   return [found?.name ?? area, floorName(found?.floor), library].filter(Boolean).join(' · ');
 }
 
-/** The name of a seat with its area, for people who have not chosen the area. @param {number} [id] of a seat */
+/**
+ * Returns a seat's name followed by its area, for texts in which the area is not obvious.
+ * @param {number} [id] the seat's id
+ */
 export function seatAndArea(id = 0) {
   const area = areaName(page.live?.seats.get(id)?.area);
   return area ? `${seatName(id)} (${area})` : seatName(id);
 }
 
-/** Whether a reservation waits for guests or for approval. @param {Reservation} reservation */
+/**
+ * Whether a reservation is waiting for guests to confirm or for staff approval.
+ * @param {Reservation} reservation
+ */
 export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party?.approval_deadline);
 
 const lastKey = 'dlsms.last-seat';
 
-/** The seat that the user had last: people like to come back. */
+/** Returns the id of the seat that the user had last. Users tend to return to the same seat. */
 export const lastSeat = () => Number(localStorage.getItem(lastKey));
 
 /** @param {number | undefined} seat */
@@ -137,7 +179,7 @@ export function drawWith(how) {
   draw = how;
 }
 
-/** Draws the page with the next frame, so that many changes cost one drawing. */
+/** Schedules a render for the next frame, so that many changes cause only one render. */
 export function show() {
   if (!isDue) {
     isDue = true;
@@ -148,12 +190,15 @@ export function show() {
   }
 }
 
-/** The parts that the first view doesn't need. Each file delays it on a slow phone. @type {(() => Promise<void>)[]} */
+/**
+ * The loaders of modules that the first view doesn't need. Each extra file would delay it on a slow phone.
+ * @type {(() => Promise<void>)[]}
+ */
 const parts = [];
 
 /**
- * Returns a function that gives a module, or undefined until it is loaded. The page is drawn again then.
- *
+ * Returns a getter for a lazily loaded module. The getter returns undefined until the module has loaded, which triggers
+ * a render.
  * @template T
  * @param {() => Promise<T>} load
  * @returns {() => T | undefined}
@@ -171,12 +216,11 @@ export function lazily(load) {
   };
 }
 
-/** Loads all parts in advance. */
+/** Preloads all lazily loaded modules. */
 export const loadParts = () => Promise.all(parts.map((each) => each()));
 
 /**
- * Runs work that may be refused, and shows why it was. Only one runs at a time: a second tap is ignored.
- *
+ * Runs an action and shows any refusal. Only one action runs at a time; a second tap is ignored.
  * @param {() => Promise<void>} work
  */
 export async function attempt(work) {
@@ -226,7 +270,7 @@ export function signedOut() {
 function leave() {
   page.visit += 1;
   page.wayOut = undefined;
-  document.querySelector('.page')?.scrollTo(0, 0); // with large text it scrolls as a whole
+  document.querySelector('.page')?.scrollTo(0, 0); // with large text, the whole page scrolls
   if (page.changing) {
     Object.assign(page, { changing: undefined, start: undefined, minutes: usualMinutes, isAsking: false });
   }
@@ -246,7 +290,7 @@ export function go(tab) {
   show();
 }
 
-/** Opens the page to which the address leads. */
+/** Opens the page that the current URL names. */
 export function arrive() {
   leave();
   const desk = location.pathname.match(/^\/s\/(\d+)$/);

@@ -85,7 +85,7 @@ export const texts = {
   'rule.presence-desk': 'Sie checken an der Theke oder am Eingang ein.',
   'rule.presence-on-return': 'Nach einer Pause müssen Sie erneut zeigen, dass Sie da sind.',
 
-  // Seats for a group, and every week.
+  // Adjacent seats and weekly reservations.
   'several.seats': 'Anzahl der Plätze',
   'several.alone': '1 Platz',
   'several.together': '{count} zusammen',
@@ -101,7 +101,7 @@ export const texts = {
   'several.give-back': 'Nur {seat} zurückgeben',
   'several.cancel': 'Alle {count} absagen',
 
-  // Changing a reservation, and taking an action back.
+  // Changing a reservation, and undo.
   'change.act': 'Ändern',
   'change.title': 'Sie ändern {seat}, {when}.',
   'change.how': 'Wählen Sie eine andere Zeit, Dauer oder einen anderen Platz.',
@@ -113,7 +113,7 @@ export const texts = {
   'undo.changed': 'Geändert auf {to}',
   'undo.offered': 'Der Platz ist jemandem angeboten, der gewartet hat.',
 
-  // What is offered where nothing is free.
+  // Alternatives when no seat is free.
   'out.beside': '{seat} daneben ist frei: reservieren',
   'out.nearest': '{seat} ist als nächster frei: reservieren',
   'out.shorter': '{seat} ist bis {time} frei',

@@ -8,7 +8,7 @@ export const texts = {
   'hint-away': 'Diesen Hinweis ausblenden',
   entry: 'Leihen und Verlosungen zeigen',
 
-  // The page.
+  // The loans page.
   none: 'Sie haben keine Dauerleihe, und zurzeit werden keine Plätze verlost.',
   old: 'Diese Seite ließ sich nicht aktualisieren und ist vielleicht veraltet.',
   offers: 'Angebote für Sie',
@@ -50,7 +50,7 @@ export const texts = {
   check: 'Öffentliche Seite dieser Verlosung ansehen',
   'check-ticket': 'Ziehung und Ihr Los auf der öffentlichen Seite prüfen',
 
-  // Where a ticket stands.
+  // Ticket status.
   open: 'Sie können sich bis {time} bewerben.',
   'open-how': 'Die Plätze werden verlost. Eine frühe Bewerbung bringt keinen Vorteil.',
   'no-mail': 'Mails erreichen Sie nicht. Sie könnten also ein Angebot und seine Frist verpassen.',
@@ -98,7 +98,7 @@ export const texts = {
   'drawn-number': 'Öffentliche Zahl',
   'drawn-substitute': 'Gezogen mit der Ersatzzahl',
 
-  // What applicants do.
+  // Applicants' actions.
   change: 'Wünsche ändern',
   withdraw: 'Bewerbung zurückziehen',
   'withdraw-sure': 'Ihr Los und Ihre Wünsche werden gelöscht. Bis zum Ende der Frist können Sie sich neu bewerben.',

@@ -1,6 +1,6 @@
 /** @type {Record<keyof typeof import('./en-student.js').texts, string>} */
 export const texts = {
-  // People prove that they are there.
+  // Proof of presence.
   'nav.here': 'Einchecken',
   'here.title': 'Sind Sie in der Bibliothek?',
   'here.how': 'Tippen Sie die Ziffern vom Bildschirm in diesem Bereich ein, oder scannen Sie seinen Code.',
@@ -23,7 +23,7 @@ export const texts = {
   'empty.answer-by': 'Jemand meldet Ihren Platz als leer. Antworten Sie bis {time}, um ihn zu behalten: noch {left}.',
   'empty.still-here': 'Ich bin noch da',
 
-  // What every page has.
+  // Texts shared by all pages.
   'seats.title': 'Platz finden',
   'seats.unknown': 'Die Bibliothek antwortet nicht. Deshalb kann niemand sagen, welche Plätze frei sind. '
     + 'Sobald sie antwortet, stehen sie hier.',
@@ -38,7 +38,7 @@ export const texts = {
   'nav.loans': 'Dauerleihen',
   'nav.me': 'Ich',
 
-  // How long something lasts.
+  // Durations.
   'span.minutes': '{minutes} min',
   'span.hours': '{hours} h',
   'span.hours-minutes': '{hours} h {minutes} min',
@@ -119,7 +119,7 @@ export const texts = {
   'feature.standing': 'Stehtisch',
   'feature.favourite': '★ Favoriten',
 
-  // When, and for how long.
+  // The time picker.
   'when.title': 'Wann Sie den Platz möchten',
   'when.now': 'Jetzt',
   'when.today': 'Heute',
@@ -200,7 +200,7 @@ export const texts = {
   'scan.show': 'Diesen Platz zeigen',
   'scan.unknown': 'Es gibt keinen Platz {seat}. Bitte sehen Sie noch einmal nach, was auf dem Tisch steht.',
 
-  // Me.
+  // The account page.
   'me.title': 'Ich',
   'me.student-id': 'Matrikelnummer',
   'me.card': 'Bibliotheksausweis',
@@ -224,7 +224,7 @@ export const texts = {
   'me.calendar-how':
     'Abonnieren Sie diese Adresse im Kalender. Behalten Sie sie für sich: Wer sie hat, liest Ihre Reservierungen.',
 
-  // Mails.
+  // Email settings.
   'messages.title': 'E-Mails',
   'messages.why':
     'Erfahren Sie auch bei geschlossener Seite, wenn ein Platz frei ist oder die Bibliothek etwas ändert.',
@@ -248,7 +248,7 @@ export const texts = {
   'messages.reservations': 'Was ich reserviere, für meinen Kalender',
   'messages.account': 'Neues zu meinem Konto',
 
-  // Links in mails.
+  // Links in emails.
   'link.free': 'Für Sie frei: {from} – {until}',
   'link.offer-over': 'Dieses Angebot gilt nicht mehr. Vielleicht ist ein anderer Platz frei.',
   'link.take': 'Diesen Platz nehmen',
@@ -260,7 +260,7 @@ export const texts = {
   'link.stay': 'Bis {until} bleiben',
   'link.waits': 'Sie warten auf einen Platz.',
 
-  // Notifications.
+  // Push notifications.
   'phone.title': 'Mitteilungen',
   'phone.why': 'Dieses Gerät kann Ihnen sagen, wenn ein Platz frei ist oder Ihre Zeit beginnt oder endet.',
   'phone.on': 'Mitteilungen zeigen',
@@ -299,7 +299,7 @@ export const texts = {
   'rule.meal': 'Zwischen {from} und {until} können Sie {span} weggehen.',
   'rule.no-shows': 'Wer in {days} Tagen {count}-mal nicht kommt, kann {pause} Tage lang nicht reservieren.',
 
-  // What one is told.
+  // Notices.
   'news.title': 'Neuigkeiten',
   'news.ok': 'OK',
   'news.reason': 'Der Grund: {reason}',

@@ -84,7 +84,7 @@ export const texts = {
   'rule.presence-desk': 'You check in at the library’s desk or at the gate.',
   'rule.presence-on-return': 'After a break you must show again that you are here.',
 
-  // Seats for a group, and every week.
+  // Adjacent seats and weekly reservations.
   'several.seats': 'Number of seats',
   'several.alone': '1 seat',
   'several.together': '{count} together',
@@ -100,7 +100,7 @@ export const texts = {
   'several.give-back': 'Give back only {seat}',
   'several.cancel': 'Cancel all {count}',
 
-  // Changing a reservation, and taking an action back.
+  // Changing a reservation, and undo.
   'change.act': 'Change',
   'change.title': 'You are changing {seat}, {when}.',
   'change.how': 'Choose another time, length or seat.',
@@ -112,7 +112,7 @@ export const texts = {
   'undo.changed': 'Changed to {to}',
   'undo.offered': 'The seat is offered to somebody who waited.',
 
-  // What is offered where nothing is free.
+  // Alternatives when no seat is free.
   'out.beside': '{seat} beside it is free: reserve',
   'out.nearest': '{seat} is the nearest free one: reserve',
   'out.shorter': '{seat} is free until {time}',

@@ -155,7 +155,7 @@ export const texts = {
   'did.OperationExecuted': '{actor} wrote “{text}” into the servers’ log',
   'did.Gap': 'Events are missing here, because PostgreSQL was new or away for too long',
 
-  // These sentences stand in for events that only a newer server knows.
+  // Fallback sentences for events that only a newer server knows.
   'did.removed-place': 'a removed place',
   'did.key': 'Key {key}',
   'did.LoanPlaceAdded': '{actor} added {lent} as a place for loans',

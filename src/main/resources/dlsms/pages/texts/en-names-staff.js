@@ -1,4 +1,4 @@
-/** The texts about names that go and figures that stay. */
+/** The texts about the retention of names. */
 export const texts = {
   'names.title': 'Names go, figures stay',
   'names.for-ever': 'The library keeps for ever who sat where.',

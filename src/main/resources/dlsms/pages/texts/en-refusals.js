@@ -1,4 +1,4 @@
-/** Why something was refused and what to do next, by the API's reason. A part after `-` says which case. */
+/** The refusal messages, keyed by the API's reason. A suffix after `-` selects a variant. */
 export const texts = {
   TOKEN_REQUIRED: 'Please sign in first.',
   TOKEN_EXPIRED: 'Your session has ended. Please sign in again.',
@@ -172,7 +172,7 @@ export const texts = {
   STREAM_TOO_OLD: 'The page has lost its connection. If it does not come back, load the page again.',
   INTERNAL: 'That was a fault of ours. Please try again, and tell the staff of the library if it stays.',
 
-  // Before any method is found, or with no answer at all.
+  // Errors that occur before an API method is reached, and missing responses.
   BAD_REQUEST: 'The library could not read what this page sent. Please load the page again.',
   NOT_FOUND: 'There is nothing at this address. Please begin again on the first page.',
   METHOD_NOT_ALLOWED: 'This page does not fit the library’s server. Please load it again.',

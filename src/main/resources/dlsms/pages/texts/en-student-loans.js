@@ -1,4 +1,4 @@
-/** The texts of the students' page of long loans, which loads them by itself. */
+/** The texts of the student's loans page, loaded on demand. */
 export const texts = {
   // Hints on other pages.
   'hint-offer': '{place} is offered to you. Answer by {time}.',
@@ -8,7 +8,7 @@ export const texts = {
   'hint-away': 'Hide this hint',
   entry: 'Show loans and allocations',
 
-  // The page.
+  // The loans page.
   none: 'You have no long loan, and no places are being drawn now.',
   old: 'This page could not be renewed, so it may be out of date.',
   offers: 'Offers for you',
@@ -50,7 +50,7 @@ export const texts = {
   check: 'See the public page of this draw',
   'check-ticket': 'Check the draw and your ticket on the public page',
 
-  // Where a ticket stands.
+  // Ticket status.
   open: 'You can apply until {time}.',
   'open-how': 'The places are drawn by lot. Applying early gives no advantage.',
   'no-mail': 'No mail can reach you, so you could miss an offer and its deadline.',
@@ -97,7 +97,7 @@ export const texts = {
   'drawn-number': 'Public number',
   'drawn-substitute': 'Substitute that decided',
 
-  // What applicants do.
+  // Applicants' actions.
   change: 'Change wishes',
   withdraw: 'Withdraw the application',
   'withdraw-sure': 'Your ticket and your wishes are deleted. You can apply again until the deadline.',

@@ -1,5 +1,5 @@
 export const texts = {
-  // People prove that they are there.
+  // Proof of presence.
   'nav.here': 'Check in',
   'here.title': 'Are you in the library?',
   'here.how': 'Type the digits that the screen in this area shows, or scan its code.',
@@ -21,7 +21,7 @@ export const texts = {
   'empty.answer-by': 'Somebody says that your seat is empty. Answer by {time} to keep it: {left} left.',
   'empty.still-here': 'I am still here',
 
-  // What every page has.
+  // Texts shared by all pages.
   'seats.title': 'Find a seat',
   'seats.unknown': 'The library does not answer, so nobody can say which seats are free. '
     + 'They are shown as soon as it does.',
@@ -36,7 +36,7 @@ export const texts = {
   'nav.loans': 'Long loans',
   'nav.me': 'Me',
 
-  // How long something lasts.
+  // Durations.
   'span.minutes': '{minutes} min',
   'span.hours': '{hours} h',
   'span.hours-minutes': '{hours} h {minutes} min',
@@ -117,7 +117,7 @@ export const texts = {
   'feature.standing': 'Standing desk',
   'feature.favourite': '★ Favourites',
 
-  // When, and for how long.
+  // The time picker.
   'when.title': 'When you want the seat',
   'when.now': 'Now',
   'when.today': 'Today',
@@ -196,7 +196,7 @@ export const texts = {
   'scan.show': 'Show this seat',
   'scan.unknown': 'There is no seat {seat}. Please look again at what stands on the desk.',
 
-  // Me.
+  // The account page.
   'me.title': 'Me',
   'me.student-id': 'Student ID',
   'me.card': 'Library card',
@@ -220,7 +220,7 @@ export const texts = {
   'me.calendar-how':
     'Subscribe to this address in your calendar. Keep it to yourself: whoever has it can read your reservations.',
 
-  // Mails.
+  // Email settings.
   'messages.title': 'Mails',
   'messages.why':
     'Hear of your seats when this page is closed, too: when a seat is free, or when the library changes something.',
@@ -244,7 +244,7 @@ export const texts = {
   'messages.reservations': 'What I reserve, for my calendar',
   'messages.account': 'News about my account',
 
-  // Links in mails.
+  // Links in emails.
   'link.free': 'Free for you: {from} – {until}',
   'link.offer-over': 'This offer is over. Another seat may be free.',
   'link.take': 'Take this seat',
@@ -256,7 +256,7 @@ export const texts = {
   'link.stay': 'Stay until {until}',
   'link.waits': 'You are waiting for a seat.',
 
-  // Notifications.
+  // Push notifications.
   'phone.title': 'Notifications',
   'phone.why': 'This device can tell you when a seat is free, or when your time begins or ends.',
   'phone.on': 'Show notifications',
@@ -293,7 +293,7 @@ export const texts = {
   'rule.meal': 'Between {from} and {until} you can leave for {span}.',
   'rule.no-shows': "Who does not come {count} times in {days} days can't reserve for {pause} days.",
 
-  // What one is told.
+  // Notices.
   'news.title': 'News',
   'news.ok': 'OK',
   'news.reason': 'The reason: {reason}',

@@ -84,7 +84,7 @@ export const texts = {
   'rule.presence-desk': '请在服务台或闸机签到。',
   'rule.presence-on-return': '暂离返回后须再次确认在馆。',
 
-  // Seats for a group, and every week.
+  // Adjacent seats and weekly reservations.
   'several.seats': '座位数',
   'several.alone': '1 个座位',
   'several.together': '{count} 个相邻',
@@ -100,7 +100,7 @@ export const texts = {
   'several.give-back': '仅退还 {seat}',
   'several.cancel': '取消全部 {count} 个预约',
 
-  // Changing a reservation, and taking an action back.
+  // Changing a reservation, and undo.
   'change.act': '更改',
   'change.title': '您正在更改 {seat}，{when}。',
   'change.how': '请选择其他时间、时长或座位。',
@@ -112,7 +112,7 @@ export const texts = {
   'undo.changed': '已改为 {to}',
   'undo.offered': '该座位已提供给等候的人。',
 
-  // What is offered where nothing is free.
+  // Alternatives when no seat is free.
   'out.beside': '旁边的 {seat} 空闲：预约',
   'out.nearest': '最近的空位是 {seat}：预约',
   'out.shorter': '{seat} 空闲至 {time}',

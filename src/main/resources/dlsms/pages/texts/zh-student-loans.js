@@ -8,7 +8,7 @@ export const texts = {
   'hint-away': '隐藏此提示',
   entry: '查看借用与抽签',
 
-  // The page.
+  // The loans page.
   none: '您没有长期借用，目前也没有抽签。',
   old: '本页未能更新，内容可能已过时。',
   offers: '待您确认',
@@ -50,7 +50,7 @@ export const texts = {
   check: '查看本次抽签的公开页面',
   'check-ticket': '在公开页面核验抽签和您的签号',
 
-  // Where a ticket stands.
+  // Ticket status.
   open: '您可在 {time} 前申请。',
   'open-how': '位置由抽签决定，申请早晚不影响机会。',
   'no-mail': '您目前收不到邮件，可能会错过分配结果和确认期限。',
@@ -95,7 +95,7 @@ export const texts = {
   'drawn-number': '公开随机数',
   'drawn-substitute': '所用的备用随机数',
 
-  // What applicants do.
+  // Applicants' actions.
   change: '修改志愿',
   withdraw: '撤回申请',
   'withdraw-sure': '您的签号和志愿将被删除。截止前您可以重新申请。',

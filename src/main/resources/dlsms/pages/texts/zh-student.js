@@ -1,6 +1,6 @@
 /** @type {Record<keyof typeof import('./en-student.js').texts, string>} */
 export const texts = {
-  // People prove that they are there.
+  // Proof of presence.
   'nav.here': '签到',
   'here.title': '您在图书馆吗？',
   'here.how': '请输入本区域屏幕上的数字，或扫描屏幕上的二维码。',
@@ -22,7 +22,7 @@ export const texts = {
   'empty.answer-by': '有人报告您的座位无人。请在 {time} 前确认以保留座位，剩余 {left}。',
   'empty.still-here': '我还在',
 
-  // What every page has.
+  // Texts shared by all pages.
   'seats.title': '找座位',
   'seats.unknown': '图书馆没有响应，无法知道哪些座位空着。恢复后会自动显示。',
   'slow': '图书馆尚未响应，请稍候。',
@@ -36,7 +36,7 @@ export const texts = {
   'nav.loans': '长期借用',
   'nav.me': '我',
 
-  // How long something lasts.
+  // Durations.
   'span.minutes': '{minutes} 分钟',
   'span.hours': '{hours} 小时',
   'span.hours-minutes': '{hours} 小时 {minutes} 分钟',
@@ -117,7 +117,7 @@ export const texts = {
   'feature.standing': '站立桌',
   'feature.favourite': '★ 收藏',
 
-  // When, and for how long.
+  // The time picker.
   'when.title': '何时需要座位',
   'when.now': '现在',
   'when.today': '今天',
@@ -196,7 +196,7 @@ export const texts = {
   'scan.show': '查看此座位',
   'scan.unknown': '没有座位 {seat}。请再核对桌上的座位号。',
 
-  // Me.
+  // The account page.
   'me.title': '我',
   'me.student-id': '学号',
   'me.card': '借阅证',
@@ -219,7 +219,7 @@ export const texts = {
   'me.calendar': '在手机日历中查看我的座位',
   'me.calendar-how': '请在您的日历中订阅此地址。请勿告诉他人：知道此地址的人可以看到您的预约。',
 
-  // Mails.
+  // Email settings.
   'messages.title': '邮件通知',
   'messages.why': '关闭本页面后也能收到通知：有空位时，或图书馆更改您的预约时。',
   'messages.email': '电子邮箱',
@@ -242,7 +242,7 @@ export const texts = {
   'messages.reservations': '我的预约（用于日历）',
   'messages.account': '我的账户有变化',
 
-  // Links in mails.
+  // Links in emails.
   'link.free': '可供您使用：{from} – {until}',
   'link.offer-over': '该座位已不再为您保留，可以看看其他空位。',
   'link.take': '选择此座位',
@@ -254,7 +254,7 @@ export const texts = {
   'link.stay': '使用至 {until}',
   'link.waits': '您正在排队等候座位。',
 
-  // Notifications.
+  // Push notifications.
   'phone.title': '推送通知',
   'phone.why': '有空位时，或您的使用时间开始、结束时，本设备可以通知您。',
   'phone.on': '开启通知',
@@ -291,7 +291,7 @@ export const texts = {
   'rule.meal': '{from} 至 {until} 之间可暂离 {span}。',
   'rule.no-shows': '{days} 天内 {count} 次未到，将有 {pause} 天无法预约。',
 
-  // What one is told.
+  // Notices.
   'news.title': '通知',
   'news.ok': '知道了',
   'news.reason': '原因：{reason}',

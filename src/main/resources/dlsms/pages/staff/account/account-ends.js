@@ -1,4 +1,4 @@
-/** Ends the accounts that are unused or missing from the university's list, and shows which are about to end. */
+/** Lets staff end accounts that are unused or missing from the university's list, and shows accounts that end soon. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -100,10 +100,10 @@ const endingList = ({ ending_count: total = 0 }) => (state.ending.length ? html`
 const keep = (users) => attempt(async () => {
   await ask('/v1/users:keep', { verb: 'POST', body: { user_ids: users.map((each) => each.id) } });
   await refresh();
-  document.getElementById('content')?.focus(); // The button is gone with its row.
+  document.getElementById('content')?.focus(); // The focused button was removed with its row.
 }, count('ends.kept-one', 'ends.kept-many', users.length));
 
-/** Shows who is missing from a file. Only the accounts that are ticked there end. */
+/** Opens a dialog that lists the users missing from an uploaded file, and ends the accounts that staff select. */
 function compare() {
   /** @type {{users: User[], total_count: number} | undefined} */
   let found;
@@ -133,7 +133,12 @@ function compare() {
   found?.users.length ? saveButton(found.users, 'missing-accounts.xlsx') : nothing));
 }
 
-/** A box that ticks these accounts. @param {string} label @param {User[]} users @param {Set<User>} ticked */
+/**
+ * Renders a checkbox that selects or deselects the given accounts.
+ * @param {string} label
+ * @param {User[]} users
+ * @param {Set<User>} ticked
+ */
 const tick = (label, users, ticked) => html`
   <label class="box"><input type="checkbox" .checked=${users.some((each) => ticked.has(each))}
     @change=${(/** @type {Event} */ event) => {

@@ -1,4 +1,4 @@
-/** Finds people, adds them one by one or from a table, and prints their codes. */
+/** Lets staff find users, add them singly or from a spreadsheet, and print their sign-in codes. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -22,7 +22,10 @@ const state = {
   users: [],
   more: '',
   isKnown: false,
-  /** The codes of new people. Nobody can look them up later. @type {NewAccount[]} */
+  /**
+   * The sign-in codes of newly added users. They can't be retrieved later.
+   * @type {NewAccount[]}
+   */
   codes: [],
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
@@ -33,7 +36,7 @@ const refresh = (token = '') => look(async () => {
   const answer = await ask(
     `/v1/users?page_size=${pageSize}&query=${encodeURIComponent(query)}&page_token=${encodeURIComponent(token)}`);
   if (query === state.query) {
-    // Only a number is left of people whose data was erased.
+    // Skip erased users, of whom only an id remains.
     const users = answer.users.filter((/** @type {User} */ each) => each.name);
     state.users = token ? [...state.users, ...users] : users;
     state.more = answer.next_page_token;
@@ -81,7 +84,7 @@ const standing = (each) => [
   each.end_time ? say('ends.soon') : '',
 ].filter(Boolean).join(', ');
 
-// The person is imported like one row of a table. They get a code instead of a password that others know.
+// Opens the form for adding a user as a one-row import. The user gets a code, so that staff never know the password.
 const add = () => open(() => form(say('staff.add-person'), html`
   ${field(say('staff.name'), 'name', '', { isNeeded: true, focus: true })}
   <div class="pair">${field(say('staff.id'), 'student_id', '', { isNeeded: true, max: 64 })}

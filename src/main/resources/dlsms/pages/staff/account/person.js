@@ -1,4 +1,4 @@
-/** Shows one person with their reservations and long loans, and all that staff can do for them. */
+/** The dialog for one user: their reservations, their loans and the actions available to staff. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -55,7 +55,7 @@ export function openPerson(user) {
   look(async () => {
     ({ reservations } = await ask(`/v1/users/${user.id}/reservations?page_size=${shownMax}`));
   }).then(() => {
-    // People who were scanned usually want to check in: pressing Enter once more does it.
+    // Focus the first button, so that after a card scan one more Enter checks the user in.
     /** @type {HTMLElement | null} */ (document.querySelector('dialog .seats-of button'))?.focus();
   });
 }
@@ -83,12 +83,18 @@ const resumeMail = (user) => attempt(async () => {
   desk.page?.enter?.();
 }, say('staff.said-resumed', { email: user.email ?? '' }));
 
-/** The choice of a role. @param {User['role']} [role] */
+/**
+ * Renders the role selector.
+ * @param {User['role']} [role]
+ */
 export const roles = (role) => select(say('staff.role'), 'role', [
   { id: 'STUDENT', text: say('staff.role-student') }, { id: 'OPERATOR', text: say('staff.role-operator') },
   { id: 'STAFF', text: say('staff.role-staff') }], role);
 
-/** An import may have set one in which there are no pages. @param {string} [known] */
+/**
+ * Returns the language options, including the user's current one, since an import may have set an unsupported language.
+ * @param {string} [known]
+ */
 const languageChoices = (known = '') => [{ id: '', text: say('staff.language-unknown') },
   ...Object.entries(languages).map(([id, text]) => ({ id, text })),
   ...known && !(known in languages) ? [{ id: known, text: known }] : []];
@@ -118,9 +124,9 @@ function edit(user) {
     send: async (values) => {
       const body = {
         name: values.name, student_id: values.student_id, card: values.card, group: values.group,
-        // Older nodes don't know these: during an upgrade only a new value has to wait.
+        // Send these only if changed: older nodes lack them, so during an upgrade only a new value is refused.
         email: changed(user.email, values.email), language: changed(user.language, values.language),
-        role: user.id === desk.user?.id ? undefined : values.role, // nobody can take their own rights away
+        role: user.id === desk.user?.id ? undefined : values.role, // users can't change their own role
         blocked: Boolean(values.blocked), forgive_no_shows: Boolean(values.forgive),
         unlink: Boolean(values.unlink) || undefined, reason: values.reason,
         staff_of: { branches: branches.filter((_, at) => values[`branch-${at}`]).map((each) => each.id) },
@@ -135,7 +141,10 @@ function edit(user) {
     <button type="button" class="danger" @click=${() => erase(user)}>${say('staff.erase')}</button>`));
 }
 
-/** Answers a person who asks what is stored about them. @param {User} user */
+/**
+ * Downloads a user's personal data, to answer their access request.
+ * @param {User} user
+ */
 const saveStored = (user) => attempt(async () => {
   const data = await personalData(user.id ?? 0);
   saveData(data);

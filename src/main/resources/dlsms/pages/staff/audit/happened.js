@@ -1,4 +1,4 @@
-/** Turns entries of the audit log into sentences. The texts are in texts/en-history-staff.js and its translations. */
+/** Turns audit log entries into sentences. The texts are in texts/en-history-staff.js and its translations. */
 
 import { calendarDay, clock, date, shortDay, time } from '../../times.js';
 import { languages, say } from '../../words.js';
@@ -14,38 +14,37 @@ import { weekdayName, weekdays } from '../weekdays.js';
 
 /**
  * @typedef {object} Told
- * @property {{text: string, isName: boolean}[]} parts of the sentence
+ * @property {{text: string, isName: boolean}[]} parts the parts of the sentence
  * @property {string} where the seat's area and branch
  * @property {string[]} details what has changed, and what else the sentence leaves out
  */
 
-/** Each kind of record, with a field that tells it from the kinds after it. */
+/** Maps each record type to a field that distinguishes it from the types listed after it. */
 export const kinds = {
   User: 'staff', Seat: 'has_power', Reservation: 'starts_at', WaitlistEntry: 'desired_at',
   BookingRules: 'minutes_max', OpeningHours: 'week', PlaceDetails: 'contact',
   LoanPlace: 'out_of_order', Allocation: 'apply_until_at', Loan: 'key_state', Application: 'left_because',
 };
 
-/** Changes of these fields are not listed: they never change, or another field stands for them. */
+/** The fields whose changes are not listed, because they never change or another field covers them. */
 export const unlisted = [
   'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason',
 ];
 
-/** Events that list the fields which they have changed. */
+/** The events for which the changed fields are listed. */
 const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'OpeningHoursSet'];
 
-/** The values of these fields mean nothing to readers, so the page only says that they have changed. */
+/** The fields whose values are not human-readable. The page only says that they changed. */
 const opaque = ['plan', 'plan_x', 'messages'];
 
-/** These values of a sentence are names. */
+/** The sentence placeholders that hold names. */
 const names = ['actor', 'person', 'seat', 'from', 'lent'];
 
-/** These events follow from a change of somebody else's ticket, so its reason is not theirs. */
+/** The events that are caused by a change to another user's ticket. That change's reason is not shown for them. */
 const movingUp = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
 
 /**
- * These events have a sentence for each case, which the changed record tells.
- *
+ * The events that have several sentences, each with a function that picks the variant from the changed record.
  * @type {Record<string, (after: Row) => string | false>}
  */
 const cases = {
@@ -57,7 +56,11 @@ const cases = {
   KeyReturned: (after) => after.is_code && 'code',
 };
 
-/** Returns a text, or an empty string if there is none. @param {string} key @param {Record<string, string>} [values] */
+/**
+ * Returns the translated text for a key, or an empty string if the key is unknown.
+ * @param {string} key
+ * @param {Record<string, string>} [values]
+ */
 function optional(key, values) {
   const text = say(/** @type {Text} */ (key), values);
   return text === key ? '' : text;
@@ -78,16 +81,21 @@ function actorName({ actor = '', actor_id: id = 0 }) {
 /** @param {string} moment */
 const dayAndTime = (moment) => `${shortDay(time(moment))}, ${clock(time(moment))}`;
 
-/** Writes the day only if it is not that of the event. @param {string} moment @param {string} [near] */
+/**
+ * Formats a time, adding the date if it is not on the same day as `near`.
+ * @param {string} moment
+ * @param {string} [near]
+ */
 const timeNear = (moment, near) => (date(time(moment)) === date(time(near)) ? clock(time(moment)) : dayAndTime(moment));
 
 /** @param {string} start @param {string} end @param {string} [near] */
 const period = (start, end, near) => `${timeNear(start, near)} – ${timeNear(end, start)}`;
 
 /**
- * Returns the name of the sentence for an event, and the fields whose change that sentence says.
- *
- * @param {string} event @param {Row} before @param {Row} after
+ * Returns the key of an event's sentence, followed by the fields whose change that sentence already describes.
+ * @param {string} event
+ * @param {Row} before
+ * @param {Row} after
  * @returns {string[]}
  */
 function sentenceFor(event, before, after) {
@@ -173,7 +181,11 @@ function valueInWords(name, value, areaName) {
   return special[name]?.() ?? String(value);
 }
 
-/** Lists the days whose hours have changed. @param {string | null} before @param {string | null} after */
+/**
+ * Lists the days whose opening hours have changed.
+ * @param {string | null} before
+ * @param {string | null} after
+ */
 function daysChanged(before, after) {
   const [old, now] = [before, after].map((text) => new Map((text ? text.split(', ') : [])
     .map((day) => [day.split(' ')[0], day.slice(day.indexOf(' ') + 1)])));
@@ -231,7 +243,7 @@ export function tell(entry, placeName) {
   const isByOther = entry.actor_id ? entry.actor_id !== entry.person?.id
     : !['system', 'anonymous', ''].includes(entry.actor ?? '');
   const kind = Object.entries(kinds).find(([, field]) => field in row)?.[0];
-  // A newer server may know events that this page doesn't.
+  // Fall back to generic sentences, because a newer server may send events that this page doesn't know.
   const sentence = (isByOther && optional(`did.${name}-by`)) || optional(`did.${name}`)
     || optional(`did.some-${kind}`) || say('did.something');
   const whole = entry.reason && !movingUp.includes(event) ? say('did.because', { what: sentence }) : sentence;

@@ -1,4 +1,4 @@
-/** Shows what happened in sentences, and finds it by person, seat and day. */
+/** Shows the audit log as sentences, searchable by user, seat and date. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -15,29 +15,44 @@ import { serverLog } from './server-log.js';
 
 const pageSize = 200;
 
-/** More entries would make the page slow; a narrower search finds the others. */
+/** The maximum number of entries shown. More would slow the page down; staff can narrow the search instead. */
 const entriesMax = 5_000;
 
-/** A search without a day goes back so far. */
+/** The number of days that a search covers if no start date is given. */
 const usualDays = 31;
 const dayMillis = 86_400_000;
 
 const state = {
-  /** What was typed into the form. @type {Record<string, string>} */
+  /**
+   * The values entered in the search form.
+   * @type {Record<string, string>}
+   */
   typed: {},
-  /** The person and seat that the search is about. @type {{user?: Choice, seat_id?: Choice}} */
+  /**
+   * The user and the seat to filter by.
+   * @type {{user?: Choice, seat_id?: Choice}}
+   */
   chosen: {},
-  /** The people or seats that fit what was typed. @type {{of: 'user' | 'seat_id', all: Choice[]} | undefined} */
+  /**
+   * The users or seats that match an ambiguous input.
+   * @type {{of: 'user' | 'seat_id', all: Choice[]} | undefined}
+   */
   choices: undefined,
-  /** Why nothing was searched. */
+  /** The message that explains why the search did not run. */
   hint: '',
   /** The parameters of the current search. */
   search: new URLSearchParams(),
-  /** @type {Line[] | undefined} the newest first */
+  /**
+   * The result lines, newest first.
+   * @type {Line[] | undefined}
+   */
   lines: undefined,
   next: '',
   keptSince: '',
-  /** The areas of the branches that entries have named. @type {Map<string, {id?: string, name?: string}[]>} */
+  /**
+   * The areas of each branch that occurs in the loaded entries.
+   * @type {Map<string, {id?: string, name?: string}[]>}
+   */
   areas: new Map(),
 };
 
@@ -55,11 +70,15 @@ function loadAreas(entries) {
     .map(async (id) => state.areas.set(id, (await ask(`${path(id)}/areas`)).areas)));
 }
 
-/** A move has an entry for each seat, and one sentence says both. @param {Entry} one @param {Entry} [other] */
+/**
+ * Whether two entries belong to the same move. A move has one entry per seat but is shown as one sentence.
+ * @param {Entry} one
+ * @param {Entry} [other]
+ */
 const isSameMove = (one, other) => Boolean(one.previous_seat) && one.index === other?.index && Boolean(one.before)
   && !other?.before && one.previous_seat?.id === other?.previous_seat?.id && one.person?.id === other?.person?.id;
 
-/** @param {Line[]} shown the lines that stay */
+/** @param {Line[]} shown the lines already shown, to which the next page is appended */
 async function load(shown) {
   const { search } = state;
   const token = shown.length ? state.next : '';
@@ -86,7 +105,7 @@ async function peopleCalled(typed) {
 const seatsCalled = (typed) => seats().filter((seat) => plain(seatName(seat)) === plain(typed))
   .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
-/** Searches, unless what was typed fits nobody and no seat, or several. */
+/** Runs the search, unless the entered user or seat has no match or several. */
 async function search() {
   const { typed, chosen } = state;
   Object.assign(state, { choices: undefined, hint: '', search: new URLSearchParams() });
@@ -136,7 +155,7 @@ const searchForm = () => html`
     <div class="row"><button class="main">${say('staff.log-search')}</button>
       <button type="reset" class="quiet">${say('log.show-all')}</button></div></form>`;
 
-/** Says what was searched and how much was found. */
+/** Describes the search criteria and the number of results. */
 function summary() {
   const { lines, chosen, typed } = state;
   if (!lines) {
@@ -154,11 +173,11 @@ function summary() {
 const choiceButtons = ({ of, all }) => html`<div class="tools log-choices">${all.map((each) => html`
   <button @click=${() => attempt(() => {
     state.chosen[of] = each;
-    document.getElementById('log-summary')?.focus(); // the button is about to go
+    document.getElementById('log-summary')?.focus(); // the focused button is about to disappear
     return search();
   })}>${each.text}</button>`)}</div>`;
 
-/** The colours of the dots. They only help the eye, because the sentence says the same. */
+/** Maps each dot colour to its events. The colours are only a visual aid; the sentence has the same information. */
 const tones = {
   came: /^(CheckedIn|SatDown|CameBack|GivenAgain|Approved)$/,
   booked: /^(Reserved|Moved|Extended|Shortened|OfferTaken|WaiterNotified)$/,
@@ -186,7 +205,7 @@ function byDay(lines) {
       <ol>${those.map(row)}</ol></section>`);
 }
 
-/** The lines are drawn anew only when they have changed, not with each change of a seat. */
+/** Caches the rendered lines, so that live seat updates don't rebuild them. */
 let drawn = { lines: /** @type {Line[]} */ ([]), days: byDay([]) };
 
 /** @param {Line[]} lines */
@@ -214,7 +233,7 @@ export const log = {
       serverLog.enter?.();
       return;
     }
-    // Another branch has other seats, but the form stays. A form that is drawn anew is empty.
+    // Keep the input if the form is still shown, as after switching branches. A newly rendered form is empty.
     const typed = document.querySelector('.log-search') ? state.typed : {};
     Object.assign(state, { lines: undefined, hint: '', areas: new Map() });
     look(() => searchFor(typed));

@@ -1,4 +1,4 @@
-/** Shows operators the newest entries of a server's log. They may not read the library's audit log. */
+/** Shows operators the latest entries of a node's log. Operators may not read the library's audit log. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -12,7 +12,10 @@ const [few, many] = [200, 1000];
 /** @typedef {{index?: string, create_time?: string, text?: string}} Entry */
 
 const state = {
-  /** @type {Entry[] | undefined} the newest first */
+  /**
+   * The log entries, newest first.
+   * @type {Entry[] | undefined}
+   */
   entries: undefined,
   size: few,
   words: '',

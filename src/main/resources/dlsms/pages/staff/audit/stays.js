@@ -1,4 +1,4 @@
-/** Shows who sat at a seat at a certain time, and who was there before and after: staff need it for lost property. */
+/** Shows who sat at a seat at a given time, and who sat there before and after. Staff use it for lost property. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -17,27 +17,35 @@ const minuteMillis = 60_000;
 /** @param {string} from such as `2026-12-24` @param {number} days */
 const daysAfter = (from, days) => new Date(Date.parse(from) + days * 86_400_000).toISOString().slice(0, 10);
 
-/** People choose a minute, so each period that touches the minute counts. @param {Period} period @param {Date} at */
+/**
+ * Whether a period overlaps the minute that starts at `at`.
+ * @param {Period} period
+ * @param {Date} at
+ */
 const covers = (period, at) =>
   time(period.start_time).getTime() < at.getTime() + minuteMillis && time(period.end_time) > at;
 
-/** A stay that goes on reaches only up to now. @param {Stay} stay @returns {Period} */
+/**
+ * Returns the period of a stay. An ongoing stay is cut off at the current time.
+ * @param {Stay} stay
+ * @returns {Period}
+ */
 const timeOf = (stay) => (stay.ending === 'STILL_THERE' && time(stay.end_time) > libraryNow()
   ? { start_time: stay.start_time, end_time: new Date(libraryNow().getTime() + minuteMillis).toISOString() } : stay);
 
 /** @param {import('../desk.js').Seat} seat */
 export function whoSatHere(seat) {
   const asked = { day: date(libraryNow()), time: timeOfDay(libraryNow()) };
-  // The fields get only their first values, because a browser forgets a half-typed date when a script sets it.
+  // Bind the fields only to their initial values, because a browser discards a half-typed date when a script sets it.
   const first = { ...asked };
   /** @type {{day: string, stays: Stay[], incomplete: boolean} | undefined} */
   let found;
   const chooseDay = (/** @type {string} */ wanted) => {
     asked.day = wanted;
     show();
-    // A year that is typed passes through 0002 and 0020.
+    // Ignore intermediate values such as 0002 and 0020 while the year is being typed.
     return /^2\d{3}-/.test(wanted) && look(async () => {
-      // The days around it are loaded too, because the person before or after may have come then.
+      // Load the adjacent days too, because the previous or next stay may fall on one of them.
       const period = new URLSearchParams({
         start_time: moment(daysAfter(wanted, -1), '00:00').toISOString(),
         end_time: moment(daysAfter(wanted, 2), '00:00').toISOString(),
@@ -86,7 +94,10 @@ function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
     <div class="pair">${around(say('sat.before'), before)}${around(say('sat.after'), after)}</div>`;
 }
 
-/** @param {Stay} stay @param {Date} at the day of this moment is not written */
+/**
+ * @param {Stay} stay
+ * @param {Date} at times on the same day as this are shown without a date
+ */
 function described(stay, at) {
   const when = (/** @type {string} */ text) =>
     (date(time(text)) === date(at) ? clock(time(text)) : `${shortDay(time(text))}, ${clock(time(text))}`);
@@ -110,7 +121,11 @@ function described(stay, at) {
     ${facts.length ? html`<p class="small">${facts.join(' · ')}</p>` : nothing}`;
 }
 
-/** Draws the day as a bar, and lists everybody who came on it. @param {Stay[]} stays @param {Date} at */
+/**
+ * Renders the day as a bar, with a list of all its stays.
+ * @param {Stay[]} stays
+ * @param {Date} at
+ */
 function wholeDay(stays, at) {
   const [start, end] = [moment(date(at), '00:00').getTime(), moment(date(at), '24:00').getTime()];
   const share = (/** @type {Date} */ when) =>

@@ -1,4 +1,4 @@
-/** Knows how full the cluster is, and says on every page when it is nearly full. */
+/** Tracks the number of accounts and seats, and warns on every page when the cluster is near its limits. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';

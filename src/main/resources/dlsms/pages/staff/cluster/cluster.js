@@ -1,4 +1,4 @@
-/** Describes the state of the servers in sentences. */
+/** The cluster status page, which describes the nodes' health in sentences. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -42,7 +42,10 @@ export const cluster = {
       ${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
 };
 
-/** @param {Schemas['Node']} node @returns {[boolean, string][]} whether all is well, and the sentence */
+/**
+ * @param {Schemas['Node']} node
+ * @returns {[boolean, string][]} for each check, whether it passed and its description
+ */
 function sentences(node) {
   const { answering = 0, needed = 0, total = 0, away = [] } = node.voters ?? {};
   const projection = node.projection;

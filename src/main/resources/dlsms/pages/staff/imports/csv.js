@@ -1,9 +1,15 @@
-/** Writes small tables in the format that the API imports. */
+/** Writes small tables as CSV that the API can import. */
 
-/** Marks a text that begins like a formula as text, because a spreadsheet would compute it. @param {string} text */
+/**
+ * Quotes a cell. A value that starts like a formula gets an apostrophe, so that a spreadsheet doesn't evaluate it.
+ * @param {string} text
+ */
 const inCell = (text) => `"${(/^'*[=+\-@]/.test(text) ? `'${text}` : text).replace(/"/g, '""')}"`;
 
-/** @param {string[][]} rows the first one has the titles @param {string} separator a German Excel expects semicolons */
+/**
+ * @param {string[][]} rows the first row is the header
+ * @param {string} separator German Excel expects semicolons
+ */
 export const csv = (rows, separator = ',') => rows.map((row) => `${row.map(inCell).join(separator)}\n`).join('');
 
 /** @param {string[][]} rows */

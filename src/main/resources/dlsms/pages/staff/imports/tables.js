@@ -1,4 +1,4 @@
-/** Imports a table. The result and every wrong row are shown first. */
+/** The dialog for importing a spreadsheet. It previews the result and any invalid rows first. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -9,7 +9,10 @@ import { box, form, inBase64, select, value } from '../parts.js';
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours'} Kind */
 
-/** The names of columns on this page. @type {Record<string, import('../../words.js').Text>} */
+/**
+ * The display names of the import columns.
+ * @type {Record<string, import('../../words.js').Text>}
+ */
 const columns = {
   branch: 'staff.column-branch',
   area: 'staff.column-area',
@@ -26,15 +29,18 @@ const rowsShownMax = 200;
 
 /**
  * @param {Kind} kind
- * @param {(report: ImportReport) => void} done gets the codes of those who are new
+ * @param {(report: ImportReport) => void} done receives the report, which includes the codes of new users
  */
 export function importTable(kind, done) {
   let file = '';
   /** @type {ImportReport | undefined} */
   let report;
-  /** The names that staff have chosen for columns, by title. @type {Record<string, string>} */
+  /**
+   * Maps column titles in the file to the column names that staff have assigned.
+   * @type {Record<string, string>}
+   */
   let said = {};
-  /** Whether reservations in closed times are cancelled. Otherwise they prevent the import. */
+  /** Whether to cancel reservations that fall into newly closed times. Otherwise they block the import. */
   let cancels = false;
   const send = async (/** @type {boolean} */ isTrial) =>
     ask(`/v1/${kind}:import`, { verb: 'POST', body: {
@@ -99,8 +105,7 @@ const summary = (report) => say('staff.import-sum', {
   added: report.added ?? 0, changed: report.changed ?? 0, unchanged: report.unchanged ?? 0 });
 
 /**
- * Lets staff choose what a column means if its title doesn't say it.
- *
+ * Lets staff map the file's columns to known columns, for titles that are not recognised.
  * @param {ImportReport} report
  * @param {(title: string, name: string) => void} choose
  */
@@ -113,7 +118,10 @@ const columnChoices = (report, choose) => html`
     ], name, (event) => choose(title, value(event))))}
   </details>`;
 
-/** Whether a problem follows from a column that nobody has named yet. @param {ImportReport} report */
+/**
+ * Whether any problem is caused by a column that has not been mapped yet.
+ * @param {ImportReport} report
+ */
 function lacksColumns({ columns: found = [], known_columns: names = [], problems = [] }) {
   const unknown = found.filter((each) => !each.name).map((each) => each.title);
   const missing = names.filter((name) => found.every((each) => each.name !== name));
@@ -121,7 +129,10 @@ function lacksColumns({ columns: found = [], known_columns: names = [], problems
     && problems.some((each) => !each.row || [...unknown, ...missing].includes(each.column ?? ''));
 }
 
-/** The API names places in English. @param {string} [title] */
+/**
+ * Translates the API's English title "all seats".
+ * @param {string} [title]
+ */
 const place = (title) => (title === 'all seats' ? say('staff.all-libraries') : title);
 
 /** @param {ImportReport} report */

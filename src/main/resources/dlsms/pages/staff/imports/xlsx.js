@@ -1,7 +1,4 @@
-/**
- * Writes workbooks for people who open tables in a spreadsheet. Each cell is a text, so it keeps its zeros in every
- * country.
- */
+/** Writes XLSX workbooks. Every cell is stored as text, so that zeros are preserved in every locale. */
 
 const namespace = 'http://schemas.openxmlformats.org/';
 const sheetTypes = 'application/vnd.openxmlformats-officedocument.spreadsheetml.';
@@ -35,7 +32,10 @@ const parts = (rows) => ({
   }</sheetData></worksheet>`,
 });
 
-/** The CRC-32 checksum by which a zip file is checked. @param {Uint8Array} bytes */
+/**
+ * Computes the CRC-32 checksum that the zip format requires.
+ * @param {Uint8Array} bytes
+ */
 function checksum(bytes) {
   let sum = -1;
   for (const byte of bytes) {
@@ -47,11 +47,17 @@ function checksum(bytes) {
   return ~sum >>> 0;
 }
 
-/** Little-endian numbers, each with its size in bytes. @param {[number, number][]} fields */
+/**
+ * Encodes `[size in bytes, value]` pairs as little-endian bytes.
+ * @param {[number, number][]} fields
+ */
 const record = (fields) => Uint8Array.from(
   fields.flatMap(([size, number]) => Array.from({ length: size }, (_, at) => Math.floor(number / 256 ** at) % 256)));
 
-/** Returns a workbook: a zip file whose parts are not compressed. @param {string[][]} rows */
+/**
+ * Returns the rows as a workbook, which is an uncompressed zip file.
+ * @param {string[][]} rows
+ */
 export function xlsx(rows) {
   const encoder = new TextEncoder();
   const files = [];
@@ -60,7 +66,10 @@ export function xlsx(rows) {
   for (const [path, text] of Object.entries(parts(rows))) {
     const name = encoder.encode(path);
     const content = encoder.encode(text);
-    /** Version 2.0, names in UTF-8, no compression, 1 January 1980. @type {[number, number][]} */
+    /**
+     * The shared zip header fields: version 2.0, UTF-8 names, no compression, dated 1 January 1980.
+     * @type {[number, number][]}
+     */
     const about = [[2, 20], [2, 0x800], [2, 0], [2, 0], [2, 0x21], [4, checksum(content)], [4, content.length],
       [4, content.length], [2, name.length], [2, 0]];
     files.push(record([[4, 0x04034b50], ...about]), name, content);

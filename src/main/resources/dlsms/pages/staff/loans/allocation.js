@@ -1,4 +1,4 @@
-/** Shows one allocation: how far it has come, its applicants after the draw, and what staff can still change. */
+/** Shows one allocation: its stage, its applicants after the draw, and the changes that staff can still make. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -26,7 +26,7 @@ const state = {
   allocation: undefined,
   /** @type {import('./number-entry.js').Entries} */
   entries: [],
-  /** Requests are numbered, so that a late answer doesn't replace a newer one. */
+  /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
   asked: 0,
 };
 
@@ -61,7 +61,9 @@ async function load() {
   }
 }
 
-/** Follows a link to the allocation's branch. Whoever has chosen another branch sees its list instead. */
+/**
+ * Switches to the allocation's branch after following a link. If staff switched branches themselves, shows the list.
+ */
 async function leaveBranch(/** @type {string} */ branch) {
   if (!state.allocation && desk.branches.some((each) => each.id === branch)) {
     await choose(branch);
@@ -70,7 +72,7 @@ async function leaveBranch(/** @type {string} */ branch) {
   }
 }
 
-// Until the draw the stage changes with the time, and colleagues enter the number.
+// Poll until the draw, because the stage changes over time and colleagues may enter the public number.
 setInterval(() => {
   const isShown = desk.user && !document.hidden && location.hash === `#loans/allocations/${state.id}`;
   return isShown && beforeDraw.includes(state.allocation?.stage ?? '') && glance(load);
@@ -161,7 +163,10 @@ function changes(allocation) {
       <button id="cancel" class="danger" @click=${cancel}>${say('lending.cancel')}</button></p></section>`;
 }
 
-/** @param {import('./loan-parts.js').Place[]} places staff choose one of them @param {boolean} putBack */
+/**
+ * @param {import('./loan-parts.js').Place[]} places the places to choose from
+ * @param {boolean} putBack
+ */
 function move(places, putBack) {
   const text = say(putBack ? 'lending.put-back' : 'lending.take-out');
   const choices = inGroups(places).flatMap((group) => group.places)

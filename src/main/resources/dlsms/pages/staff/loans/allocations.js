@@ -1,4 +1,4 @@
-/** Lists the allocations of a branch, and describes their terms. */
+/** Lists the allocations of a branch and describes their terms. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -9,7 +9,10 @@ import { sourceFact } from './number-source.js';
 
 /** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 
-/** The allocations of all branches; absent until they are loaded. @type {Allocation[] | undefined} */
+/**
+ * The allocations of all branches, or undefined until loaded.
+ * @type {Allocation[] | undefined}
+ */
 let known;
 
 /** @type {import('./lending.js').Part} */
@@ -35,8 +38,7 @@ const row = (each) => html`<tr>
     each.terms.title}</span></a></td></tr>`;
 
 /**
- * Returns the terms as rows of facts. The summary before the announcement and the allocation's page show the same.
- *
+ * Returns an allocation's terms as label and value pairs, for the pre-announcement summary and the allocation page.
  * @param {Allocation['terms']} terms
  * @returns {[import('../../words.js').Text, import('../desk.js').Drawn | string][]}
  */

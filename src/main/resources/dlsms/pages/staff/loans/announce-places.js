@@ -1,4 +1,4 @@
-/** Lets staff choose the places of a new allocation, by area and kind or one by one. */
+/** Lets staff select the places of a new allocation, by area and kind or individually. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -17,13 +17,19 @@ const state = {
   branch: '',
   /** @type {Group[]} */
   groups: [],
-  /** The days of loans and of allocations, by their numbers. @type {Map<number, Term>} */
+  /**
+   * The periods of loans and of allocations, by id.
+   * @type {Map<number, Term>}
+   */
   loans: new Map(),
   /** @type {Map<number, Term>} */
   allocations: new Map(),
   /** @type {Set<number>} */
   ticked: new Set(),
-  /** The names of the groups that show their single places. @type {Set<string>} */
+  /**
+   * The names of the groups that are expanded to show individual places.
+   * @type {Set<string>}
+   */
   unfolded: new Set(),
 };
 
@@ -44,7 +50,7 @@ export const loadPlaces = () => look(async () => {
   }
 });
 
-/** The API refuses an allocation if one place is promised in its period, so such places aren't offered. */
+/** Whether a place is available for the whole period. The API refuses an allocation with an already committed place. */
 function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
   const promised = [...place.loan_ids.map((id) => state.loans.get(id)),
     ...place.allocation_ids.map((id) => state.allocations.get(id))];
@@ -52,7 +58,11 @@ function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
     each && each.last_day >= term.first_day && (!term.last_day || each.first_day <= term.last_day));
 }
 
-/** Returns the groups with those places that are ticked and free. @param {Term} term @returns {Group[]} */
+/**
+ * Returns the groups, reduced to the places that are selected and available.
+ * @param {Term} term
+ * @returns {Group[]}
+ */
 export const chosenGroups = (term) => (state.branch === desk.branch ? state.groups : [])
   .map(({ name, places }) => (
     { name, places: places.filter((each) => state.ticked.has(each.id) && isFree(each, term)) }))

@@ -1,4 +1,6 @@
-/** The form for a new allocation. Staff read a summary before they announce it, because nobody can change it later. */
+/**
+ * The form for a new allocation. Staff review a summary before announcing it, because the terms can't be changed later.
+ */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { signInWays } from '../../session.js';
@@ -19,7 +21,7 @@ import { field, fields, form, select, valuesOf } from '../parts.js';
 
 const hourMillis = 3_600_000;
 
-/** The days that the form proposes. The substitute leaves staff a long weekend to enter the first number. */
+/** The form's defaults. The substitute number is late enough to leave staff a long weekend to enter the first one. */
 const usual = { applyDays: 14, beginDays: 28, substituteDays: 4, answerHours: 72 };
 
 /** The limits of the API. */
@@ -27,18 +29,24 @@ const groupsMax = 20;
 const weightMax = 10;
 const answerHoursMax = 720;
 
-/** The summary names the labels of a group if it has no more places. */
+/** The summary lists a group's place labels only if it has at most this many places. */
 const namedMax = 30;
 
 const state = {
-  /** The day on which the form was opened. */
+  /** The date on which the form was opened. */
   today: '',
   /** @type {Values} */
   values: {},
   weightRows: 0,
-  /** The proposed times follow the deadline until somebody changes them. @type {Record<string, Date | undefined>} */
+  /**
+   * The suggested times. Each follows the deadline until staff edit it.
+   * @type {Record<string, Date | undefined>}
+   */
   proposed: {},
-  /** The names of the fields that somebody has changed. @type {Set<string>} */
+  /**
+   * The names of the fields that staff have edited.
+   * @type {Set<string>}
+   */
   touched: new Set(),
 };
 
@@ -63,12 +71,14 @@ export const announcement = {
 
 /** @param {Event} event */
 function typed(event) {
-  desk.problem = ''; // the sentence would cover the fields while somebody corrects them
+  desk.problem = ''; // the error would cover the fields being corrected
   state.touched.add(/** @type {HTMLInputElement} */ (event.target).name);
   follow();
 }
 
-/** Reads the form, and draws it again if a value has changed: hints and proposed times follow from the values. */
+/**
+ * Reads the form and renders it again if a value has changed, because hints and suggested times depend on the values.
+ */
 function follow() {
   const shown = /** @type {HTMLFormElement | null} */ (document.querySelector('form.announcement'));
   const values = shown ? valuesOf(shown) : state.values;
@@ -81,10 +91,11 @@ function follow() {
 }
 
 /**
- * Proposes the time of a round of drand. A lottery gets none: a time later than its real draw would let people know the
- * number too early.
- *
- * @param {string} name @param {string} earlier the value of the field before @param {number} days
+ * Suggests the time of a drand round. No time is suggested for a lottery, because one later than the real draw would
+ * let people know the number too early.
+ * @param {string} name
+ * @param {string} earlier the value of the preceding time field
+ * @param {number} days
  */
 function propose(name, earlier, days) {
   const start = momentOf(earlier);
@@ -159,7 +170,7 @@ function review(event) {
     show();
   } else {
     open(() => summary(terms, groups));
-    // The reading begins at the top, and a second Enter must not announce it.
+    // Focus the top of the summary, so that reading starts there and a second Enter can't announce the allocation.
     /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
   }
 }
@@ -184,7 +195,10 @@ function termsOf(values) {
   };
 }
 
-/** Says in the reader's language what the API would refuse; empty: nothing. @param {Terms} terms */
+/**
+ * Validates the terms as the API would. Returns a localised error message, or an empty string if they are valid.
+ * @param {Terms} terms
+ */
 function problemOf(terms) {
   const [deadline, number, substitute] = [terms.apply_until_time, terms.number.time, terms.substitute.time]
     .map((each) => time(each).getTime());

@@ -1,4 +1,4 @@
-/** Lends a place to somebody without a draw. */
+/** Lends a place to a user directly, without a draw. */
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -20,7 +20,7 @@ export const branchPlaces = async () => (await ask(`${path(desk.branch)}/loanPla
 export const placeState = (place) => (place.out_of_order ? 'broken'
   : place.loan_ids.length ? 'lent' : place.allocation_ids.length ? 'aside' : 'free');
 
-/** Offers the places that are free. Others can be lent for a later time from the list of places. */
+/** Opens the lending form with the free places. Other places can be lent for a later period from the list of places. */
 export const lendAny = () => attempt(async () => {
   const free = (await branchPlaces()).filter((place) => placeState(place) === 'free');
   if (free.length) {
@@ -30,10 +30,12 @@ export const lendAny = () => attempt(async () => {
   }
 });
 
-/** People who lose their reservations would read the reason too, so the form never asks for both. */
+/**
+ * Renders either the cancel checkbox or the reason field. Users whose reservations are cancelled would see the reason.
+ */
 const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reason());
 
-/** @param {Place[]} places staff choose one of them */
+/** @param {Place[]} places the places to choose from */
 export function lend(places) {
   const groups = inGroups(places);
   choosePerson(undefined);

@@ -1,4 +1,4 @@
-/** The menu's entry for long loans. The rest of the address chooses a part: loans, places or allocations. */
+/** The menu entry for loans. The rest of the URL fragment selects a tab: loans, places or allocations. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
@@ -11,10 +11,10 @@ import { loans } from './loans.js';
 
 /**
  * @typedef {object} Part
- * @property {(detail: string) => void} [arrive] when its address is opened; it gets the end of the address
- * @property {() => unknown} load after that, after each change, and when another branch is chosen
+ * @property {(detail: string) => void} [arrive] called with the last segment of the URL when the part is opened
+ * @property {() => unknown} load called after `arrive`, after each change, and when another branch is chosen
  * @property {() => string} [title]
- * @property {() => import('../desk.js').Drawn} [buttons] they stand beside the title
+ * @property {() => import('../desk.js').Drawn} [buttons] renders the buttons beside the title
  * @property {() => import('../desk.js').Drawn} view
  * @property {() => void} [drawn]
  */
@@ -35,7 +35,7 @@ function route() {
 
 let shown = { ...route(), hash: '' };
 
-/** The page is still drawn for a moment after somebody has chosen another entry of the menu. */
+/** Whether the URL still names this page. The page stays visible briefly after another menu entry is selected. */
 const isChosen = () => location.hash.split('/')[0] === '#loans';
 
 function enter() {
@@ -48,13 +48,13 @@ function enter() {
   }
 }
 
-// The menu notices only a change of its entry, not one of the part.
+// Handle navigation between tabs here, because the menu only reacts to a change of menu entry.
 addEventListener('hashchange', () => {
   if (!isChosen()) {
     shown.hash = '';
   } else if (desk.page === lending && desk.user && shown.hash !== location.hash) {
     enter();
-    close(); // this also draws the part, and finds a place for the focus if its link is gone
+    close(); // also renders the tab, and restores the focus if the link is gone
     scrollTo(0, 0);
   }
 });

@@ -1,4 +1,4 @@
-/** The names and elements that the pages of long loans and allocations share. */
+/** Formatting helpers and UI components shared by the loan and allocation pages. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
@@ -30,10 +30,14 @@ export const daysAfter = (day, days) => new Date(Date.parse(day) + days * dayMil
 /** @param {{first_day: string, last_day: string}} term */
 export const termName = (term) => `${calendarDay(term.first_day)} – ${calendarDay(term.last_day)}`;
 
-/** @param {string | undefined} text a time of the API */
+/** @param {string | undefined} text a timestamp from the API */
 export const momentName = (text) => `${calendarDay(date(time(text)))}, ${clock(time(text))}`;
 
-/** Returns the text for a constant of the API. @param {string} list @param {string} constant */
+/**
+ * Returns the translated label of an API enum constant.
+ * @param {string} list
+ * @param {string} constant
+ */
 export const wordFor = (list, constant) => say(/** @type {Text} */ (`lending.${list}-${constant}`));
 
 /** @param {Place} place */
@@ -45,7 +49,11 @@ export const placeInArea = (place) => `${placeName(place)} · ${areaName(place.a
 /** @param {{user_name: string}} record a loan or an application */
 export const holderName = (record) => record.user_name || say('lending.no-name');
 
-/** Sorts places by area, kind and label. @param {Place[]} places @returns {Group[]} */
+/**
+ * Groups places by area and kind, sorted by label.
+ * @param {Place[]} places
+ * @returns {Group[]}
+ */
 export function inGroups(places) {
   /** @type {Map<string, Group>} */
   const groups = new Map();
@@ -58,7 +66,11 @@ export function inGroups(places) {
   return [...groups.values()].sort((one, other) => byName(one.name, other.name));
 }
 
-/** Sends a change, closes the dialog, and loads the page again. @param {string} address @param {object} body */
+/**
+ * Sends a change, closes the dialog and reloads the page's data.
+ * @param {string} address
+ * @param {object} body
+ */
 export async function change(address, body = {}) {
   const answer = await post(address, body);
   changed();
@@ -68,7 +80,7 @@ export async function change(address, body = {}) {
 /** @param {string} address @param {object} body */
 export const post = (address, body) => ask(address, { verb: 'POST', body }).catch((error) => {
   if (error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS') {
-    error.message = say('lending.are-reserved', error.details); // the usual sentence is about closing a seat
+    error.message = say('lending.are-reserved', error.details); // the default message is about closing a seat
   }
   throw error;
 });
@@ -83,7 +95,7 @@ export function changed() {
 
 // Forms --------------------------------------------------------------------------------------------------------------
 
-/** The field for a reason that stands on an allocation's public page. The warning is a part of its label. */
+/** Renders the field for a reason that is published on the allocation's public page. Its label warns about that. */
 export const publicReason = () => html`
   <label class="field">${say('staff.reason')}
     <span class="warning">${say('lending.reason-public')}</span>
@@ -97,28 +109,33 @@ export const numberField = (label, name, usual, [least, most]) => html`
 export const extensionField = () =>
   numberField(say('lending.extension-days'), 'extension_days', 0, [0, extensionDaysMax]);
 
-/** @param {string} first the day that is proposed */
+/** @param {string} first the default first day */
 export const termFields = (first) => html`
   <div class="pair">${field(say('lending.first-day'), 'first_day', first, { type: 'date', isNeeded: true })}
     ${field(say('lending.last-day'), 'last_day', '', { type: 'date', isNeeded: true })}</div>`;
 
-/** Says what is wrong with the days of a loan; empty: nothing is. @param {Record<string, string>} values */
+/**
+ * Validates a loan's dates. Returns an error message, or an empty string if they are valid.
+ * @param {Record<string, string>} values
+ */
 export const termProblem = ({ first_day: first, last_day: last }) =>
   (last < first || last >= daysAfter(first, loanDaysMax) ? say('lending.bad-term', { days: loanDaysMax }) : '');
 
-/** Asks whether to cancel reservations, once the API has said that they are in the way. */
+/** Renders the checkbox for cancelling reservations, once the API has refused a change because of them. */
 export const reservationsBox = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS'
   ? box(say('lending.cancel-reservations'), 'cancel_reservations') : nothing);
 
-/** A list of names and values. Rows without a value are left out. @param {[Text, Drawn | string][]} rows */
+/**
+ * Renders a list of labels and values, omitting rows without a value.
+ * @param {[Text, Drawn | string][]} rows
+ */
 export const facts = (rows) => html`
   <dl class="facts">${rows.filter(([, fact]) => fact).map(([name, fact]) => html`
     <div><dt>${say(name)}</dt><dd>${fact}</dd></div>`)}</dl>`;
 
 /**
- * Buttons of which one is pressed.
- *
- * @param {string} list names the texts
+ * Renders a group of filter buttons, one of which is active.
+ * @param {string} list the prefix of the text keys
  * @param {string[]} choices
  * @param {string} chosen
  * @param {(choice: string) => void} choose
@@ -128,7 +145,12 @@ export const filters = (list, choices, chosen, choose) => html`
     <button data-filter=${each} aria-pressed=${each === chosen} @click=${() => choose(each)}>${
       wordFor(list, each)}</button>`)}</div>`;
 
-/** A table whose last column has buttons. @param {string} label @param {Text[]} titles @param {Drawn[]} rows */
+/**
+ * Renders a table with an extra last column for buttons.
+ * @param {string} label
+ * @param {Text[]} titles
+ * @param {Drawn[]} rows
+ */
 export const table = (label, titles, rows) => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${label}><table class="table lent">
     <thead><tr>${titles.map((title) => html`<th scope="col">${say(title)}</th>`)}
@@ -136,8 +158,7 @@ export const table = (label, titles, rows) => html`
     <tbody>${rows}</tbody></table></div>`;
 
 /**
- * A list that the API searches, filters, and sends page by page.
- *
+ * A list with server-side search, filtering and pagination.
  * @template Item
  */
 export class Listing {
@@ -145,17 +166,17 @@ export class Listing {
   /** @type {Item[]} */
   items = [];
   more = '';
-  /** The address from which the items have come. */
+  /** The URL from which the current items were loaded. */
   loaded = '';
-  /** Requests are numbered, so that a late answer doesn't replace a newer one. */
+  /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
   asked = 0;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next = undefined;
 
   /**
-   * @param {string} name the name of the list in the answer
+   * @param {string} name the name of the list in the response
    * @param {string} filter
-   * @param {(filter: string) => string} source returns the address, which ends in ? or &
+   * @param {(filter: string) => string} source returns the URL, which ends in ? or &
    */
   constructor(name, filter, source) {
     this.name = name;
@@ -167,12 +188,12 @@ export class Listing {
     return `${this.source(this.filter)}query=${encodeURIComponent(this.query.trim())}`;
   }
 
-  /** Whether the items belong to the branch or allocation that is shown, perhaps with another search or filter. */
+  /** Whether the items belong to the current branch or allocation, even if the search or filter has changed since. */
   get isKnown() {
     return this.loaded.split('?')[0] === this.address.split('?')[0];
   }
 
-  /** Loads as many items as are shown, or with a token the next page. */
+  /** Reloads the items that are shown or, given a page token, loads the next page. */
   refresh(token = '') {
     clearTimeout(this.next);
     const { address } = this;
@@ -195,7 +216,10 @@ export class Listing {
     this.refresh();
   }
 
-  /** @param {string} label @param {(item: Item) => void} [openOnly] Enter opens the item if only one is found */
+  /**
+   * @param {string} label
+   * @param {(item: Item) => void} [openOnly] called on Enter if there is exactly one result
+   */
   search(label, openOnly) {
     const typed = (/** @type {Event} */ event) => {
       this.query = value(event);
@@ -203,7 +227,7 @@ export class Listing {
       this.next = setTimeout(() => this.refresh(), restMillis);
       show();
     };
-    // A scanner types the card and then presses Enter. The text is selected, so that the next scan replaces it.
+    // A scanner types the card number and presses Enter. Select the text, so that the next scan replaces it.
     const pressed = async (/** @type {KeyboardEvent} */ event) => {
       if (event.key === 'Enter' && !event.isComposing) {
         /** @type {HTMLInputElement} */ (event.target).select();
@@ -217,7 +241,10 @@ export class Listing {
       <input type="search" maxlength="100" .value=${this.query} @input=${typed} @keydown=${pressed}></label>`;
   }
 
-  /** Says how many items are shown, and offers the next page. @param {string} none the text for an empty list */
+  /**
+   * Renders the number of items shown, and a button for the next page.
+   * @param {string} none the text for an empty list
+   */
   end(none) {
     const found = say(this.more ? 'lending.shown-first' : 'lending.shown-all', { count: this.items.length });
     return html`<div class="row list-end" aria-busy=${this.loaded !== this.address}>

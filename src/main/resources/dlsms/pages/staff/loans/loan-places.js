@@ -1,4 +1,4 @@
-/** Shows the places that a branch can lend, and adds, closes or removes them. */
+/** Shows the places that a branch can lend, and lets staff add them, remove them or mark them as out of order. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
@@ -15,7 +15,7 @@ import { areaChoices, box, form, select, value } from '../parts.js';
 /** @typedef {import('./loan-parts.js').Group} Group */
 /** @typedef {import('./loan.js').Loan} Loan */
 
-/** Each place is a stop for the Tab key, so a large group shows only its first places until somebody asks for all. */
+/** The number of places that a group shows until it is expanded. It is limited because each place is a tab stop. */
 const shownMax = 60;
 
 const states = ['free', 'lent', 'aside', 'broken'];
@@ -27,7 +27,10 @@ const state = {
   groups: [],
   query: '',
   filter: 'all',
-  /** The names of the groups that show all their places. @type {Set<string>} */
+  /**
+   * The names of the groups that are expanded to show all their places.
+   * @type {Set<string>}
+   */
   whole: new Set(),
 };
 
@@ -133,7 +136,7 @@ const remove = (places) => open(() => form(say('staff.remove'), html`
       try {
         await ask(`/v1/loanPlaces/${place.id}`, { verb: 'DELETE' });
       } catch (error) {
-        // A place is unknown if an earlier attempt has removed it. Past loans keep a place that is free now.
+        // An unknown place was removed by an earlier attempt. A free place can't be removed if past loans refer to it.
         const reason = error instanceof Problem ? error.reason : '';
         if (reason === 'PLACE_IN_USE' && places.length > 1) {
           kept += 1;
@@ -167,7 +170,7 @@ function add() {
   { text: say('staff.add'), send: sendPlaces }));
 }
 
-/** @param {string[]} areas are proposed */
+/** @param {string[]} areas the suggestions for the area field */
 const labelFields = (areas) => html`
   <label class="field">${say('staff.area')}
     <input name="area" required maxlength="100" autocomplete="off" list="known-areas"></label>

@@ -1,4 +1,4 @@
-/** Shows one long loan, and all that staff can do with it and its key. */
+/** The dialog for one loan, with the staff actions for the loan and its key. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { calendarDay, date, time } from '../../times.js';
@@ -26,7 +26,10 @@ const post = (loan, what, body) => change(`/v1/loans/${loan.id}:${what}`, body);
 /** @param {Loan} loan */
 const names = (loan) => ({ name: holderName(loan), place: placeName(loan.place) });
 
-/** Says where the key is, or what became of the code. @param {Loan} loan */
+/**
+ * Describes the status of a loan's key or lock code.
+ * @param {Loan} loan
+ */
 export function keyState(loan) {
   const isCode = loan.is_code && loan.key_state !== 'NOT_GIVEN';
   const state = wordFor(isCode ? 'code' : 'key', loan.overdue ? 'OVERDUE' : loan.key_state);
@@ -37,7 +40,11 @@ export function keyState(loan) {
 export const loanState = (loan) => (loan.ended_time
   ? say('lending.ended-on', { day: calendarDay(date(time(loan.ended_time))) }) : wordFor('loan', loan.state));
 
-/** Returns what staff most likely do next at the desk. @param {Loan} loan @returns {Action | undefined} */
+/**
+ * Returns the most likely next action for a loan at the desk.
+ * @param {Loan} loan
+ * @returns {Action | undefined}
+ */
 export function nextAction(loan) {
   if (loan.state !== 'OVER' && loan.key_state !== 'OUT') {
     return { name: 'hand-over', text: say('lending.hand-over'), act: () => handOver(loan) };
@@ -70,7 +77,10 @@ function actions(loan) {
   ].flatMap((each) => each || []);
 }
 
-/** @param {Action | undefined} action @param {string} [subject] tells the buttons of a list apart */
+/**
+ * @param {Action | undefined} action
+ * @param {string} [subject] distinguishes the buttons of a list for screen readers
+ */
 export const actionButton = (action, subject) => (action ? html`
   <button type="button" data-does=${action.name} class=${action.name === 'end' ? 'danger' : nothing}
     aria-label=${subject ? `${action.text}: ${subject}` : nothing} @click=${action.act}>${action.text}</button>`
@@ -86,7 +96,7 @@ export function openLoan(loan) {
     ['lending.reminded', loan.remind_times.map(momentName).join('; ')],
     ['lending.given-by', loan.allocation_id ? allocationLink(loan.allocation_id) : say('lending.given-directly')],
   ]), undefined, html`${actions(loan).map((each) => actionButton(each))}`));
-  // A scanner's second Enter must not take a key back, so no action has the focus.
+  // Focus the close button, so that a scanner's second Enter can't mark the key as returned.
   /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
 }
 
@@ -110,7 +120,7 @@ function handOver(loan) {
     text: say('lending.hand-over-now'),
     send: async (values) => {
       const now = await post(loan, 'handOver', { key: values.key, is_code: isCode });
-      // The holder may have moved to a better wish since the list was loaded.
+      // The holder may have moved up to another place since the list was loaded.
       if (now.place.id === loan.place.id) {
         desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', names(loan));
       } else {

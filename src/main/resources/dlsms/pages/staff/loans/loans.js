@@ -1,4 +1,4 @@
-/** Finds the long loans of a branch, for the work at the desk. */
+/** The searchable list of a branch's loans, for desk staff. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
@@ -41,7 +41,7 @@ const row = (loan) => html`<tr data-holder=${loan.student_id}>
   <td class=${loan.overdue ? 'overdue' : nothing} data-key=${loan.key_state}>${keyState(loan)}</td>
   <td class="number">${actionButton(nextAction(loan), placeName(loan.place))}</td></tr>`;
 
-/** Saves all loans that the search and the filter find, also those that aren't shown yet. */
+/** Exports all loans that match the search and the filter, including those that are not shown yet. */
 const saveList = () => attempt(async () => {
   /** @type {Loan[]} */
   const found = await all(`${list.address}&page_size=2000`, 'loans');

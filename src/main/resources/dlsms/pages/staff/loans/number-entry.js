@@ -1,4 +1,4 @@
-/** Lets a member of staff enter the public number of an allocation. Two of them must enter the same one. */
+/** Lets staff enter the public number of an allocation. Two staff members must enter the same number. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { time } from '../../times.js';
@@ -40,7 +40,10 @@ export function numberEntry(allocation, entries) {
   </section>`;
 }
 
-/** Entries that agree would have drawn the allocation, so two or more always differ. @param {Entries} entries */
+/**
+ * Renders the status of the entries. Two or more entries always differ, because matching ones trigger the draw.
+ * @param {Entries} entries
+ */
 function advice(entries) {
   if (entries.length > 1) {
     return html`<p class="alert differ">${say('lending.entries-differ')}</p>`;

@@ -1,4 +1,4 @@
-/** Lets staff name a public number: a round of drand, which the page computes, or the draw of a lottery. */
+/** Lets staff choose the source of a public number: a drand round, which the page computes, or a lottery draw. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { date, moment, timeOfDay } from '../../times.js';
@@ -9,8 +9,8 @@ import { field, select } from '../parts.js';
 /** @typedef {import('../desk.js').Schemas['NumberSource']} Source */
 
 /**
- * The League of Entropy's chain "default", as https://drand.love/developer/http-api/ describes it. Round 1 has the
- * time of the genesis. The answer for a round has the field `randomness`. Neither pages nor nodes ever ask for it.
+ * The League of Entropy's "default" chain, as described at https://drand.love/developer/http-api/. Round 1 is at the
+ * genesis time. The response for a round has the field `randomness`. Neither the pages nor the nodes ever call drand.
  */
 const drand = {
   rounds: 'https://api.drand.sh/8990e7a9aaed2ffed73dbd7092123d6f289930540d7651336225dc172e51b2ce/public/',
@@ -18,23 +18,36 @@ const drand = {
   periodMillis: 30_000,
 };
 
-/** The API's limits for the count of a lottery's numbers. @type {[number, number]} */
+/**
+ * The API's minimum and maximum for how many numbers a lottery draws.
+ * @type {[number, number]}
+ */
 const counts = [5, 20];
 
-/** Returns the first round that is not earlier than a moment. @param {Date} earliest @returns {Source} */
+/**
+ * Returns the first drand round at or after the given time.
+ * @param {Date} earliest
+ * @returns {Source}
+ */
 function drandRound(earliest) {
   const periods = Math.ceil((earliest.getTime() - drand.genesisMillis) / drand.periodMillis);
   const time = new Date(drand.genesisMillis + periods * drand.periodMillis).toISOString();
   return { name: `drand #${periods + 1}`, url: drand.rounds + (periods + 1), time, count: 0 };
 }
 
-/** Whether a text is drand's answer for another round than the announced one. @param {Source} source */
+/**
+ * Whether the pasted text is a drand response for a different round than the announced one.
+ * @param {Source} source
+ */
 export function isOtherRound(source, /** @type {string} */ pasted) {
   const round = pasted.match(/"round"\s*:\s*(\d+)/)?.[1];
   return Boolean(round) && source.url.startsWith(drand.rounds) && source.url !== drand.rounds + round;
 }
 
-/** Parses the value of a field for a day with a time. @param {string | undefined} text */
+/**
+ * Parses the value of a `datetime-local` field.
+ * @param {string | undefined} text
+ */
 export const momentOf = (text = '') =>
   (/^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) ? moment(text.slice(0, 10), text.slice(11, 16)) : undefined);
 
@@ -43,9 +56,8 @@ export const momentField = (label, name, proposed) => field(label, name,
   proposed ? `${date(proposed)}T${timeOfDay(proposed)}` : '', { type: 'datetime-local', isNeeded: true });
 
 /**
- * Returns the source that the form names.
- *
- * @param {string} name begins the names of its fields
+ * Returns the number source that the form describes.
+ * @param {string} name the prefix of the source's field names
  * @param {Record<string, string>} values
  * @param {Date} time
  * @returns {Source}
@@ -58,7 +70,7 @@ export const sourceOf = (name, values, time) => (values[`${name}-from`] === 'lot
 /**
  * @param {string} name
  * @param {Record<string, string>} values
- * @param {Date | undefined} proposed the time in the field, until somebody changes it
+ * @param {Date | undefined} proposed the default value of the time field
  */
 export function sourceFields(name, values, proposed) {
   const time = momentOf(values[`${name}-time`]);

@@ -1,4 +1,4 @@
-/** Shows the long loans and the drawn applications of one person, in the branches at whose desks the user works. */
+/** Shows one user's loans and drawn applications, limited to the branches that the signed-in staff member works for. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -12,7 +12,7 @@ import { placeInArea, placeName, termName } from './loan-parts.js';
 /** @typedef {import('./application.js').Application & {title: string}} Application */
 /** @typedef {{loans: Loan[], applications: Application[]}} Lent */
 
-/** Loans that need nothing more are shown only as long as the list stays this short. */
+/** Finished loans are shown only if they are among the first this many in the list. */
 const shownMax = 3;
 
 /** @param {string} branch */

@@ -1,4 +1,4 @@
-/** Shows messages to people that wait to be sent, and the systems of the university that are told what happens. */
+/** Shows the queue of unsent messages, and the webhooks that notify the university's systems. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';

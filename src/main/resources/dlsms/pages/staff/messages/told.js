@@ -1,4 +1,4 @@
-/** Shows how many people have been told of the last steps of staff, such as closing a day. */
+/** Shows how many users have been notified of recent staff actions, such as closing a day. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -18,7 +18,7 @@ let steps = [];
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
 
-/** Keeps the numbers up to date while the present page is shown. */
+/** Polls the notification counts while the current page is open. */
 export function watchTold() {
   const { page } = desk;
   look(async () => {

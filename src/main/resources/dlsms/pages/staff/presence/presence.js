@@ -1,4 +1,4 @@
-/** Shows whether proofs of presence work in each area, and makes the keys of screens and gates. */
+/** Shows whether proof of presence works in each area, and creates the keys for screens and gates. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';

@@ -1,4 +1,4 @@
-/** Lets staff say how long the library knows who sat where. */
+/** Lets staff set the retention period for the names in past reservations. */
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -8,7 +8,10 @@ import { fields, form } from '../parts.js';
 
 const daysMax = 36_500;
 
-/** @param {number} days is 0 if names are kept for ever @param {() => Promise<unknown>} refresh */
+/**
+ * @param {number} days the retention period, or 0 to keep names indefinitely
+ * @param {() => Promise<unknown>} refresh
+ */
 export const keepNames = (days, refresh) => html`
   <form class="card history keep-names" @submit=${(/** @type {SubmitEvent} */ event) =>
     change(days, Number(fields(event).keep_names_days), refresh)}><h2>${say('names.title')}</h2>
@@ -19,9 +22,10 @@ export const keepNames = (days, refresh) => html`
       <button>${say('staff.save')}</button></div></form>`;
 
 /**
- * Asks first if the new value deletes something.
- *
- * @param {number} before @param {number} days @param {() => Promise<unknown>} refresh
+ * Saves the retention period. Asks for confirmation first if it is shorter, because that erases names.
+ * @param {number} before
+ * @param {number} days
+ * @param {() => Promise<unknown>} refresh
  */
 function change(before, days, refresh) {
   const send = async () => {

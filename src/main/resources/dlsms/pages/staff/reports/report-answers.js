@@ -1,4 +1,4 @@
-/** Answers how full the library was, when and where, and who stayed away. */
+/** The report sections on occupancy: how full the branch was, when and where, and how many no-shows there were. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { clock, day, time } from '../../times.js';
@@ -15,7 +15,11 @@ import { weekdayName } from '../weekdays.js';
 /** @typedef {import('./report-figures.js').Minutes & {name: string, seats: number}} Place */
 /** @typedef {{used: number, no_shows: number}} Due */
 
-/** The main figures of the page and of the picture. @param {Report} report @returns {[string, string][]} */
+/**
+ * Returns the key figures, which the page and the annual report picture both show.
+ * @param {Report} report
+ * @returns {[string, string][]}
+ */
 export function mainFigures(report) {
   const all = totals(report);
   return [
@@ -30,14 +34,17 @@ export function mainFigures(report) {
 /** @param {Report} report */
 export const peak = (report) => (report.peak_time ? say('report.peak', {
   day: day(time(report.peak_time)), time: clock(time(report.peak_time)), peak: number(report.peak_seats),
-  seats: number(Math.max(totals(report).seats, report.peak_seats)), // some of them may be closed by now
+  seats: number(Math.max(totals(report).seats, report.peak_seats)), // some seats may have been closed since
 }) : '');
 
-/** @param {Report} report @param {Report | undefined} before is absent while it is loaded */
+/**
+ * @param {Report} report
+ * @param {Report | undefined} before the report on the previous period, or undefined while loading
+ */
 export function howFull(report, before) {
   const earlier = before && !before.incomplete && totals(before).used ? before : undefined;
   const [now, then] = [report, earlier ?? report].map((each) => use(totals(each)));
-  // A library that is new here would seem to have grown from nearly nothing.
+  // Compare only if at least half of the earlier open days had usage. Otherwise a new installation shows false growth.
   const isComparable = earlier && earlier.days.filter(use).length >= earlier.days.filter(wasOpen).length / 2;
   const trend = !isComparable ? 'alone' : percent(now) === percent(then) ? 'same' : now > then ? 'more' : 'less';
   return question('full', say(`report.full-${trend}`, { share: percent(now), before: percent(then) }), html`
@@ -56,9 +63,10 @@ export function howFull(report, before) {
 }
 
 /**
- * Warns if a period has open days without use. They lower its share, and a library that is new here has many of them.
- *
- * @param {Report} report @param {'report.gaps' | 'report.gaps-before'} text
+ * Returns a warning if a period has open days without usage. They lower the occupancy, and are common in a new
+ * installation.
+ * @param {Report} report
+ * @param {'report.gaps' | 'report.gaps-before'} text
  */
 export function gaps(report, text) {
   const open = report.days.filter(wasOpen);
@@ -82,7 +90,10 @@ export function when(report) {
     <h3>${say('report.by-day')}</h3>${dayChart(everyDay(report))}`);
 }
 
-/** The areas that were open, the fullest first. @param {Report} report */
+/**
+ * Returns the areas that were open, highest occupancy first.
+ * @param {Report} report
+ */
 export const rankedAreas = (report) =>
   fullestFirst(report.areas.filter(wasOpen).map((each) => ({ ...each, name: areaName(each.area) })));
 
@@ -101,7 +112,10 @@ const ranking = (title, column, places) =>
   bars(title, [column, say('staff.used'), say('staff.seats-open'), say('report.hours-used')],
     places.map((each) => [each.name, bar(use(each)), number(each.seats), hours(each.used_minutes)]));
 
-/** @param {Report} report @param {Place[]} branches all libraries that the user may see, once they are loaded */
+/**
+ * @param {Report} report
+ * @param {Place[]} branches all branches that the user may see; empty while loading
+ */
 export function where(report, branches) {
   const areas = rankedAreas(report);
   const libraries = fullestFirst(branches.filter(wasOpen));

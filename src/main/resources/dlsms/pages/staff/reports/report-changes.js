@@ -1,4 +1,6 @@
-/** Answers what a shorter time to check in, or another number of seats, would have changed in the period. */
+/**
+ * The report's what-if section: the effect that a shorter check-in deadline or another number of seats would have had.
+ */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { count, say } from '../../words.js';
@@ -13,10 +15,10 @@ import {
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('./report-figures.js').Area} Area */
 
-/** A cluster has no more seats than this. */
+/** The maximum number of seats in a cluster. */
 const seatsMax = 20_000;
 
-/** The area and the number of seats that staff try. Both are absent until staff change them. */
+/** The area and the number of seats for the what-if calculation. Both are unset until staff change them. */
 let tried = /** @type {{area?: string, seats?: string, isNoNumber?: boolean}} */ ({});
 
 export function forgetTrial() {
@@ -27,7 +29,7 @@ export function forgetTrial() {
 export function changes(report) {
   const all = totals(report).used;
   const trials = report.check_in_trials.filter((each) => Number(each.freed_minutes) || each.late_check_ins);
-  // The answer names the mildest limit that would have freed a seat.
+  // Report the most lenient check-in deadline that would have freed a seat.
   const mildest = trials.filter((each) => Number(each.freed_minutes)).pop();
   const answer = mildest ? say('report.change-answer', {
     minutes: mildest.minutes, freed: seatHours(mildest.freed_minutes), late: number(mildest.late_check_ins),
@@ -72,7 +74,11 @@ function otherSeats(areas) {
     <p class="small">${say('report.seats-method')}</p>`;
 }
 
-/** A field without a number has an empty value. Drawing that would delete what was typed. @param {Event} event */
+/**
+ * Handles input in the seats field. Invalid input reads as empty, so it is not stored: rendering it would clear the
+ * field.
+ * @param {Event} event
+ */
 function trySeats(event) {
   tried.isNoNumber = /** @type {HTMLInputElement} */ (event.target).validity.badInput;
   tried.seats = tried.isNoNumber ? tried.seats : value(event);

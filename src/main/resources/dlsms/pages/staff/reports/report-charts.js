@@ -1,4 +1,4 @@
-/** The charts of the reports. Each is a table, or has one, so that screen readers can read it. */
+/** The charts of the reports. Each is a table or comes with one, so that screen readers can read it. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
@@ -12,10 +12,10 @@ import { weekdayName } from '../weekdays.js';
 const shades = 5;
 
 /**
- * A question with its answer in one sentence, and the figures behind it.
- *
+ * Renders a report section: a question, a one-sentence answer and the supporting figures.
  * @param {'full' | 'when' | 'where' | 'away' | 'change' | 'board' | 'lent' | 'picture'} name
- * @param {string} answer @param {Drawn} content
+ * @param {string} answer
+ * @param {Drawn} content
  */
 export const question = (name, answer, content) => html`
   <section class="card question" data-question=${name}><h2>${say(`report.${name}`)}</h2>
@@ -28,9 +28,10 @@ export const bar = (part, text = percent(part), whole = 1) => html`
     <rect width=${whole ? 100 * Math.min(part / whole, 1) : 0} height="10"></rect></svg><span>${text}</span></span>`;
 
 /**
- * A table whose rows have a name, a bar and further numbers.
- *
- * @param {string} title @param {string[]} columns @param {[string, Drawn, ...string[]][]} rows
+ * Renders a table whose rows have a name, a bar and further numbers.
+ * @param {string} title
+ * @param {string[]} columns
+ * @param {[string, Drawn, ...string[]][]} rows
  */
 export const bars = (title, columns, rows) => html`
   <div class="scrolls" tabindex="0" role="region" aria-label=${title}><table class="table bars">
@@ -39,7 +40,10 @@ export const bars = (title, columns, rows) => html`
     <tbody>${rows.map(([name, drawn, ...numbers]) => html`<tr><th scope="row">${name}</th><td>${drawn}</td>
       ${numbers.map((text) => html`<td class="number">${text}</td>`)}</tr>`)}</tbody></table></div>`;
 
-/** Arranges the hours of a week in rows of weekdays. The fullest hour has the strength 1. @param {Week} week */
+/**
+ * Arranges the hours of a week in one row per weekday. `strength` is the occupancy relative to the busiest hour.
+ * @param {Week} week
+ */
 export function weekGrid(week) {
   const first = Math.min(...week.map((each) => each.hour));
   const columns = Array.from({ length: Math.max(...week.map((each) => each.hour)) - first + 1 }, (_, at) => first + at);
@@ -52,7 +56,11 @@ export function weekGrid(week) {
   return { columns, rows };
 }
 
-/** Draws a table of the week in which fuller hours have a stronger colour. @param {string} title @param {Week} week */
+/**
+ * Renders a heat map of the week, in which busier hours have a stronger colour.
+ * @param {string} title
+ * @param {Week} week
+ */
 export function heatMap(title, week) {
   const { columns, rows } = weekGrid(week);
   return html`
@@ -67,18 +75,24 @@ export function heatMap(title, week) {
           : html`<td><span class="unseen">${say('report.not-open')}</span></td>`))}</tr>`)}</tbody></table></div>`;
 }
 
-/** Returns the top of the scale, and the days that get a label, for a chart of days. @param {Days} days */
+/**
+ * Returns the maximum of the y axis and the indexes of the labelled days for the daily chart.
+ * @param {Days} days
+ */
 export function dayScale(days) {
   const step = days.length <= 7 ? 2 : 7 * Math.ceil(days.length / 35);
   const isLabelled = (/** @type {number} */ at) =>
-    (days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === 0); // A year shows every second month.
+    (days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === 0); // For a year, label every other month.
   return {
     top: Math.max(Math.ceil(Math.max(...days.map(use)) * 10), 1) / 10,
     labelled: days.map((_, at) => at).filter((at) => isLabelled(at) && at < days.length * 0.9),
   };
 }
 
-/** A column for each day, and the same figures as a table that can be opened. @param {Days} days */
+/**
+ * Renders a column chart with one column per day, and the same figures in an expandable table.
+ * @param {Days} days
+ */
 export function dayChart(days) {
   const { top, labelled } = dayScale(days);
   const [base, height, width] = [150, 140, 100 / days.length];

@@ -1,11 +1,11 @@
-/** Computes the figures of the reports from the API's answers, and writes them in the reader's format. */
+/** Computes the reports' figures from the API's responses, and formats them for the user's locale. */
 
 import { count, locale } from '../../words.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {Schemas['BranchReport']} Report */
 /** @typedef {Schemas['AreaReport']} Area */
-/** @typedef {string | number | undefined} Figure a number of the API, which sends large ones as texts */
+/** @typedef {string | number | undefined} Figure a number from the API, which sends large numbers as strings */
 /** @typedef {{past_open_minutes?: Figure, used_minutes?: Figure}} Minutes */
 
 const dayMillis = 24 * 3_600_000;
@@ -16,16 +16,26 @@ export const sum = (list, figure) => list.reduce((total, each) => total + Number
 /** @param {Figure} part @param {Figure} whole */
 export const share = (part, whole) => (Number(whole) ? Number(part ?? 0) / Number(whole) : 0);
 
-/** The share of the opening hours so far in which the seats were used. @param {Minutes} minutes */
+/**
+ * Returns the occupancy: the fraction of the elapsed opening time in which the seats were used.
+ * @param {Minutes} minutes
+ */
 export const use = (minutes) => share(minutes.used_minutes, minutes.past_open_minutes);
 
 /** @param {Minutes} minutes */
 export const wasOpen = (minutes) => Number(minutes.past_open_minutes ?? 0) > 0;
 
-/** Sorts a copy of a list. @template {Minutes} T @param {T[]} list */
+/**
+ * Returns a copy of the list, sorted by descending occupancy.
+ * @template {Minutes} T
+ * @param {T[]} list
+ */
 export const fullestFirst = (list) => [...list].sort((one, other) => use(other) - use(one));
 
-/** Adds up the areas of a report. @param {Report} report */
+/**
+ * Sums the figures of all areas of a report.
+ * @param {Report} report
+ */
 export const totals = ({ areas }) => ({
   past_open_minutes: sum(areas, (each) => each.past_open_minutes),
   used_minutes: sum(areas, (each) => each.used_minutes),
@@ -36,10 +46,16 @@ export const totals = ({ areas }) => ({
   no_show_booked_minutes: sum(areas, (each) => each.no_show_booked_minutes),
 });
 
-/** The share of no-shows among the reservations that were due. @param {{used: number, no_shows: number}} of */
+/**
+ * Returns the fraction of due reservations that were no-shows.
+ * @param {{used: number, no_shows: number}} of
+ */
 export const missed = (of) => share(of.no_shows, of.used + of.no_shows);
 
-/** Adds up the areas for each hour of the week in which one of them was open. @param {Area[]} areas */
+/**
+ * Sums the areas' minutes for each hour of the week in which at least one area was open.
+ * @param {Area[]} areas
+ */
 export function week(areas) {
   /** @type {Map<number, {weekday: number, hour: number, past_open_minutes: number, used_minutes: number}>} */
   const found = new Map();
@@ -52,7 +68,10 @@ export function week(areas) {
   return [...found].sort(([one], [other]) => one - other).map(([, total]) => total).filter(wasOpen);
 }
 
-/** Lists every day of the period with its minutes, which a closed day lacks. @param {Report} report */
+/**
+ * Returns every day of the period with its minutes. Closed days get zero minutes.
+ * @param {Report} report
+ */
 export function everyDay(report) {
   const known = new Map(report.days.map((each) => [each.day, each]));
   return Array.from({ length: dayCount(report.first_day, report.last_day) }, (_, at) => {
@@ -61,19 +80,31 @@ export function everyDay(report) {
   });
 }
 
-/** The minutes in which at least so many seats of an area were reserved. @param {Area} area @param {number} seats */
+/**
+ * Returns the number of minutes in which at least `seats` seats of the area were reserved.
+ * @param {Area} area
+ * @param {number} seats
+ */
 export const minutesWith = (area, seats) => sum(area.minutes_by_reserved_seats.slice(Math.max(seats - 1, 0)), Number);
 
-/** The reserved minutes that would not have fitted on so many seats. @param {Area} area @param {number} seats */
+/**
+ * Returns the reserved seat-minutes that would not have fitted if the area had only `seats` seats.
+ * @param {Area} area
+ * @param {number} seats
+ */
 export const minutesBeyond = (area, seats) =>
   sum(area.minutes_by_reserved_seats.slice(seats).map((minutes, at) => Number(minutes) * (at + 1)), Number);
 
-// Days are texts such as `2026-12-24`. They belong to no time zone, so they are computed and written in UTC.
+// Dates are strings such as `2026-12-24`. They have no time zone, so they are computed and formatted in UTC.
 
 /** @param {string} day @param {number} days */
 export const plus = (day, days) => new Date(Date.parse(day) + days * dayMillis).toISOString().slice(0, 10);
 
-/** Both days count. @param {string} first @param {string} last */
+/**
+ * Returns the number of days from `first` to `last`, inclusive.
+ * @param {string} first
+ * @param {string} last
+ */
 export const dayCount = (first, last) => (Date.parse(last) - Date.parse(first)) / dayMillis + 1;
 
 /** @param {Intl.DateTimeFormatOptions} how */
@@ -100,7 +131,10 @@ export const percent = new Intl.NumberFormat(locale, { style: 'percent', maximum
 
 export const number = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }).format;
 
-/** Converts minutes to hours, with a decimal only below ten hours. @param {Figure} minutes */
+/**
+ * Converts minutes to hours, with one decimal place below ten hours.
+ * @param {Figure} minutes
+ */
 export const inHours = (minutes) =>
   (Number(minutes) < 600 ? Math.round(Number(minutes) / 6) / 10 : Math.round(Number(minutes) / 60));
 

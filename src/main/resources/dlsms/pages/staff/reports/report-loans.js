@@ -1,4 +1,6 @@
-/** Answers how many places are on long loan, and how much of the seats' time that took from reservations. */
+/**
+ * The report section on loans: how many places are lent, and how much seat time that made unavailable for reservations.
+ */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';

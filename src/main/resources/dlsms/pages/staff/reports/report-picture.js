@@ -1,4 +1,4 @@
-/** Draws the picture for an annual report, and saves it as SVG or PNG. The picture refers to no other file. */
+/** Draws the picture for an annual report, and saves it as a self-contained SVG or PNG file. */
 
 import { html } from '../../lib/lit-html.js';
 import { saveFile } from '../../save-file.js';
@@ -12,7 +12,7 @@ import { weekdayName } from '../weekdays.js';
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('../../library.js').Library} Library */
 
-/** The picture has the shape of an A4 sheet on its side. The PNG fills that sheet with 300 dots per inch. */
+/** The picture has the proportions of A4 landscape. The PNG fills that sheet at 300 dpi. */
 const [width, height, margin] = [1188, 840, 56];
 const [pngWidth, pngHeight] = [3508, 2480];
 
@@ -22,14 +22,18 @@ const [ink, soft, faint, usualColour] = ['#17202e', '#566072', '#e7eaf0', '#1d4f
 
 const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
 
-/** Keeps a text from becoming markup, and drops characters that XML forbids. @param {string} words */
+/**
+ * Escapes a text for XML, and drops the characters that XML forbids.
+ * @param {string} words
+ */
 const escaped = (words) => words.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '')
   .replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /**
- * Writes a text. One that is wider than its room gets smaller letters, and is cut if that is not enough.
- *
- * @param {string} words @param {number} x @param {number} y
+ * Returns an SVG text element. A text wider than `room` is shrunk, and truncated if it still doesn't fit.
+ * @param {string} words
+ * @param {number} x
+ * @param {number} y
  * @param {{size?: number, weight?: number, fill?: string, anchor?: string, room?: number}} [how]
  */
 function text(words, x, y, { size = 14, weight = 400, fill = soft, anchor = 'start', room = width } = {}) {
@@ -99,7 +103,7 @@ function hoursOfWeek(report, colour) {
     ...columns.map((hour, at) => text(String(hour), left + (at + 0.5) * wide - 1, top - 7, { size, anchor: 'middle' })),
     ...rows.flatMap(({ weekday, cells }, row) => [
       text(weekdayName(weekday - 1, 'short'), margin, top + row * high + 18, { size: 13 }),
-      // The colour stays light, so that dark digits can be read on it whatever the library's colour is.
+      // Keep the cells light, so that dark digits are readable whatever the library's colour is.
       ...cells.flatMap((cell, at) => (cell ? [
         box([left + at * wide, top + row * high, wide - 2, high - 2], colour, 0.04 + 0.46 * cell.strength),
         text(String(Math.round(cell.share * 100)), left + (at + 0.5) * wide - 1, top + row * high + 17,
@@ -126,7 +130,11 @@ function areas(report, colour) {
 /** @param {Library} library */
 const names = (library) => [...new Set([library.name, branchName()])].filter(Boolean).join(' · ');
 
-/** Says in words what the picture shows. @param {Report} report @param {Library} library */
+/**
+ * Returns the picture's alternative text.
+ * @param {Report} report
+ * @param {Library} library
+ */
 const description = (report, library) => [`${names(library)}, ${period(report)}`,
   ...mainFigures(report).map(([name, figure]) => `${name}: ${figure}`), peak(report)].join('. ');
 
@@ -146,10 +154,17 @@ function drawing(report, library) {
   ].join('\n');
 }
 
-/** The pages' security policy allows pictures with such an address. @param {string} svg */
+/**
+ * Returns the SVG as a data URL, which the content security policy allows for images.
+ * @param {string} svg
+ */
 const address = (svg) => `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
 
-/** Returns null if the browser can't make the file. @param {string} svg @returns {Promise<Blob | null>} */
+/**
+ * Converts the SVG to a PNG, or returns null if the browser can't.
+ * @param {string} svg
+ * @returns {Promise<Blob | null>}
+ */
 async function png(svg) {
   const image = Object.assign(new Image(), { src: address(svg) });
   await image.decode();

@@ -19,7 +19,10 @@ const occupancy = (days) => (days.occupancy_percent ?? 0) / 100;
 const row = (name, days) => [name, bar(occupancy(days), inPercent(occupancy(days))), number(days.peak_seats),
   number(days.open_days), hours(days.used_minutes), number(days.used), number(days.no_shows)];
 
-/** @param {import('./report-figures.js').Report} report @param {Drawn[]} files the links to the table as a file */
+/**
+ * @param {import('./report-figures.js').Report} report
+ * @param {Drawn[]} files the download links for the table
+ */
 export const board = (report, files) => (report.summary ? question('board',
   say('report.board-answer', { period: period(report), share: inPercent(occupancy(report.summary)) }), html`
     ${bars(say('report.months'),

@@ -1,4 +1,4 @@
-/** Loads the reports of a period, and shows them as answers to questions, with the figures of each area below. */
+/** Loads the reports for a period and shows them as questions and answers, followed by the figures of each area. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -20,19 +20,19 @@ import { weekdayName } from '../weekdays.js';
 /** @typedef {import('./report-figures.js').Report} Report */
 
 /**
- * @typedef {object} Loaded the answers that have arrived for one library and period
+ * @typedef {object} Loaded the responses received so far for one branch and period
  * @property {Report} [report]
- * @property {Report} [before] the report on as many days before the period
+ * @property {Report} [before] the report on the preceding period of the same length
  * @property {import('./report-answers.js').Place[]} [branches]
  * @property {import('../../library.js').Library} [library]
  */
 
 const daysMax = 366;
 
-/** A browser reports years such as 0002 and 0020 while somebody types 2026. */
+/** The earliest accepted date. Browsers report years such as 0002 and 0020 while the user types 2026. */
 const earliestDay = '2000-01-01';
 
-/** The report on a year of a large library takes long. */
+/** The request timeout. It is long because a full-year report for a large branch is slow. */
 const patienceMillis = 60_000;
 
 const state = { first: '', last: '', loaded: /** @type {Loaded} */ ({}) };
@@ -57,8 +57,7 @@ function turnTo(days) {
 }
 
 /**
- * Asks for one report after the other, because each reads the history. It stops when they are no longer wanted.
- *
+ * Loads the reports one at a time, because each reads the history. Stops if the period or the page has changed.
  * @param {Loaded} loaded
  */
 async function fill(loaded) {
@@ -90,7 +89,7 @@ async function fill(loaded) {
 /** @param {Report} report */
 const hasHistory = (report) => report.areas.some((each) => each.used || each.no_shows);
 
-/** The periods that one press chooses. */
+/** Returns the preset periods. */
 function usualPeriods() {
   const today = date(libraryNow());
   const year = Number(today.slice(0, 4));
@@ -166,7 +165,10 @@ const summary = (areas) => html`
 /** @param {Schemas['AreaReport']} each */
 const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one) => sum + one, 0);
 
-/** Shows how people proved their presence, if anybody did. @param {Schemas['AreaReport'][]} areas */
+/**
+ * Shows the counts by method of proof of presence, if there are any.
+ * @param {Schemas['AreaReport'][]} areas
+ */
 const proven = (areas) => (areas.some(provenCount) ? html`
   <div class="sheets proven" tabindex="0" role="region" aria-label=${say('staff.proven')}><table class="table">
     <thead><tr><th scope="col">${say('staff.area')}</th><th scope="col" class="number">${say('staff.proven')}</th>
@@ -176,7 +178,10 @@ const proven = (areas) => (areas.some(provenCount) ? html`
       ${proofs.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`)}</tbody>
   </table></div>` : nothing);
 
-/** Says when an area was fullest and who waited, and offers its hours. @param {Schemas['AreaReport']} each */
+/**
+ * Renders an area's busiest hour, its waitlist figures and an expandable hourly heat map.
+ * @param {Schemas['AreaReport']} each
+ */
 function area(each) {
   const hours = week([each]);
   const [busiest] = fullestFirst(hours);

@@ -1,4 +1,4 @@
-/** Lists the reservations that wait for approval, the most urgent first. */
+/** Lists the reservations that await approval, most urgent first. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';

@@ -1,4 +1,4 @@
-/** Reserves a seat for somebody: at once, for later, or every week. */
+/** Lets staff reserve a seat for a user: now, for later or weekly. */
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -13,7 +13,7 @@ import { choosePerson, chosenPerson, who } from '../who.js';
 /** @typedef {import('../desk.js').Seat} Seat */
 
 /**
- * @typedef {object} Wish what is known already
+ * @typedef {object} Wish the values to prefill
  * @property {User} [user]
  * @property {number} [seat]
  * @property {string} [date]
@@ -48,13 +48,16 @@ export function bookFor(wish) {
 
 const start = () => (state.isNow ? libraryNow() : moment(state.date, state.from || '00:00'));
 
-/** The end, on the next day if it would not be after the start. */
+/** Returns the end time. It falls on the next day if it would otherwise not be after the start. */
 function end() {
   const same = moment(state.date, state.until || '00:00');
   return same > start() ? same : moment(date(new Date(same.getTime() + 24 * hour)), state.until || '00:00');
 }
 
-/** The seats that are free then, as far as the next reservations show. @returns {Seat[]} */
+/**
+ * Returns the seats that are free for the selected period, judging by their listed upcoming reservations.
+ * @returns {Seat[]}
+ */
 function free() {
   const [from, until] = [start(), end()];
   return seats().filter((seat) => !isClosed(seat)

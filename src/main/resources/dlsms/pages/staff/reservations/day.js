@@ -18,16 +18,13 @@ const minute = 60_000;
 const hour = 60 * minute;
 const step = 15 * minute;
 
-/** The hours that are shown of a day on which the library never closes, unless a reservation lies outside them. */
+/** The hours shown for a day on which the branch never closes. They are extended to include all reservations. */
 const usual = { from: 7, until: 23 };
 
-/** A shorter movement in pixels counts as a click. */
+/** A pointer movement of fewer pixels than this counts as a click. */
 const moveMin = 5;
 
-/**
- * A block that is grabbed this close to its end is extended instead of moved: in pixels, and as a part of a narrow
- * block.
- */
+/** The width of a block's resize handle: in pixels, and at most this fraction of a narrow block. */
 const edge = 12;
 const edgePart = 1 / 4;
 
@@ -36,15 +33,18 @@ const holdMillis = 350;
 /** The period that is shown, in milliseconds. */
 const shown = { from: 0, until: 1, date: '' };
 
-/** The grid begins at least this long before now. */
+/** The grid is scrolled to show at least this much time before now. */
 const lookBack = 30 * minute;
 
-/** Where the page has scrolled the grid last, and for which day and hour. */
+/** The last automatic scroll position of the grid, with the date and hour it was for. */
 let placed = { grid: /** @type {Element | null} */ (null), date: '', hours: 0, left: 0 };
 
 /** @typedef {{reservation: Reservation, seat: number, until: number}} Move */
 
-/** @type {Move | undefined} the change that is being prepared; nothing has been sent yet */
+/**
+ * The move in progress. It has not been sent to the server yet.
+ * @type {Move | undefined}
+ */
 let moved;
 
 /** @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
@@ -66,7 +66,7 @@ function chooseHours(day, reservations) {
   shown.date = day.date ?? '';
 }
 
-/** Scrolls the grid to the present hour. It follows the clock until somebody scrolls it sideways. */
+/** Scrolls the grid to the current hour. The grid follows the clock until the user scrolls it horizontally. */
 export function keepNearNow() {
   const grid = document.querySelector('section.grid');
   const now = libraryNow();
@@ -87,7 +87,11 @@ export function returnToNow() {
 const share = (at) => (100 * (Math.min(Math.max(at, shown.from), shown.until) - shown.from))
   / (shown.until - shown.from);
 
-/** A block in the last minutes of a day keeps room to be pressed. @param {number} from @param {number} until */
+/**
+ * Returns the CSS position of a block. A block at the very end of the day stays wide enough to click.
+ * @param {number} from
+ * @param {number} until
+ */
 const place = (from, until) => `inset-inline-start: min(${share(from)}% + 1px, 100% - 24px);
   inline-size: calc(${share(until) - share(from)}% - 3px)`;
 
@@ -128,7 +132,10 @@ export function dayGrid(day, reservations) {
     </section>`;
 }
 
-/** The browser leaves a focused block partly behind the names of the seats. @param {KeyboardEvent} event */
+/**
+ * Scrolls a focused block into view, because the browser leaves it partly hidden behind the seat names.
+ * @param {KeyboardEvent} event
+ */
 function uncover(event) {
   if (event.key === 'Tab') {
     blockAt(event)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
@@ -152,7 +159,11 @@ function heading(area, day, reservations) {
         ? say('staff.in-use', { used, all }) : count('staff.seat-one', 'staff.seat-many', all)}</small></button></h2>`;
 }
 
-/** Hatches the times between the open ones. @param {string | undefined} area @param {Schemas['OpenDay']} day */
+/**
+ * Renders hatching for the times at which the area is closed.
+ * @param {string | undefined} area
+ * @param {Schemas['OpenDay']} day
+ */
 function closedHours(area, day) {
   const open = openOn(day, area);
   return [shown.from, ...open.map((each) => each.end)]
@@ -206,7 +217,7 @@ function block(each, others, seat) {
   const isMoved = moved?.reservation.id === each.id && moved?.seat === seat.id;
   const isLeft = moved?.reservation.id === each.id && !isMoved;
   const end = isMoved && moved ? moved.until : time(each.end_time).getTime();
-  // Somebody else may have had the seat after a no-show.
+  // End a no-show's block where the seat's next reservation starts.
   const next = each.status === 'NO_SHOW' ? others.map((other) => time(other.start_time).getTime())
     .filter((start) => start > from) : [];
   const until = Math.min(end, ...next);
@@ -224,7 +235,10 @@ function block(each, others, seat) {
         ? ` · ${said}` : ''}</span></button>`;
 }
 
-/** Opens the form for booking the free time that was clicked. @param {MouseEvent} event */
+/**
+ * Opens the reservation form for the free time that was clicked.
+ * @param {MouseEvent} event
+ */
 function bookAt(event) {
   const track = /** @type {HTMLElement} */ (event.target);
   if (track.classList.contains('track')) {
@@ -248,7 +262,7 @@ const blockAt = (event) => /** @type {HTMLElement} */ (event.target).closest('.b
 const begin = (reservation) => (moved && moved.reservation.id === reservation.id ? moved : {
   reservation, seat: reservation.seat_id ?? 0, until: time(reservation.end_time).getTime() });
 
-/** Opens the form that asks for the reason and sends the change. */
+/** Finishes a move by opening the form that asks for a reason and sends the change. */
 function drop() {
   const to = moved;
   moved = undefined;
@@ -271,10 +285,7 @@ function grab(event) {
   }
 }
 
-/**
- * Whether a finger holds a block. A finger that moves at once scrolls the page, and one that rests first picks up the
- * block under it.
- */
+/** Whether a block is being dragged by touch. A long press picks up the block; an immediate swipe scrolls the page. */
 let isHeld = false;
 
 /** @param {PointerEvent} event @param {() => void} pickUp */
@@ -297,10 +308,14 @@ function hold(event, pickUp) {
   ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => addEventListener(each, leave));
 }
 
-/** Prevents scrolling and the context menu while a block is held. */
+/** The event listener that prevents scrolling and the context menu while a block is dragged by touch. */
 const still = { handleEvent: (/** @type {Event} */ event) => isHeld && event.preventDefault(), passive: false };
 
-/** @param {PointerEvent} event where it began @param {HTMLElement} block @param {Reservation} reservation */
+/**
+ * @param {PointerEvent} event the event that started the drag
+ * @param {HTMLElement} block
+ * @param {Reservation} reservation
+ */
 function carry(event, block, reservation) {
   const rectangle = block.getBoundingClientRect();
   const width = /** @type {HTMLElement} */ (block.parentElement).getBoundingClientRect().width;
@@ -325,7 +340,7 @@ function carry(event, block, reservation) {
     removeEventListener('pointercancel', end);
     isHeld = false;
     if (moved) {
-      // The click at the end of a movement would otherwise open the block under it.
+      // Swallow the click at the end of a drag, which would otherwise open the block under the pointer.
       const swallow = (/** @type {Event} */ click) => click.stopPropagation();
       addEventListener('click', swallow, true);
       setTimeout(() => {
@@ -349,8 +364,7 @@ const snapped = (at, reservation) =>
   Math.max(Math.round(at / step) * step, time(reservation.start_time).getTime() + step);
 
 /**
- * The arrow keys move and extend a reservation, Enter asks for the reason, and Escape undoes the movement.
- *
+ * Handles keys on a block: arrows move or extend the reservation, Enter opens the form, and Escape cancels the move.
  * @param {KeyboardEvent} event
  */
 function key(event) {
@@ -378,7 +392,7 @@ function key(event) {
   }
   event.preventDefault();
   show();
-  // A block that has moved to another line is a new element.
+  // Restore the focus, because a block that moved to another row is a new element.
   const block = document.querySelector(`[data-reservation="${reservation.id}"]:not(.left)`);
   /** @type {HTMLElement | null} */ (block)?.focus();
 }

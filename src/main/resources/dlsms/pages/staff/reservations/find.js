@@ -1,4 +1,4 @@
-/** The search for a card, a name, an ID or a seat. A scanner types the number and presses Enter. */
+/** The search box for a card, name, ID or seat. It also works with scanners, which type a number and press Enter. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { count, plain, say } from '../../words.js';
@@ -21,7 +21,7 @@ const state = {
   /** @type {Seat[]} */
   seats: [],
   at: -1,
-  /** The text to which the results belong. */
+  /** The query that produced the current results. */
   searched: '',
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
@@ -62,7 +62,7 @@ const found = () => [
     go: () => { clear(); bookFor({ seat: each.id }); } })),
 ];
 
-/** Opens the person or seat that matches exactly, or the only result. */
+/** Opens the user or seat that matches exactly, or the only result. */
 const take = () => attempt(async () => {
   clearTimeout(state.next);
   await search();

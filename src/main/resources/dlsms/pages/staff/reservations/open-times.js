@@ -1,4 +1,4 @@
-/** Knows when the library and its areas are open on the day that the desk shows. */
+/** The opening times of the branch and its areas on the day that the "Today" page shows. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -11,16 +11,16 @@ import { dayAndTime } from './reservation.js';
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {{start: number, end: number}} Period */
 
-/** The next opening is looked for within this number of days. */
+/** The number of days to search for the next opening. */
 const daysAhead = 31;
 
-/** The hours are loaded again after this time, because a colleague may have changed them. */
+/** How long the opening hours are cached. A colleague may change them at any time. */
 const keptMillis = 5 * 60_000;
 
 let known = {
   of: '',
   at: 0,
-  /** The branch's periods have the key '', and only areas with hours of their own are listed. */
+  /** The periods by area, only for areas with their own hours. The empty key is the branch itself. */
   periods: /** @type {Map<string, Period[]>} */ (new Map()),
 };
 
@@ -35,7 +35,7 @@ export async function loadOpenTimes(day) {
   if (known.of === of && Date.now() - known.at < keptMillis) {
     return known;
   }
-  // A period of the day before may last beyond midnight.
+  // Start a day earlier, because that day's opening period may last past midnight.
   const before = new Date(Date.parse(day.date ?? '') - 24 * 3_600_000).toISOString().slice(0, 10);
   /** @param {string} area @returns {Promise<[string, Period[]]>} */
   const load = async (area) => [area, periods((await ask(
@@ -52,7 +52,11 @@ export function useOpenTimes(loaded) {
   known = loaded;
 }
 
-/** The times of a day at which an area is open. @param {Schemas['OpenDay']} day @param {string} [area] */
+/**
+ * Returns the periods of a day in which an area is open.
+ * @param {Schemas['OpenDay']} day
+ * @param {string} [area]
+ */
 export function openOn(day, area = '') {
   const [start, end] = [time(day.start_time).getTime(), time(day.end_time).getTime()];
   return (known.periods.get(area) ?? known.periods.get('') ?? [])
@@ -60,7 +64,10 @@ export function openOn(day, area = '') {
     .map((each) => ({ start: Math.max(each.start, start), end: Math.min(each.end, end) }));
 }
 
-/** Says that the library doesn't open on this day, why, and when it opens again. @param {Schemas['OpenDay']} day */
+/**
+ * Renders a notice that the branch is closed on this day, with the reason and the next opening time.
+ * @param {Schemas['OpenDay']} day
+ */
 export function closedNotice(day) {
   if (day.open_periods?.length) {
     return nothing;

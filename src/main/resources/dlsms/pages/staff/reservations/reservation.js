@@ -1,4 +1,4 @@
-/** Shows one reservation and what staff can do about it. They can give a reason where the person is told one. */
+/** The dialog for one reservation and its staff actions. Staff can add a reason to actions that notify the user. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -13,7 +13,10 @@ import { field, form, reason, seatChoices, select } from '../parts.js';
 /** @param {Reservation} each @param {string} what @param {object} [body] @returns {Promise<Reservation>} */
 const act = (each, what, body = {}) => ask(`/v1/reservations/${each.id}:${what}`, { verb: 'POST', body });
 
-/** Checks somebody in, also when they come back from a break. @param {Reservation} each */
+/**
+ * Checks a user in, either on arrival or after a break.
+ * @param {Reservation} each
+ */
 export const checkIn = (each) => attempt(async () => {
   await act(each, 'checkIn');
   desk.page?.seatsChanged?.();
@@ -28,7 +31,11 @@ export const dayAndTime = (text) => `${shortDay(time(text))}, ${clock(time(text)
 /** @param {Reservation} each */
 const awaitsApproval = (each) => isOpen(each) && Boolean(each.party?.approval_deadline);
 
-/** @param {Reservation} each @param {boolean} approve @param {string} message for the person */
+/**
+ * @param {Reservation} each
+ * @param {boolean} approve
+ * @param {string} message the message for the user
+ */
 export async function decide(each, approve, message) {
   try {
     await act(each, 'decide', { approve, reason: message });
@@ -37,7 +44,10 @@ export async function decide(each, approve, message) {
   }
 }
 
-/** Shows the number of people, and the guests with their answers. @param {Reservation} each */
+/**
+ * Renders the number of people, and the guests with their replies.
+ * @param {Reservation} each
+ */
 export function people(each) {
   const { people: all = 0, guests = [], confirmations_needed: needed = 0, confirm_deadline: by } = each.party ?? {};
   return html`
@@ -51,7 +61,7 @@ export function people(each) {
       ${count('staff.confirm-one', 'staff.confirm-many', needed, { time: dayAndTime(by) })}</p>` : nothing}`;
 }
 
-/** The kinds of proof that the API names. */
+/** The API's names for the methods of proof of presence. */
 export const proofs = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
 
 /** @param {Reservation} each */
@@ -83,8 +93,7 @@ export const span = (each) =>
   `${shortDay(time(each.start_time))}, ${clock(time(each.start_time))} – ${clock(time(each.end_time))}`;
 
 /**
- * Changes a reservation. The seat changes first, because the new one may be free for longer than the old one.
- *
+ * Changes a reservation's seat and end. The seat is changed first, because the new seat may be free for longer.
  * @param {Reservation} each
  * @param {{seat: number, until: Date}} to
  */
@@ -98,7 +107,7 @@ async function change(each, to, why = '') {
 
 /**
  * @param {Reservation} each
- * @param {{seat: number, until: Date}} [wanted] the change that is proposed
+ * @param {{seat: number, until: Date}} [wanted] the values to prefill
  */
 export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until: time(each.end_time) }) {
   const isHere = each.status === 'CHECKED_IN' && !each.away;
@@ -142,9 +151,9 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
 }
 
 /**
- * The next moment after the start at which the clock shows this time.
- *
- * @param {Reservation} each @param {string} clockTime
+ * Returns the first instant after the reservation's start that has the given local time.
+ * @param {Reservation} each
+ * @param {string} clockTime
  */
 function endOf(each, clockTime) {
   const start = time(each.start_time);

@@ -1,4 +1,4 @@
-/** The page that a desk shows all day: who is due, who is away, who waits, and the seats by hours. */
+/** The desk's main page: users who are due, on a break or on the waitlist, and a grid of seats by hour. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -19,10 +19,12 @@ import { checkIn, dayAndTime, openReservation } from './reservation.js';
 const minute = 60_000;
 const hour = 60 * minute;
 
-/** People are shown as due this long before their reservation begins. */
+/** Users are listed as due this long before their reservation starts. */
 const soon = 15 * minute;
 
-/** Several changes are loaded together. The pause is at least `restTimes` times as long as the last loading took. */
+/**
+ * The minimum delay that batches reloads. The delay is also at least `restTimes` times the duration of the last load.
+ */
 const restMillis = 250;
 const restTimes = 4;
 const everyMillis = 10_000;
@@ -31,11 +33,20 @@ const state = {
   date: '',
   /** @type {Schemas['OpenDay'] | undefined} */
   day: undefined,
-  /** The reservations of the day that is shown. @type {Reservation[]} */
+  /**
+   * The reservations of the day that is shown.
+   * @type {Reservation[]}
+   */
   reservations: [],
-  /** The current reservations, whatever day is shown. @type {Reservation[]} */
+  /**
+   * The current reservations, regardless of which day is shown.
+   * @type {Reservation[]}
+   */
   current: [],
-  /** @type {any[]} whose entries have names too */
+  /**
+   * The waitlist entries, including the users' names.
+   * @type {any[]}
+   */
   waiting: [],
   tookMillis: 0,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -43,8 +54,7 @@ const state = {
 };
 
 /**
- * Whether the person still waits. Once notified of a seat, they have had their turn or have it now.
- *
+ * Whether a waitlist entry is still waiting, that is, its user has not been offered a seat yet.
  * @param {any} entry
  */
 const isWaiting = (entry) => !entry.notify_time;
@@ -84,7 +94,7 @@ function refreshSoon() {
   state.next ??= setTimeout(refresh, Math.max(restMillis, restTimes * state.tookMillis));
 }
 
-// The live seats don't show who leaves for a while or begins to wait, and deadlines pass without an event.
+// Poll as well: the seat stream doesn't report breaks or new waitlist entries, and deadlines pass without an event.
 setInterval(() => desk.page === today && !document.hidden && refresh(), everyMillis);
 
 /** @type {import('../desk.js').Page} */
@@ -120,10 +130,13 @@ export const today = {
     </div>`,
 };
 
-/** The button in the lists that had the focus last. @type {Element | undefined} */
+/**
+ * The list button that last had the focus.
+ * @type {Element | undefined}
+ */
 let focused;
 
-/** A row leaves its list when the person is checked in. The keyboard then goes on at the search. */
+/** Moves the focus to the search box if the focused row has disappeared, as it does after a check-in. */
 function keepFocus() {
   if (focused && !focused.isConnected && document.activeElement === document.body) {
     document.getElementById('find')?.focus({ preventScroll: true });
@@ -177,7 +190,7 @@ function dayChoice() {
 
 /**
  * @param {import('../../words.js').Text} title
- * @param {import('../../words.js').Text} when what the times say
+ * @param {import('../../words.js').Text} when the label of the time column
  * @param {import('../../words.js').Text} none
  * @param {unknown[]} rows
  */

@@ -1,4 +1,4 @@
-/** Lists the people who wait for a seat. */
+/** Shows the branch's waitlist. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -10,7 +10,10 @@ import { all, attempt, desk, look, path, seatNameOf } from '../desk.js';
 const restMillis = 500;
 
 const state = {
-  /** @type {any[]} entries with the names of people */
+  /**
+   * The waitlist entries, including the users' names.
+   * @type {any[]}
+   */
   entries: [],
   isKnown: false,
   /** @type {ReturnType<typeof setTimeout> | undefined} */

@@ -1,10 +1,9 @@
-/** A plan that is being edited, with its selection and its earlier versions. Positions are those of the API. */
+/** A plan that is being edited, with its selection and undo history. Positions are in API units. */
 
 import { labelAfter } from './labels.js';
 
 /**
- * A seat or a shape. Its position is that of its upper left corner.
- *
+ * A seat or a shape, positioned by its top left corner.
  * @typedef {object} Item
  * @property {string} key
  * @property {'SEAT' | 'WALL' | 'TABLE' | 'LABEL'} kind
@@ -12,8 +11,8 @@ import { labelAfter } from './labels.js';
  * @property {number} y
  * @property {number} width
  * @property {number} height
- * @property {string} text what stands on it
- * @property {number} [id] of a seat that is there already
+ * @property {string} text the label
+ * @property {number} [id] the id, if the seat already exists
  * @property {string[]} [features]
  * @property {number} [people]
  */
@@ -21,7 +20,7 @@ import { labelAfter } from './labels.js';
 /** The plan's width and height. */
 export const whole = 10_000;
 
-/** The largest size of a seat with the space around it. */
+/** The maximum size of a seat, including its spacing. */
 const cellMax = 400;
 const undoMax = 200;
 
@@ -47,7 +46,10 @@ export class Draft {
     this.before = [];
     /** @type {Item[][]} */
     this.after = [];
-    /** @type {Set<string>} keys */
+    /**
+     * The keys of the selected items.
+     * @type {Set<string>}
+     */
     this.chosen = new Set();
     const others = seats.filter((seat) => !seat.position);
     this.addedCount = others.length;
@@ -80,7 +82,10 @@ export class Draft {
     }));
   }
 
-  /** The position and size of a room around everything, if there is no room yet. @returns {Partial<Item>} */
+  /**
+   * Returns the bounds for a room that encloses all items, or an empty object if the plan already has a room.
+   * @returns {Partial<Item>}
+   */
   aroundAll() {
     const all = this.items.filter((each) => each.kind !== 'WALL');
     if (!all.length || all.length < this.items.length) {
@@ -90,7 +95,7 @@ export class Draft {
     const right = Math.max(...all.map((each) => each.x + each.width));
     const bottom = Math.max(...all.map((each) => each.y + each.height));
     const gap = this.cell / 2;
-    const roof = this.cell; // room for the name
+    const roof = this.cell; // space for the room's name
     return { x: x - gap, y: y - roof, width: right - x + 2 * gap, height: bottom - y + gap + roof };
   }
 
@@ -99,10 +104,9 @@ export class Draft {
   }
 
   /**
-   * Notes that a version was saved. What was drawn meanwhile remains to be saved.
-   *
-   * @param {Item[]} items what was saved
-   * @param {Map<string, number>} ids of the seats that are new, by their keys
+   * Marks a version as saved. Edits made during the save remain unsaved.
+   * @param {Item[]} items the saved items
+   * @param {Map<string, number>} ids the ids of the new seats, by item key
    */
   isSaved(items, ids) {
     const known = (/** @type {Item[]} */ all) =>
@@ -115,7 +119,10 @@ export class Draft {
     this.addedCount = 0;
   }
 
-  /** Changes the items. Each change can be undone. @param {Item[]} items */
+  /**
+   * Replaces the items and records an undo step.
+   * @param {Item[]} items
+   */
   change(items) {
     this.before = [...this.before, this.items].slice(-undoMax);
     this.after = [];
@@ -144,7 +151,10 @@ export class Draft {
       .sort((one, other) => (Math.abs(one.y - other.y) < this.cell / 2 ? one.x - other.x : one.y - other.y));
   }
 
-  /** Changes the selected items. @param {(item: Item, at: number) => Partial<Item>} how */
+  /**
+   * Changes the selected items.
+   * @param {(item: Item, at: number) => Partial<Item>} how
+   */
   changeThose(how) {
     const { those } = this;
     const changed = new Map(those.map((each, at) => [each.key, this.inside({ ...each, ...how(each, at) })]));
@@ -161,7 +171,10 @@ export class Draft {
       y: Math.min(Math.max(Math.round(item.y), 0), whole - height) };
   }
 
-  /** Rounds a length to the grid, whose lines are half a seat apart. @param {number} length */
+  /**
+   * Rounds a length to the grid, whose lines are half a seat apart.
+   * @param {number} length
+   */
   snapped(length) {
     return Math.round(length / (this.cell / 2)) * (this.cell / 2);
   }
@@ -177,7 +190,10 @@ export class Draft {
       : { width: each.width + width, height: each.height + height }));
   }
 
-  /** Moves the selected items into one row or one column. @param {'x' | 'y'} axis that becomes the same */
+  /**
+   * Aligns the selected items in one row or one column.
+   * @param {'x' | 'y'} axis the coordinate to make equal
+   */
   align(axis) {
     const first = Math.min(...this.those.map((each) => each[axis]));
     this.changeThose(() => ({ [axis]: first }));
@@ -216,7 +232,12 @@ export class Draft {
     return this.lastLabel ? labelAfter(this.lastLabel, 1) : 'A1';
   }
 
-  /** Adds new seats below everything else. @param {number} rows @param {number} columns @param {string} label */
+  /**
+   * Adds new seats below everything else.
+   * @param {number} rows
+   * @param {number} columns
+   * @param {string} label
+   */
   addRows(rows, columns, label, /** @type {string[]} */ features) {
     const seats = Array.from({ length: rows * columns }, (_, at) =>
       this.seat({ label: labelAfter(label, at), features }, 0, 0));
@@ -228,7 +249,10 @@ export class Draft {
       .sort(byNumber.compare).pop() ?? '';
   }
 
-  /** Numbers the selected seats row by row, or all seats if none is selected. @param {string} first */
+  /**
+   * Numbers the selected seats row by row, or all seats if none is selected.
+   * @param {string} first
+   */
   number(first) {
     const chosen = new Set(this.chosen);
     if (!chosen.size) {
@@ -250,7 +274,7 @@ export class Draft {
     this.choose(items);
   }
 
-  /** Removes the selected items. Existing seats stay, because they are retired elsewhere. */
+  /** Removes the selected items, except existing seats, which must be retired on the seats page. */
   remove() {
     const left = this.items.filter((each) => !this.chosen.has(each.key) || each.id);
     if (left.length < this.items.length) {
@@ -263,8 +287,7 @@ export class Draft {
 const kindOf = (kind) => (kind === 'TABLE' || kind === 'LABEL' ? kind : 'WALL');
 
 /**
- * The size of a seat: the distance between the nearest two, or the size at which all of them fit.
- *
+ * Returns the seat size: the distance between the two closest seats, or else a size at which all seats fit.
  * @param {any[]} placed
  */
 function cellOf(placed, /** @type {number} */ count) {

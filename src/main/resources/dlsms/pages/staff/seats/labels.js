@@ -1,8 +1,7 @@
-/** Numbers desks. */
+/** Generates consecutive seat labels. */
 
 /**
- * Returns the label that comes a number of steps later: A10 after A9, 008 after 007.
- *
+ * Increments the number at the end of a label by `steps`: A9 becomes A10, and 007 becomes 008.
  * @param {string} label
  * @param {number} steps
  */

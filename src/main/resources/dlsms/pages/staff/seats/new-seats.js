@@ -1,4 +1,4 @@
-/** Adds many seats in one step, all of them or none. They are numbered in the order of their labels. */
+/** Creates many seats atomically. Their ids are assigned in the order of their labels. */
 
 import { ask, Problem } from '../../api.js';
 import { say } from '../../words.js';
@@ -8,9 +8,9 @@ import { path } from '../desk.js';
 /** @typedef {import('../desk.js').Seat} Seat */
 
 /**
- * @param {{branch: string, area: string}} place the ids, or names of new ones
+ * @param {{branch: string, area: string}} place the ids, or the names of a new branch or area
  * @param {string[]} labels
- * @param {(at: number) => object} details what else is to be changed of each, as in UpdateSeat
+ * @param {(at: number) => object} details returns further fields for each seat, as in UpdateSeat
  * @returns {Promise<Seat[]>} in the order of the labels
  */
 export async function createSeats(place, labels, details) {

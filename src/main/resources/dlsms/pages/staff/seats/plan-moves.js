@@ -1,4 +1,4 @@
-/** Moves the items of a plan with a pointer or the keys. */
+/** Moves the items of a plan with a pointer or the keyboard. */
 
 import { show } from '../desk.js';
 
@@ -28,7 +28,7 @@ export function grab(event, draft) {
   }
   show();
   if (!item && event.pointerType === 'touch') {
-    return; // a finger on the background scrolls
+    return; // touching the background scrolls
   }
   canvas.setPointerCapture(event.pointerId);
   const scale = canvas.viewBox.baseVal.width / canvas.getBoundingClientRect().width;
@@ -39,7 +39,7 @@ export function grab(event, draft) {
     if (!item) {
       chooseWithin(canvas, event, now, draft);
     } else if (draft.snapped(x) || draft.snapped(y) || draft.items !== items) {
-      // The whole movement is one step to undo, however often the pointer has moved.
+      // Reset to the state before the drag, so that the whole drag is a single undo step.
       Object.assign(draft, { items, before });
       draft[isHandle ? 'resize' : 'move'](draft.snapped(x), draft.snapped(y));
     }

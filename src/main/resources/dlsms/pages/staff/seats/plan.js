@@ -1,4 +1,4 @@
-/** The editor for the plan of an area: staff put the seats where they stand, and draw rooms and tables around them. */
+/** The plan editor, in which staff position an area's seats and draw rooms and tables around them. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -13,8 +13,7 @@ import { change, featureBoxes, features } from './seat-forms.js';
 /** @typedef {import('./draft.js').Item} Item */
 
 /**
- * The drafts of plans. They are kept until they are saved, even while staff look at another page.
- *
+ * The plan drafts by branch and area. Unsaved drafts survive navigation to another page.
  * @type {Map<string, Draft>}
  */
 const drafts = new Map();
@@ -29,7 +28,7 @@ export function openPlan(id) {
   const place = JSON.stringify([desk.branch, id]);
   const known = drafts.get(place);
   area = id;
-  // Seats may have been added since the draft was made.
+  // An unchanged draft is outdated if seats have been added since it was created.
   const isOld = known && !known.isChanged && seats(id).some((seat) => !known.items.some((each) => each.id === seat.id));
   if (known && !isOld) {
     draft = known;
@@ -164,7 +163,7 @@ export function planEditor() {
 function drawing() {
   const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
   const height = Math.min(whole, Math.max(bottom, whole * 0.45));
-  // All labels have the same size, so that the longest one fits.
+  // All seat labels use one font size, chosen so that the longest label fits.
   const longest = Math.max(1, ...draft.items.map((each) => (each.kind === 'SEAT' ? each.text.length : 0)));
   const order = { WALL: 0, TABLE: 1, LABEL: 2, SEAT: 3 };
   const items = [...draft.items].sort((one, other) => order[one.kind] - order[other.kind]);
@@ -187,7 +186,7 @@ function drawn(item, labelSize) {
   const name = kind === 'SEAT' ? say('staff.seat-named', { seat: text || String(item.id ?? '') })
     : `${say({ WALL: /** @type {const} */ ('staff.room'), TABLE: /** @type {const} */ ('staff.table'),
       LABEL: /** @type {const} */ ('staff.text') }[kind])} ${text}`;
-  // The name of a room stands at its top, because there are seats in its middle.
+  // A room's name goes at the top, because seats occupy the middle.
   const [left, top] = kind === 'WALL' ? [draft.cell * 0.2, draft.cell * 0.3] : [width / 2, height / 2];
   const [column, row] = [item.x, item.y].map((each) => Math.round(each / draft.cell) + 1);
   return svg`

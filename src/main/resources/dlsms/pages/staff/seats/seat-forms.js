@@ -1,4 +1,4 @@
-/** The forms in which seats, areas and libraries are added and changed. */
+/** The forms for adding and editing seats, areas and branches. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -35,11 +35,17 @@ const fieldOfAreas = (/** @type {string} */ area) => html`
       placeholder=${say('staff.area-hint')}></label>
   <datalist id="areas">${desk.areas.map((each) => html`<option value=${each.name || each.id}></option>`)}</datalist>`;
 
-/** Returns the id of an area: people type names, but the API needs ids. @param {string} name */
+/**
+ * Returns the id of the area with the given name, or the name itself if there is no such area.
+ * @param {string} name
+ */
 const areaId = (name) => (desk.areas.find((each) => each.name === name)
   ?? desk.areas.find((each) => usualName(each) === name))?.id ?? name;
 
-/** The name for readers whose language has none of its own. @param {{name?: string, usual_name?: string}} [place] */
+/**
+ * Returns the default name of a branch or area, which is used for languages without a translation.
+ * @param {{name?: string, usual_name?: string}} [place]
+ */
 const usualName = (place) => place?.usual_name ?? place?.name;
 
 /** @param {{name_en?: string, name_de?: string, name_zh?: string}} [place] */
@@ -51,7 +57,10 @@ const localNames = (place) => html`
         <input name="name_${code}" maxlength="100" autocomplete="off"
           .value=${place?.[/** @type {'name_en'} */ (`name_${code}`)] ?? ''}></label>`)}</fieldset>`;
 
-/** @param {string} area its id; empty: to be named @param {boolean} [isNewBranch] */
+/**
+ * @param {string} area the area id, or empty to let staff enter a name
+ * @param {boolean} [isNewBranch]
+ */
 export const addSeats = (area, isNewBranch = false) => open(() => form(
   say(isNewBranch ? 'staff.add-branch' : 'staff.add-seats'), html`
     ${isNewBranch ? field(say('staff.branch-name'), 'branch', '', { isNeeded: true, max: 100, focus: true }) : nothing}
@@ -97,7 +106,10 @@ export function editSeats(those, done) {
     text: say('staff.save'),
     said: say('staff.said-seats-changed'),
     send: async (values) => {
-      /** @type {Record<string, unknown>} unchanged values are not sent, because the seats may differ in them */
+      /**
+       * The changed values only, because the selected seats may differ in the others.
+       * @type {Record<string, unknown>}
+       */
       const body = Object.fromEntries(features.filter((each) => Boolean(values[each]) !== had.includes(each))
         .map((each) => [each, Boolean(values[each])]));
       Object.assign(body, one && { label: values.label },
@@ -118,13 +130,16 @@ export function editSeats(those, done) {
 const titleOf = (those) => (those.length === 1 ? say('staff.seat-named', { seat: seatName(those[0]) })
   : count('staff.seat-one', 'staff.seat-many', those.length));
 
-/** The current and future reservations of these seats. @param {Seat[]} those @returns {Promise<Reservation[]>} */
+/**
+ * Returns the current and future reservations of the given seats.
+ * @param {Seat[]} those
+ * @returns {Promise<Reservation[]>}
+ */
 const reservationsOf = async (those) => (await Promise.all(those.map((seat) =>
   all(`/v1/seats/${seat.id}/reservations?`, 'reservations')))).flat();
 
 /**
- * Closes seats for a period, or until somebody opens them. Shows first whose reservations are affected.
- *
+ * Opens the dialog that closes seats for a period or indefinitely. It lists the affected reservations.
  * @param {Seat[]} those
  * @param {() => void} done
  */
@@ -204,8 +219,7 @@ export const retireSeats = (those, done) => attempt(async () => {
 });
 
 /**
- * Leaves out the names in each language that have not changed, because a cluster refuses them during an upgrade.
- *
+ * Omits unchanged translated names from a request, because the cluster refuses these fields during an upgrade.
  * @param {Record<string, string>} values
  * @param {Record<string, unknown>} [place]
  */

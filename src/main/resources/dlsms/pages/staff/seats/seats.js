@@ -1,7 +1,4 @@
-/**
- * Shows the seats by area. Staff select some of them, and change, close or retire them. plan.js draws the plan of an
- * area.
- */
+/** Shows the seats by area, and lets staff select seats to edit, close or retire. The plan editor is in plan.js. */
 
 import { floorName } from '../../library.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -17,7 +14,10 @@ import { watchTold, whoWasTold } from '../messages/told.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
 
-/** The numbers of the selected seats. @type {Set<number>} */
+/**
+ * The ids of the selected seats.
+ * @type {Set<number>}
+ */
 const chosen = new Set();
 
 /** @type {Record<string, string>} */

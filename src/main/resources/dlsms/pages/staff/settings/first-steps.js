@@ -1,4 +1,4 @@
-/** The list for a library's first morning. It reads from the library's state which steps are done. */
+/** The setup checklist for a new library. It detects completed steps from the library's data. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -17,26 +17,32 @@ const steps = /** @type {const} */ (['seats', 'hours', 'rules', 'people', 'codes
 const everyMillis = 15_000;
 const dayMillis = 24 * 3_600_000;
 
-/** The library runs if it has people, and a reservation lies within this number of days from now. */
+/** The library counts as being in use if it has users and a reservation within this many days of now. */
 const runsDays = 3;
 
-/** The list in this browser with the steps that staff have ticked, and with `away` once they are out of the way. */
+/** The name of the stored list of manually checked steps. It contains `away` once the checklist is dismissed. */
 const ticks = 'first-steps';
 
-/** What the state tells of the chosen branch. @type {Partial<Record<Step, boolean>> | undefined} */
+/**
+ * The steps that were detected as completed for the selected branch.
+ * @type {Partial<Record<Step, boolean>> | undefined}
+ */
 let found;
 let foundOf = '';
 
 /** @type {Partial<Schemas['SignInWays']>} */
 let ways = {};
 
-/** Requests are numbered, so that a late answer doesn't replace a newer one. */
+/** Requests are numbered, so that a late response doesn't overwrite a newer one. */
 let asked = 0;
 
 const isKnown = () => found !== undefined && foundOf === desk.branch;
 const isAway = () => kept(ticks).includes('away');
 
-/** Each library has its own desks, hours and screens, but people sign in to all alike. @param {Step} step */
+/**
+ * Returns a step's storage key. Steps are tracked per branch, except sign-in, which all branches share.
+ * @param {Step} step
+ */
 const tickOf = (step) => (step === 'sign-in' ? step : `${step}/${desk.branch}`);
 
 /** @param {Step} step */
@@ -82,7 +88,7 @@ async function load() {
   }
 }
 
-/** Loads the progress for the menu, unless the list is out of the way. */
+/** Loads the checklist's progress for the menu, unless the checklist has been dismissed. */
 export function refreshSteps() {
   if (desk.user?.role === 'STAFF' && (!isAway() || desk.page === firstSteps || !desk.branch)) {
     glance(load);
@@ -90,7 +96,7 @@ export function refreshSteps() {
 }
 
 setInterval(() => !document.hidden && refreshSteps(), everyMillis);
-addEventListener('focus', refreshSteps); // the codes and the screen open in another tab
+addEventListener('focus', refreshSteps); // the codes and the hall screen open in another tab
 
 /** @type {import('../desk.js').Page} */
 export const firstSteps = {
@@ -108,7 +114,10 @@ function putAway() {
   /** @type {HTMLElement | null} */ (document.querySelector('.menu [href="#start"]'))?.focus();
 }
 
-/** The link in the menu. It shows the progress until the library runs. @param {boolean} isShown */
+/**
+ * Renders the checklist's menu link, which shows the progress until the library is in use.
+ * @param {boolean} isShown
+ */
 export function stepsLink(isShown) {
   const next = nextStep();
   const isOpen = next && !isAway() && isKnown();
@@ -166,7 +175,7 @@ function way(step) {
     : html`<a class=${look} href="#${step}">${text}</a>`;
 }
 
-// The ways to sign in are options of the servers, so no page can change them.
+// Shows the enabled sign-in methods. They are server options, so they can't be changed here.
 function explainSignIn() {
   open(() => form(say('steps.sign-in'), html`
     <ul class="ways">${/** @type {const} */ (['university', 'passwords', 'registration']).map((each) => html`

@@ -1,4 +1,4 @@
-/** Closes the library on days from a calendar file. All days are shown first, and the probable holidays are ticked. */
+/** Imports closed days from a calendar file. All its days are previewed, with the probable holidays preselected. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -9,7 +9,10 @@ import { cancelBox, form, inBase64 } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Holiday']} Holiday */
 
-/** The reasons why a day is not ticked. @type {Record<string, import('../../words.js').Text>} */
+/**
+ * The explanations for days that are not preselected.
+ * @type {Record<string, import('../../words.js').Text>}
+ */
 const kinds = {
   REGIONAL: 'staff.day-regional',
   OBSERVANCE: 'staff.day-observance',

@@ -1,4 +1,4 @@
-/** The opening hours: a usual week, and a calendar with the exceptions. */
+/** The opening hours page: the regular week, and a calendar of exceptions. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -20,7 +20,7 @@ const weeksShown = 6;
 const daysAtOnceMax = 366;
 
 const state = {
-  /** The id of an area; empty: the whole library. */
+  /** The id of the selected area, or empty for the whole branch. */
   area: '',
   month: '',
   /** @type {Schemas['OpenDay'][]} */
@@ -32,7 +32,7 @@ const state = {
 /** @param {string} date @param {number} days */
 const plus = (date, days) => new Date(Date.parse(date) + days * 24 * hour).toISOString().slice(0, 10);
 
-/** The Monday on or before the month's first day. */
+/** Returns the Monday on or before the first day of the month. */
 function firstShown() {
   const first = `${state.month}-01`;
   return plus(first, -((new Date(first).getUTCDay() + 6) % 7));
@@ -80,13 +80,13 @@ const own = () => state.all.find((each) => (each.branch ?? '') === desk.branch &
 /** @param {Schemas['OpeningHours'] | undefined} set */
 const hasWeek = (set) => Boolean(set?.week?.length || set?.closed_all_week);
 
-/** The hours that apply to all libraries together. */
+/** Returns the opening hours that are set for all branches. */
 const ofAll = () => state.all.find((each) => !each.branch && !each.area);
 
-/** Describes the hours that apply if nothing is set for the place. */
+/** Describes the inherited hours, which apply if the selected branch or area has none of its own. */
 const wider = () => say(state.area ? 'staff.as-library' : hasWeek(ofAll()) ? 'staff.as-all' : 'staff.always-open');
 
-/** Proposes a time zone: none where the wider place has one, else that of the browser. */
+/** Returns the time zone to prefill: the one already set, none if a zone is inherited, or else the browser's. */
 const zone = () => own()?.time_zone
   || (state.area || ofAll()?.time_zone ? '' : Intl.DateTimeFormat().resolvedOptions().timeZone);
 

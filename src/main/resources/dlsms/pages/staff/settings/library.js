@@ -1,4 +1,4 @@
-/** Changes the library's name, logo, colour and links, which all pages show. */
+/** Lets staff edit the library's branding: the name, logo, colour and links that all pages show. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
@@ -7,7 +7,7 @@ import { say } from '../../words.js';
 import { attempt, look, show } from '../desk.js';
 import { field, inBase64, value } from '../parts.js';
 
-/** In base64, a file of this size just fits into what the API takes. */
+/** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
 const logoBytesMax = 74_900;
 
 const pictures = 'image/png,image/jpeg,image/webp,image/svg+xml';
@@ -19,7 +19,10 @@ const titles = /** @type {const} */ ({
 const linkNames = /** @type {(keyof typeof titles)[]} */ (Object.keys(titles));
 
 const state = {
-  /** As it was saved, with what was typed since. @type {import('../../library.js').Library} */
+  /**
+   * The saved branding plus any unsaved edits.
+   * @type {import('../../library.js').Library}
+   */
   draft: {},
   isKnown: false,
 };
@@ -27,7 +30,7 @@ const state = {
 /** @type {import('../desk.js').Page} */
 export const library = {
   enter: () => {
-    state.isKnown = false; // the answer would replace what is typed until then
+    state.isKnown = false; // hide the form, as the response would overwrite any input
     look(async () => {
       Object.assign(state, { draft: await ask('/v1/library'), isKnown: true });
     });
@@ -80,7 +83,7 @@ function typed(event) {
 const choose = (event) => attempt(async () => {
   const input = /** @type {HTMLInputElement} */ (event.target);
   const file = input.files?.[0];
-  input.value = ''; // so that the same file can be chosen again after it was changed
+  input.value = ''; // so that the same file can be selected again after editing it
   if (file && file.size > logoBytesMax) {
     throw refusal('logo', say('staff.logo-large', { size: Math.ceil(file.size / 1000) }));
   } else if (file) {
@@ -105,7 +108,10 @@ function save(event) {
   }, say('staff.said-library'));
 }
 
-/** Explains why the API refused a field. @param {Problem} refused */
+/**
+ * Explains why the API refused a field.
+ * @param {Problem} refused
+ */
 function sentence({ field: name, message }) {
   if (name in titles) {
     return say('staff.link-wrong', { link: say(titles[/** @type {keyof typeof titles} */ (name)]) });
@@ -114,7 +120,11 @@ function sentence({ field: name, message }) {
     : name === 'logo' ? say('staff.logo-wrong') : message;
 }
 
-/** Leads to the field. @param {string} name @param {string} detail */
+/**
+ * Focuses an invalid field and returns the error for it.
+ * @param {string} name
+ * @param {string} detail
+ */
 function refusal(name, detail) {
   /** @type {HTMLElement | null} */ (document.querySelector(`form [name=${name}]`))?.focus();
   return new Problem(400, { detail });

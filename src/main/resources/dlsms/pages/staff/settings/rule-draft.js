@@ -1,4 +1,4 @@
-/** Holds the rules of the place, group and period that the page shows, with what staff have typed since. */
+/** Holds the booking rules of the selected scope (branch, area, group and period), plus any unsaved edits. */
 
 import { calendarDay } from '../../times.js';
 import { say } from '../../words.js';
@@ -14,13 +14,25 @@ const scopeNames = /** @type {const} */ (['branch', 'area', 'group', 'first_day'
 export const draft = {
   /** @type {Scope} */
   scope: {},
-  /** The rules of all places. @type {Rules[]} */
+  /**
+   * The saved rules of all scopes.
+   * @type {Rules[]}
+   */
   all: [],
-  /** The rules that apply in the scope, wherever they are set. @type {Rules} */
+  /**
+   * The rules that are in effect in the selected scope, including inherited ones.
+   * @type {Rules}
+   */
   inEffect: {},
-  /** The fields that staff have changed. An undefined value removes a rule. @type {Record<string, Value>} */
+  /**
+   * The fields that staff have changed. An undefined value removes a rule.
+   * @type {Record<string, Value>}
+   */
   edits: {},
-  /** The rules that are shown although they have no value. @type {Set<string>} */
+  /**
+   * The rules that staff have added to the form but that have no value yet.
+   * @type {Set<string>}
+   */
   added: new Set(),
 };
 
@@ -40,9 +52,9 @@ export const saved = (scope = draft.scope) => draft.all.find((each) => isSameSco
 export const edited = () => ({ ...saved(), ...draft.scope, ...draft.edits });
 
 /**
- * Returns the value that applies in the scope, unless it is set in the scope itself. The API answers for a branch and,
- * by default, for the caller's group, so values of a narrower scope are left out.
- *
+ * Returns a rule's inherited value and its source, or undefined if the scope sets the rule itself. Values from a
+ * narrower scope are ignored; the API includes them because it answers for a branch and, by default, the caller's
+ * group.
  * @param {string} name
  */
 export function fromElsewhere(name) {
@@ -59,6 +71,6 @@ export const scopeName = (scope) => [
   scope.first_day && `${calendarDay(scope.first_day)} – ${calendarDay(scope.last_day ?? '')}`,
 ].filter(Boolean).join(' · ');
 
-/** The rules that are set for the chosen branch, its areas or all branches. */
+/** Returns the rules that are set for the selected branch, its areas or all branches. */
 export const ofBranch = () => draft.all.filter((each) => !each.branch || each.branch === desk.branch);
 

@@ -1,4 +1,4 @@
-/** Shows each booking rule as a sentence with a gap for its value. */
+/** Shows each booking rule as a sentence with an input field for its value. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { calendarDay, date, time } from '../../times.js';
@@ -32,7 +32,10 @@ const topics = /** @type {const} */ ({
 /** @type {Name[]} */
 export const ruleNames = Object.values(topics).flat();
 
-/** These rules are always shown. The others appear once they have a value or staff add them. @type {Name[]} */
+/**
+ * The rules that are always shown. The others appear once they have a value or staff add them.
+ * @type {Name[]}
+ */
 const usual = ['minutes_min', 'minutes_max', 'start_step_minutes', 'day_minutes_max', 'day_reservations_max',
   'week_minutes_max', 'week_reservations_max', 'ahead_days_max', 'ahead_from', 'ahead_hours_max',
   'open_reservations_max', 'seats_at_a_time_max', 'check_in_early_minutes', 'check_in_late_minutes', 'away_minutes',
@@ -43,7 +46,10 @@ export const ofDay = ['ahead_from', 'meal_from', 'meal_until'];
 const flags = ['only_for_now', 'reservation_needed', 'sitting_down_is_free', 'late_return_counts',
   'presence_on_return'];
 
-/** The rules whose values are lists, each with an example. @type {Record<string, string | undefined>} */
+/**
+ * The rules whose values are lists, each with an example.
+ * @type {Record<string, string | undefined>}
+ */
 export const lists = {
   slots: '08:00-13:00, 13:00-18:00', term_starts: '04-01, 10-01', mealtimes: '11:00-13:00, 17:00-19:00',
   further_pause_days: '14, 30', groups_only: 'doctoral, staff', groups_excluded: 'guest',
@@ -75,7 +81,7 @@ const titleOf = (topic) => say(/** @type {Text} */ (`staff.rules-${topic}`));
 const inWords = (name, each) => (choicesOf(name) ? say(/** @type {Text} */ (`staff.choice-${each}`))
   : each === '' ? say('staff.list-off') : String(each));
 
-// Hidden rules keep their positions, so that a field stays the same element when another rule appears.
+// Renders the rules by topic. Hidden rules leave a placeholder, so that fields keep their elements when one appears.
 export const sentences = () => Object.entries(topics).map(([topic, names]) => (names.some(isShown) ? html`
   <section class="card"><h2>${titleOf(topic)}</h2>
     <ul>${names.map((name) => (isShown(name) ? sentence(name) : nothing))}</ul>
@@ -132,7 +138,7 @@ function choice(name, choices) {
       <option value=${String(each)} .selected=${own(name) === each}>${inWords(name, each)}</option>`)}</select>`;
 }
 
-/** An empty list switches off an inherited one, but an empty field means that the list is inherited. */
+/** Renders a checkbox that overrides an inherited list with an empty one. An empty field would inherit the list. */
 const switchOff = (/** @type {Name} */ name) => html`
   <label class="box"><input type="checkbox" name="${name}-off" .checked=${own(name) === ''}
     @input=${() => edit(name, own(name) === '' ? undefined : '')}>${say('staff.list-not-here')}</label>`;

@@ -1,4 +1,6 @@
-/** Shows the booking rules as sentences, and what they would have changed in the last weeks. */
+/**
+ * The booking rules page. It shows the rules as sentences, and the effect that edits would have had in recent weeks.
+ */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
@@ -23,7 +25,7 @@ const state = {
   branch: '',
   /** @type {Schemas['BookingRulesTrial'] | undefined} */
   trial: undefined,
-  /** Why the typed rules can't be tried. */
+  /** The validation error that prevents a trial of the edited rules. */
   flaw: '',
   isKnown: false,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -45,7 +47,10 @@ const refresh = () => look(async () => {
   }
 });
 
-/** Shows the rules of a place, a group and a period. @param {Scope} scope */
+/**
+ * Switches to the rules of another scope: a branch or area, a group and a period.
+ * @param {Scope} scope
+ */
 function turnTo(scope) {
   clearTimeout(state.next);
   Object.assign(draft, { scope: scopeOf(scope), inEffect: {}, edits: {}, added: new Set() });
@@ -94,7 +99,7 @@ function groupChoice() {
     <datalist id="groups">${known.map((each) => html`<option value=${each}></option>`)}</datalist>`;
 }
 
-/** Lists what has rules of its own. The list is left out while only the branch itself has any. */
+/** Lists the scopes that have their own rules. The list is omitted if only the branch itself has any. */
 function scopes() {
   const whole = { branch: desk.branch };
   const others = ofBranch().filter((each) => !isSameScope(each, whole)).sort((one, other) =>
@@ -177,7 +182,7 @@ function changed() {
   state.next = setTimeout(() => look(tryOut), restMillis);
 }
 
-/** Rules with days are tried on top of those without, as if they had applied on all days. */
+/** Runs a trial of the edited rules. Rules for a period are merged over the undated ones and applied to all days. */
 async function tryOut() {
   const { scope } = draft;
   const always = scope.first_day ? saved({ ...scope, ...noDays }) : {};
@@ -185,7 +190,7 @@ async function tryOut() {
   const body = { booking_rules: { ...always, ...typed, ...noDays }, day_count: weeksTried * 7 };
   const result = await ask('/v1/bookingRules:try', { verb: 'POST', body }).then((trial) => ({ trial }), (error) => {
     if (error instanceof Problem && error.status === 400) {
-      return { trial: undefined, flaw: explained(error).message }; // the value may be half typed
+      return { trial: undefined, flaw: explained(error).message }; // the value may be incomplete
     }
     throw error;
   });
@@ -194,7 +199,10 @@ async function tryOut() {
   }
 }
 
-/** Names a list that the API has refused by its sentence. @param {Problem} refused */
+/**
+ * Rewrites the API's refusal of a list value so that it quotes the rule's sentence and gives an example.
+ * @param {Problem} refused
+ */
 function explained(refused) {
   const example = lists[refused.field];
   return example
@@ -212,7 +220,7 @@ function save(event) {
   const { scope } = draft;
   clearTimeout(state.next);
   return attempt(async () => {
-    // The API replaces all rules of a scope, so the edits are applied to what colleagues have saved meanwhile.
+    // The API replaces all rules of a scope, so reload first and apply the edits on top of colleagues' changes.
     draft.all = (await ask('/v1/bookingRules')).booking_rules;
     if (scope !== draft.scope) {
       throw new Problem(400, { detail: say('staff.rules-not-saved') });
@@ -238,7 +246,7 @@ function save(event) {
   }, say('staff.said-rules'));
 }
 
-/** The API's reasons in words. */
+/** Maps the API's refusal reasons to text keys. */
 const reasons = /** @type {Record<string, Text>} */ ({
   TOO_SHORT: 'staff.because-short', LONGER_THAN_ALLOWED: 'staff.because-long',
   START_BETWEEN_STEPS: 'staff.because-start',

@@ -1,4 +1,4 @@
-/** The fields for the opening times of one day. There can be several, in any order. */
+/** The fields for one day's opening periods. A day can have several periods, in any order. */
 
 import { html } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
@@ -7,13 +7,19 @@ import { value } from '../parts.js';
 
 /** @typedef {{opens: string, closes: string}} Span */
 
-/** Input fields for times don't accept 24:00. @param {string | undefined} text */
+/**
+ * Converts 24:00 to 00:00, because time fields don't accept 24:00.
+ * @param {string | undefined} text
+ */
 const inField = (text) => (text === '24:00' ? '00:00' : text ?? '');
 
 /** @param {{opens?: string, closes?: string}} open @returns {Span} */
 export const span = (open) => ({ opens: inField(open.opens), closes: inField(open.closes) });
 
-/** @param {Span[]} spans are changed @param {string} day for screen readers */
+/**
+ * @param {Span[]} spans modified in place
+ * @param {string} day the day's name, for screen readers
+ */
 export const spanFields = (spans, day) => spans.map((each) => html`
   <span class="span">${field(each, 'opens', day)} – ${field(each, 'closes', day)}
     <button type="button" class="quiet" aria-label="${day}: ${say('staff.remove-time')}"

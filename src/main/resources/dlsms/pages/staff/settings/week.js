@@ -1,4 +1,4 @@
-/** The form for the opening hours of a usual week. */
+/** The form for the regular weekly opening hours. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -14,23 +14,28 @@ import { weekdayName, weekdays } from '../weekdays.js';
 
 const usual = { opens: '08:00', closes: '20:00' };
 
-/** Suggestions for the time zone, if the browser knows any. Staff can also type one. */
+/** Returns time zone suggestions if the browser provides any. Staff can also type a zone. */
 const timeZones = () => ('supportedValuesOf' in Intl ? Intl.supportedValuesOf('timeZone') : []);
 
 /**
  * @param {{branch: string, area: string, time_zone: string}} place
- * @param {OpeningHours | undefined} set what is set for it
- * @param {string} wider how it is open where nothing is set for it
+ * @param {OpeningHours | undefined} set the hours currently set for the place
+ * @param {string} wider a description of the inherited hours
  * @param {() => void} done
  */
 export function editWeek(place, set, wider, done) {
-  /** @type {Span[][]} of each weekday */
+  /**
+   * The opening periods of each weekday.
+   * @type {Span[][]}
+   */
   const week = weekdays.map((day) => (set?.week ?? [])
     .filter((each) => each.days?.some((one) => one === day)).map(span));
-  /** The meaning of a week without times. Staff must choose it, so that nobody closes or opens a library by mistake. */
+  /**
+   * Whether an empty week means closed or inherited. Staff must choose, so that they don't close or open by mistake.
+   */
   let without = set?.closed_all_week ? 'closed' : set?.week?.length ? '' : 'wider';
   const isEmpty = () => week.every((spans) => !spans.length);
-  /** Proposes the first time as on the day before, and leaves further ones empty. */
+  /** Returns a new period. A day's first period copies the previous day's, and further ones start empty. */
   const next = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
     (spans.length ? { opens: '', closes: '' } : { ...week[Math.max(day - 1, 0)][0] ?? usual });
   const row = (/** @type {Span[]} */ spans, /** @type {number} */ day) => html`

@@ -1,4 +1,4 @@
-/** The user's account: their data, rules, language, password and calendar. */
+/** The user's account page: personal data, rules, language, password and calendar. */
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -12,7 +12,7 @@ import { leavePhone, phoneCard } from '../messages/phone.js';
 import { ruleLists } from './rules.js';
 
 const signOut = () => attempt(async () => {
-  await leavePhone().catch(() => {}); // the session ends in any case
+  await leavePhone().catch(() => {}); // sign out even if this fails
   await ask('/v1/sessions/current', { verb: 'DELETE' });
   signedOut();
   leaveUniversity();
@@ -47,7 +47,10 @@ function setPassword(event) {
   });
 }
 
-/** Mails have the language of the pages, once the library can store it. @param {Event} event */
+/**
+ * Switches the language of the pages, and tries to store it as the language of the user's emails.
+ * @param {Event} event
+ */
 async function choose(event) {
   const next = /** @type {keyof typeof languages} */ (/** @type {HTMLSelectElement} */ (event.target).value);
   await writeIn(next).catch(() => {});

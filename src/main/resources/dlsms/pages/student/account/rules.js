@@ -1,4 +1,4 @@
-/** Writes each booking rule that binds the user as a sentence, and says since when it applies and why. */
+/** Describes each booking rule that applies to the user in a sentence, with its start date and its reason. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { date, span, time } from '../../times.js';
@@ -8,12 +8,11 @@ import { items } from '../reservations/slots.js';
 /** @typedef {import('../page.js').BookingRules} BookingRules */
 
 /**
- * The sentences by the name of their rule. A rule without a sentence is not mentioned.
- *
+ * The sentences by rule name. A rule without a sentence is not shown.
  * @typedef {Partial<Record<keyof BookingRules, string | false | 0>>} Sentences
  */
 
-/** The most generous value of each rule. A rule with this value binds nobody. */
+/** The least restrictive value of each rule. A rule with this value is not shown. */
 const widest = {
   minutes_max: 1_440, start_step_minutes: 1, ahead_days_max: 366, ahead_hours_max: 8_784, seats_at_a_time_max: 1_000,
   open_reservations_max: 1_000, day_minutes_max: 1_500, day_reservations_max: 1_000, week_minutes_max: 10_080,
@@ -41,7 +40,11 @@ const written = (day, year) =>
 /** @param {string} list such as `08:00-13:00, 13:00-18:00` */
 const periods = (list) => ({ periods: list.replace(/-/g, '–') });
 
-/** @param {BookingRules} rules @param {string} group the user's @returns {Sentences} */
+/**
+ * @param {BookingRules} rules
+ * @param {string} group the user's group
+ * @returns {Sentences}
+ */
 const ofPeople = (rules, group) => ({
   groups_only: rules.groups_only && say('rule.groups-only', { groups: rules.groups_only }),
   groups_excluded: items(rules.groups_excluded).includes(group) && say('rule.group-excluded', { group }),
@@ -85,7 +88,8 @@ function ofLimits(rules) {
     term_minutes_max: lasting('rule.term-minutes', rules.term_minutes_max),
     term_reservations_max: counted('rule.term-one', 'rule.term-many', rules.term_reservations_max),
   };
-  const terms = items(rules.term_starts || '01-01').map((each) => written(`2000-${each}`)); // 2000 was a leap year
+  // a leap year, to allow 02-29
+  const terms = items(rules.term_starts || '01-01').map((each) => written(`2000-${each}`));
   return {
     seats_at_a_time_max: counted('rule.one-at-a-time', 'rule.many-at-a-time', rules.seats_at_a_time_max),
     open_reservations_max: counted('rule.one-open', 'rule.many-open', rules.open_reservations_max),
@@ -126,7 +130,10 @@ const ofNoShows = (rules) => (rules.no_shows_max ? {
   late_return_counts: rules.late_return_counts && say('rule.late-return'),
 } : {});
 
-/** Says when a rule applies and why. @param {import('dlsms/api').components['schemas']['RuleSource']} [source] */
+/**
+ * Describes when a rule applies and why.
+ * @param {import('dlsms/api').components['schemas']['RuleSource']} [source]
+ */
 function origin(source) {
   const { first_day: first, last_day: last, set_time: set, explanation } = source ?? {};
   return [
@@ -137,10 +144,9 @@ function origin(source) {
 }
 
 /**
- * Returns the rules in lists. Rules with the same dates and the same reason share a list, which names them once.
- *
+ * Renders the rules as lists. Rules with the same dates and reason share a list, which states these once.
  * @param {BookingRules} all
- * @param {string} group the user's
+ * @param {string} group the user's group
  */
 export function ruleLists(all, group) {
   /** @type {BookingRules} */

@@ -1,4 +1,4 @@
-/** Signing in: with a password, with a code from the library, or as a new user. */
+/** The sign-in page: with a password, with a code from the library, or as a new user. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { brand, links } from '../../library.js';
@@ -14,7 +14,7 @@ const welcome = lazily(() => import('./welcome.js'));
 /** @type {Way} */
 let way = 'password';
 
-/** Whether the form for passwords was opened: people with an account of the university don't need it. */
+/** Whether the user has opened the password form, which is hidden at first if university sign-in is available. */
 let isOther = false;
 
 const ways = /** @type {const} */ ({

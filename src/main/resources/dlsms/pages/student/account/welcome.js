@@ -1,4 +1,4 @@
-/** What people read before they sign in: the free seats, and the desk whose code they have scanned. */
+/** The information shown before sign-in: the free seats, and the desk whose code was scanned. */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -18,7 +18,7 @@ const known = {
   label: '',
 };
 
-/** Figures that can't be renewed are removed, because they would mislead. */
+/** Refreshes the free-seat counts. If that fails, the old counts are removed because they would mislead. */
 function keepFree() {
   if (performance.now() - known.at > freshMillis) {
     known.at = performance.now();
@@ -31,14 +31,14 @@ export function title() {
   const { desk } = page;
   if (desk !== known.desk) {
     Object.assign(known, { desk, label: '' });
-    if (desk) { // the page of the desk explains an unknown seat after the sign-in
+    if (desk) { // an unknown seat is reported after sign-in
       ask(`/v1/seats/${desk}/label`, { token: '' }).then(({ label }) => { known.label = label; show(); }, () => {});
     }
   }
   return known.label ? say('welcome.sit', { seat: known.label }) : say('seats.title');
 }
 
-/** One sentence about the whole library. */
+/** Returns a sentence with the number of free seats in the whole library. */
 export function freeInAll() {
   keepFree();
   const free = known.branches.reduce((sum, each) => sum + each.free, 0);

@@ -1,4 +1,4 @@
-/** The card of an allocation: its terms, where the user's ticket stands, and what they can do next. */
+/** The card of an allocation: its terms, the status of the user's ticket and the available actions. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { libraryNow } from '../../times.js';
@@ -11,9 +11,13 @@ import { whereIs } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Allocation} Allocation */
 /** @typedef {import('./loan-data.js').Application} Application */
-/** @typedef {[import('./loan-words.js').Text, unknown]} Fact a name and its value; it is left out without a value */
+/** @typedef {[import('./loan-words.js').Text, unknown]} Fact a label and its value; omitted if the value is empty */
 
-/** The public page marks the ticket after `#`. @param {Allocation} allocation @param {Application} [own] */
+/**
+ * Returns the URL of the public draw page, with the user's ticket as the fragment.
+ * @param {Allocation} allocation
+ * @param {Application} [own]
+ */
 export const drawLink = ({ id }, own) => `/draw/${id}${own ? `#${own.ticket}` : ''}`;
 
 /** @param {Allocation} allocation @param {Application} [own] */
@@ -82,18 +86,28 @@ function whichWish({ wishes, place }) {
   return number ? tell('is-wish', { number }) : wishes.length > 0 && tell('is-other');
 }
 
-/** Says what the draw is waiting for. @param {Allocation} allocation */
+/**
+ * Describes which public number the draw is waiting for.
+ * @param {Allocation} allocation
+ */
 function numberState({ stage, substituted, terms: { number, substitute }, time_zone: zone }) {
   const text = substituted ? 'number-substituted' : stage === 'AWAITS_NUMBER' ? 'number-due' : 'number-comes';
   return tell(text, { time: momentName(number.time, zone), later: momentName(substitute.time, zone) });
 }
 
-/** Whether a better wish can still replace the user's place. @param {Allocation} allocation @param {Application} own */
+/**
+ * Whether the user can still move up to a place that they ranked higher.
+ * @param {Allocation} allocation
+ * @param {Application} own
+ */
 export const canMoveUp = ({ stage, terms, time_zone: timeZone }, { kept, wishes, place }) =>
   stage === 'DRAWN' && !kept && wishes.length > 0 && wishes[0].id !== place?.id
   && libraryNow().toLocaleDateString('sv-SE', { timeZone }) < terms.first_day;
 
-/** The place is sent too, so that nobody accepts one that they haven't seen. @param {Application} own */
+/**
+ * Accepts an offer. The request names the place, so that the user can't accept one that they haven't seen.
+ * @param {Application} own
+ */
 const accept = (own, /** @type {boolean} */ keep) =>
   send(`/v1/allocations/${own.allocation_id}:accept`, { place_id: own.place?.id, keep },
     (now) => tell(own.status === 'ACCEPTED' ? 'said-kept' : 'said-accepted', { place: placeName(now.place) }));

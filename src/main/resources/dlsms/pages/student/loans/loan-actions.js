@@ -1,4 +1,4 @@
-/** Sends what the user does on the page of loans, and asks first if it is final. */
+/** Sends the user's actions on the loans page, and asks for confirmation of irreversible ones. */
 
 import { ask } from '../../api.js';
 import { html } from '../../lib/lit-html.js';
@@ -6,14 +6,17 @@ import { refreshLoans } from './loan-data.js';
 import { tell } from './loan-words.js';
 import { attempt, page, show } from '../page.js';
 
-/** Draws the page, and gives the focus to the first of these that exists then. @param {string[]} selectors */
+/**
+ * Renders the page and focuses the element of the first selector that matches.
+ * @param {string[]} selectors
+ */
 export function showAndFocus(...selectors) {
   show();
   requestAnimationFrame(() => selectors
     .map((each) => /** @type {HTMLElement | null} */ (document.querySelector(each))).find(Boolean)?.focus());
 }
 
-/** Draws the page from its top, where it says what was done or refused. */
+/** Renders the page and scrolls to the top, where confirmations and refusals appear. */
 export function showTop() {
   showAndFocus('.loans h1');
   requestAnimationFrame(() => document.querySelectorAll('.page, .loans').forEach((each) => each.scrollTo(0, 0)));
@@ -21,16 +24,17 @@ export function showTop() {
 
 let lastDone = '';
 
-/** Returns what the last change has done. What is said while the user chooses wishes is for screen readers only. */
+/** Returns the confirmation of the last change. Messages about choosing wishes are for screen readers only. */
 export const outcome = () => (page.said === lastDone ? lastDone : '');
 
-/** The action whose question is shown. Going to another page withdraws the question. */
+/** The action that is waiting for confirmation. Navigating to another page cancels it. */
 let asking = { id: '', visit: 0 };
 
 /**
- * Sends a change and loads everything again. It does so after a refusal too, because the page may be out of date.
- *
- * @param {string} path @param {object} body @param {(answer: any) => string} done returns what was done, in words
+ * Sends a change and reloads the loans. It also reloads after a refusal, because the page may be out of date.
+ * @param {string} path
+ * @param {object} body
+ * @param {(answer: any) => string} done returns the confirmation message
  */
 export const send = (path, body, done) => attempt(async () => {
   try {
@@ -47,9 +51,8 @@ export const send = (path, body, done) => attempt(async () => {
 });
 
 /**
- * Returns a button that asks before it acts.
- *
- * @param {string} id is another one as soon as the action would have another effect
+ * Renders a button that asks for confirmation before it acts.
+ * @param {string} id identifies the action, and must change whenever its effect would change
  * @param {{text: string, question: string, yes: string}} words
  * @param {() => unknown} act
  */

@@ -1,4 +1,4 @@
-/** The card of one of the user's loans, with its key, its extension and the way to give it back. */
+/** The card of one of the user's loans: the key's status, and buttons to extend or return the loan. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { calendarDay, libraryNow, time, zoneNow } from '../../times.js';
@@ -12,8 +12,8 @@ import { whereIs } from '../page.js';
 
 /**
  * @param {Loan} loan
- * @param {import('./loan-data.js').Allocation} [allocation] has given the place
- * @param {import('./loan-data.js').Application} [application] is the user's in that allocation
+ * @param {import('./loan-data.js').Allocation} [allocation] the allocation that assigned the place
+ * @param {import('./loan-data.js').Application} [application] the user's application in that allocation
  */
 export function loanCard(loan, allocation, application) {
   const zone = allocation?.time_zone ?? zoneNow();
@@ -65,7 +65,7 @@ function givingBack(loan) {
       send(`/v1/loans/${loan.id}:end`, {}, (ended) => tell('said-given-back', { place: placeName(ended.place) })));
 }
 
-/** @param {Loan} loan is over, and its key is not with the user */
+/** @param {Loan} loan a finished loan whose key the user no longer has */
 export const pastLoan = (loan) => html`
   <li data-past-loan=${loan.id}><small>${daysOf(loan)}</small>
     ${placeName(loan.place)}

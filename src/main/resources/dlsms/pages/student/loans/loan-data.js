@@ -13,10 +13,10 @@ import { page, show } from '../page.js';
 /** @typedef {import('dlsms/api').components['schemas']['LoanPlace']} Place */
 /** @typedef {{allocations: Allocation[], applications: Application[], loans: Loan[], lacksMail: boolean}} Overview */
 
-/** Most people never open the page of loans, so the hints on other pages are renewed less often. */
+/** The refresh interval of the loan hints on other pages. It is long because most users never open the loans page. */
 const hintMillis = 300_000;
 
-/** The newest request, and what the page had loaded at that time. */
+/** The page's state at the time of the latest request, used to decide when to reload. */
 let asked = { user: 0, notice: '', mine: page.mine, at: 0, visit: 0 };
 
 /** @type {{user: number, overview: Overview} | undefined} */
@@ -24,7 +24,7 @@ let known;
 
 let problem = '';
 
-/** Says why the newest request has failed. It is empty if it hasn't. */
+/** Returns the error message of the latest request, or an empty string if it succeeded. */
 export const loanProblem = () => problem;
 
 export async function refreshLoans() {
@@ -48,13 +48,13 @@ export async function refreshLoans() {
   show();
 }
 
-/** Whether the library sends mails, but has no address of the user that works. */
+/** Whether the library sends email but has no working address for the user. */
 async function getsNoMail() {
   const settings = await ask('/v1/users/me/messageSettings');
   return settings.sends_mail && (!settings.email || Boolean(settings.email_bounce_time));
 }
 
-/** `page.mine` is replaced every minute and whenever the browser's tab comes back. */
+/** Whether the loans need reloading. Follows `page.mine`, which is replaced every minute and when the tab reappears. */
 function isOld() {
   const isRenewed = asked.mine !== page.mine;
   return asked.user !== page.user?.id || asked.notice !== (page.told[0]?.id ?? '')
@@ -62,7 +62,7 @@ function isOld() {
       : isRenewed || asked.visit !== page.visit);
 }
 
-/** Returns what is known for this user, and loads it again if it may have changed. */
+/** Returns the cached loan data of this user, and reloads it in the background if it may be stale. */
 export function overview() {
   if (isOld() && !page.asOf && !page.isBusy) {
     refreshLoans();
@@ -85,8 +85,8 @@ function drawn(kind) {
   return hints?.[kind](all) ?? nothing;
 }
 
-/** Returns a line for the first page if something needs the user's attention. */
+/** Renders a hint on the seat page if a loan or an allocation needs the user's attention. */
 export const loanHint = () => drawn('hint');
 
-/** Returns the card under "My seats" that leads to the page of loans. */
+/** Renders the card under "My seats" that links to the loans page. */
 export const loanEntry = () => drawn('entry');

@@ -1,4 +1,4 @@
-/** Leads from the other pages to the page of loans, and says what needs the user's attention there. */
+/** Hints on other pages that link to the loans page and say what needs the user's attention there. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { calendarDay } from '../../times.js';
@@ -9,17 +9,27 @@ import { go, page, show } from '../page.js';
 /** @typedef {import('./loan-data.js').Overview} Overview */
 /** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'held', allocation?: number}} Line */
 
-/** The browser keeps the number of the newest allocation whose hint the user has put away. */
+/** Returns the storage key for the id of the newest allocation whose hint the user has dismissed. */
 const putAwayKey = () => `dlsms.allocation-seen.${page.user?.id}`;
 
-/** Whether the user must bring a key back. A code is changed by staff. @param {import('./loan-data.js').Loan} loan */
+/**
+ * Whether the user has a key to return. A lock code is not returned; staff change it.
+ * @param {import('./loan-data.js').Loan} loan
+ */
 export const hasKey = (loan) => loan.key_state === 'OUT' && !loan.is_code;
 
-/** Whether the user's group may apply. The library decides that finally. @param {{groups: string[]}} terms */
+/**
+ * Whether the user's group may apply. The server makes the final decision.
+ * @param {{groups: string[]}} terms
+ */
 export const isForMyGroup = ({ groups }) =>
   !groups.length || groups.some((group) => plain(group) === plain(page.user?.group ?? ''));
 
-/** Returns the most urgent line first. @param {Overview} all @returns {Line[]} */
+/**
+ * Returns the hints, most urgent first.
+ * @param {Overview} all
+ * @returns {Line[]}
+ */
 function lines({ allocations, applications, loans }) {
   const offers = applications.filter((each) => each.status === 'OFFERED').map((each) => {
     const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
@@ -55,7 +65,10 @@ function putAway(allocation) {
   show();
 }
 
-/** The first page has room for one line. Only the hint of an open allocation can be put away. @param {Overview} all */
+/**
+ * Renders the most urgent hint for the seat page. Only a hint about an open allocation can be dismissed.
+ * @param {Overview} all
+ */
 export function hint(all) {
   const seen = Number(localStorage.getItem(putAwayKey()));
   const line = lines(all).find(({ kind, allocation = Infinity }) => kind !== 'held' && allocation > seen);

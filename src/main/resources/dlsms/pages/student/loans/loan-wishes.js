@@ -1,6 +1,6 @@
 /**
- * The application in two steps: the user chooses places, and then puts them in order. The steps are separate so that a
- * growing list of wishes never moves the places under the finger.
+ * The two-step application form: the user chooses places and then ranks them. The steps are separate so that a growing
+ * list of wishes never shifts the place buttons under the user's finger.
  */
 
 import { ask } from '../../api.js';
@@ -19,10 +19,10 @@ const wishesMax = 20;
 const shownMax = 50;
 
 const draft = {
-  /** The draft belongs to this user and this allocation. It outlasts a visit to another page. */
+  /** The user and the allocation that the draft belongs to. The draft survives navigation to another page. */
   user: 0,
   allocation: 0,
-  /** @type {Place[]} by area and label */
+  /** @type {Place[]} sorted by area and label */
   places: [],
   /** @type {Place[]} */
   wishes: [],
@@ -30,7 +30,7 @@ const draft = {
   isOrdering: false,
   search: '',
   area: '',
-  /** The index of the first place that is shown, among those that were found. */
+  /** The index of the first search result that is shown. */
   from: 0,
 };
 
@@ -45,7 +45,7 @@ export const chooseWishes = ({ id }, own) => attempt(async () => {
   }
   draft.places = places.sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
   if (page.tab === 'loans') {
-    // The browser's back button leads to the allocations. After a reload the entry exists already.
+    // Add a history entry so that the back button returns to the allocations. After a reload, it already exists.
     history[history.state?.wishesFor ? 'replaceState' : 'pushState']({ wishesFor: id }, '');
     showTop();
   }
@@ -59,7 +59,10 @@ function close() {
   showTop();
 }
 
-/** Returns undefined unless the user is choosing wishes. @param {import('./loan-data.js').Overview} all */
+/**
+ * Renders the application form, or returns undefined if the user is not choosing wishes.
+ * @param {import('./loan-data.js').Overview} all
+ */
 export function wishesPage({ allocations, applications }) {
   const allocation = allocations.find(({ id }) => id === draft.allocation && id === history.state?.wishesFor);
   if (!allocation || draft.user !== page.user?.id) {
@@ -90,7 +93,10 @@ function step(isOrdering) {
 
 // The first step: choosing places -------------------------------------------------------------------------------------
 
-/** @param {Place} place @returns {number} its number among the wishes, or 0 */
+/**
+ * @param {Place} place
+ * @returns {number} the place's rank among the wishes, or 0 if it is not chosen
+ */
 const numberOf = (place) => draft.wishes.findIndex(({ id }) => id === place.id) + 1;
 
 /** @param {Place} place */
@@ -108,7 +114,7 @@ function toggle(place) {
   show();
 }
 
-/** Each word of the search must occur in a place's name or area. */
+/** Returns the places whose name or area contains every word of the search. */
 function found() {
   const words = plain(draft.search).split(/\s+/).filter(Boolean);
   return draft.places.filter((place) => (!draft.area || place.area === draft.area)
@@ -124,7 +130,7 @@ const narrow = (field) => (/** @type {Event} */ event) => {
 /** @param {Place[]} places */
 const areasOf = (places) => [...new Set(places.map((each) => each.area))];
 
-/** @param {Set<number>} out has the places that staff have taken out */
+/** @param {Set<number>} out the places that staff have withdrawn */
 function choosing(out) {
   const [areas, places] = [areasOf(draft.places), found()];
   const shown = places.slice(draft.from, draft.from + shownMax);
@@ -173,7 +179,11 @@ function pages(places) {
     </div>`;
 }
 
-/** A wish that was taken out later can still be removed. @param {Place} place @param {Set<number>} out */
+/**
+ * Renders a place's button. A withdrawn place stays enabled if it is already chosen, so that it can be removed.
+ * @param {Place} place
+ * @param {Set<number>} out
+ */
 function placeButton(place, out) {
   const number = numberOf(place);
   const name = [placeName(place), number && tell('wish', { number }), out.has(place.id) && tell('out')];
@@ -190,9 +200,13 @@ const nextStep = () => html`
     <button class="main" @click=${() => step(true)}>${tell('next')}</button>
   </div>`;
 
-// The second step: their order ----------------------------------------------------------------------------------------
+// The second step: ranking the places ---------------------------------------------------------------------------------
 
-/** The focus follows the wish. @param {number} at @param {'up' | 'down'} way */
+/**
+ * Moves a wish up or down the list, and keeps the focus on it.
+ * @param {number} at
+ * @param {'up' | 'down'} way
+ */
 function move(at, way) {
   const to = way === 'up' ? at - 1 : at + 1;
   const place = draft.wishes[at];

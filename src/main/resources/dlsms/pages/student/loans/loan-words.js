@@ -1,4 +1,4 @@
-/** Loads the texts and the style of loans and allocations, and writes their places, days and times. */
+/** Loads the texts and the stylesheet for loans and allocations, and formats their places, dates and times. */
 
 import { calendarDay, zoneNow } from '../../times.js';
 import { fillIn, language, locale } from '../../words.js';
@@ -16,14 +16,21 @@ await styled;
 /** @param {Text} text @param {import('../../words.js').Values} [values] */
 export const tell = (text, values) => fillIn(texts[text], values);
 
-/** Such as “Locker 12”. @param {import('./loan-data.js').Place | undefined} place */
+/**
+ * Returns a place's name, such as “Locker 12”.
+ * @param {import('./loan-data.js').Place | undefined} place
+ */
 export const placeName = (place) =>
   (place ? tell(`place-${/** @type {'LOCKER'} */ (place.kind)}`, { label: place.label }) : '');
 
 /** @param {{first_day: string, last_day: string}} period */
 export const daysOf = (period) => `${calendarDay(period.first_day)} – ${calendarDay(period.last_day)}`;
 
-/** Writes a moment with its year. @param {string | undefined} text @param {string} [timeZone] the branch's */
+/**
+ * Formats a date and time, including the year.
+ * @param {string | undefined} text
+ * @param {string} [timeZone] the branch's time zone
+ */
 export const momentName = (text, timeZone = zoneNow()) =>
   new Date(text ?? 0).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short', timeZone });
 

@@ -1,4 +1,4 @@
-/** The page of long loans: the user's offers and places, and the allocations in which places are drawn. */
+/** The loans page: the user's offers and loans, and the allocations in which places are drawn. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
@@ -65,7 +65,7 @@ const section = (title, parts) => (parts.length ? html`<h2>${tell(title)}</h2>${
 /** @param {unknown[]} items */
 const list = (items) => (items.length ? [html`<ul class="plain">${items}</ul>`] : []);
 
-/** @param {Allocation} allocation is one in which the user takes no part */
+/** @param {Allocation} allocation an allocation for which the user has not applied */
 const other = (allocation) => html`
   <li><a href=${drawLink(allocation)}>${allocation.terms.title}</a>
     <small>${daysOf(allocation.terms)} · ${tell(`stage-${/** @type {'OPEN'} */ (allocation.stage)}`)}</small></li>`;

@@ -1,4 +1,4 @@
-/** How the user hears of their seats when no page is open: the mail address, and what they want to hear. */
+/** The user's message settings: the email address and the subscribed topics. */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -10,7 +10,7 @@ import { attempt, page, show } from '../page.js';
 
 const path = '/v1/users/me/messageSettings';
 
-/** What mails are about, in the order of the page. */
+/** The message topics, in display order. */
 const topics = /** @type {const} */ ({
   OFFERS: 'messages.offers',
   REMINDERS: 'messages.reminders',
@@ -21,11 +21,11 @@ const topics = /** @type {const} */ ({
 
 const mails = {
   visit: -1,
-  /** @type {MessageSettings | undefined} undefined: not known yet */
+  /** @type {MessageSettings | undefined} undefined until loaded */
   settings: undefined,
-  /** The address to which a code was sent. */
+  /** The email address to which a confirmation code was sent. */
   unconfirmed: '',
-  /** Whether the user wants another address. */
+  /** Whether the user is changing the email address. */
   isChanging: false,
 };
 
@@ -40,7 +40,10 @@ async function change(body) {
   mails.settings = await ask(path, { verb: 'PATCH', body });
 }
 
-/** Mails have the language of the pages. @param {string} next */
+/**
+ * Sets the language of the user's emails.
+ * @param {string} next
+ */
 export const writeIn = (next) => ask(path, { verb: 'PATCH', body: { language: next } });
 
 /** @param {SubmitEvent} event */
@@ -127,10 +130,13 @@ const stopped = (email) => html`
 
 /** @typedef {'mail' | 'phone'} Channel */
 
-/** What the user wants to hear over a channel. @param {Channel} channel */
+/**
+ * Renders the topic switches for a channel.
+ * @param {Channel} channel
+ */
 export const switches = (channel) => html`
   <ul class="switches">${Object.entries(topics)
-    .filter(([topic]) => channel === 'mail' || topic !== 'RESERVATIONS') // those are for calendars
+    .filter(([topic]) => channel === 'mail' || topic !== 'RESERVATIONS') // these messages are for calendars
     .map(([topic, text]) => html`
       <li><label>${say(text)}
         <input type="checkbox" role="switch" name=${topic} .checked=${isWanted(channel, topic)}
@@ -145,5 +151,5 @@ async function choose(channel, topic, event) {
   const box = /** @type {HTMLInputElement} */ (event.target);
   const before = mails.settings?.choices?.find((each) => each.topic === topic);
   await attempt(() => change({ choices: [{ ...before, [channel]: box.checked }] }));
-  box.checked = isWanted(channel, topic); // the choice may have been refused
+  box.checked = isWanted(channel, topic); // revert if the change was refused
 }

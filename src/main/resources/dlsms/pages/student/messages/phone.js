@@ -1,4 +1,4 @@
-/** Notifications in this browser, for the time when no page is open. */
+/** Manages push notifications in this browser. */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -6,29 +6,34 @@ import { language, say } from '../../words.js';
 import { switches } from './messages.js';
 import { attempt, page, show } from '../page.js';
 
-/** The user who wants notifications in this browser. Whoever signs in here after them must not get them. */
+/** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
 const owner = 'dlsms.notified';
 
 const settingsPath = '/v1/users/me/messageSettings';
 const browsersPath = '/v1/users/me/pushSubscriptions';
 
 const phone = {
-  /** @type {number | undefined} the user for whom the rest is known */
+  /**
+   * The user to whom the other fields refer.
+   * @type {number | undefined}
+   */
   user: undefined,
-  /** The library's key for notifications. Empty: it sends none, or nothing is known yet. */
+  /** The library's public key for push notifications. Empty if it sends none, or if the key is not loaded yet. */
   key: '',
   /** Whether this browser shows notifications for the user. */
   isOn: false,
-  /** Whether the user has just refused them. */
+  /** Whether the user has just denied permission for notifications. */
   isRefused: false,
 };
 
 const canShow = () => 'PushManager' in window && 'serviceWorker' in navigator;
 
-/** Only Safari on iPhones and iPads knows this property. It shows notifications for installed pages only. */
+/**
+ * Whether the page must be installed to get notifications. That applies to Safari on iOS, which alone has `standalone`.
+ */
 const mustInstall = () => /** @type {any} */ (navigator).standalone === false;
 
-/** Finds out once for each user whether this browser shows notifications. Browsers and nodes may have forgotten it. */
+/** Checks and renews the push subscription once per user, because the browser or the server may have dropped it. */
 async function look() {
   const user = page.user?.id;
   Object.assign(phone, { user, key: '', isOn: false, isRefused: false });
@@ -44,21 +49,24 @@ async function look() {
   show();
 }
 
-/** Looks after this browser's notifications if somebody else has signed in. */
+/** Updates this browser's push subscription if the signed-in user has changed. */
 export function lookAfterPhone() {
   if (page.user && phone.user !== page.user.id) {
-    look().catch(() => {}); // a browser may refuse it, and the next visit tries it again
+    look().catch(() => {}); // the browser may refuse; the next visit retries
   }
 }
 
-/** Makes this browser's push service accept messages from the library, and tells the library. @param {string} key */
+/**
+ * Subscribes to the browser's push service and registers the subscription with the server.
+ * @param {string} key
+ */
 async function subscribe(key) {
   await navigator.serviceWorker.register('/worker.js');
   const { pushManager } = await navigator.serviceWorker.ready;
   const bytes = Uint8Array.from(atob(key.replaceAll('-', '+').replaceAll('_', '/')), (each) => each.charCodeAt(0));
   const options = { userVisibleOnly: true, applicationServerKey: bytes };
   const subscription = await pushManager.subscribe(options).catch(async () => {
-    await (await pushManager.getSubscription())?.unsubscribe(); // it was made with another key
+    await (await pushManager.getSubscription())?.unsubscribe(); // the old one uses a different key
     return pushManager.subscribe(options);
   });
   const { endpoint, keys } = subscription.toJSON();
@@ -67,7 +75,7 @@ async function subscribe(key) {
   phone.isOn = true;
 }
 
-/** @returns {Promise<string | undefined>} the address to which the library has sent notifications until now */
+/** @returns {Promise<string | undefined>} the endpoint of the removed subscription */
 async function forget() {
   localStorage.removeItem(owner);
   phone.isOn = false;
@@ -85,7 +93,7 @@ const turnOn = () => attempt(async () => {
   try {
     await subscribe(phone.key);
   } catch (error) {
-    if (error instanceof DOMException) { // the browser can't reach its push service, or has none
+    if (error instanceof DOMException) { // the browser's push service is missing or unreachable
       page.notice = say('phone.failed');
       return;
     }
@@ -98,7 +106,7 @@ const turnOn = () => attempt(async () => {
   page.said = say('phone.is-on');
 });
 
-/** Ends the notifications in this browser. */
+/** Turns off push notifications in this browser. */
 export async function leavePhone() {
   const endpoint = await forget();
   if (endpoint) {
@@ -111,7 +119,7 @@ const test = () => attempt(async () => {
   page.said = say('phone.sent');
 });
 
-/** For somebody who waits: the right moment to ask whether they want notifications. */
+/** Renders the button that enables push notifications on a waitlist card, where they are most useful. */
 export function tellMe() {
   lookAfterPhone();
   if (!phone.key || phone.isOn) {
@@ -124,7 +132,7 @@ export function tellMe() {
     ? html`<button class="main tell-me" @click=${turnOn}>${say('phone.tell-me')}</button>` : nothing;
 }
 
-/** The card on the page "Me". */
+/** Renders the push notification settings on the account page. */
 export function phoneCard() {
   lookAfterPhone();
   return phone.key && (canShow() || mustInstall()) ? html`

@@ -1,4 +1,4 @@
-/** The page of somebody who has scanned the code on a desk. It shows what they can do there now. */
+/** The page that opens when a user scans a desk's QR code. It shows the actions available at that seat. */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -46,7 +46,7 @@ function look(id) {
 
 export function deskPage() {
   const id = page.desk ?? 0;
-  if (desk.visit !== page.visit && !page.isBusy) { // else the next drawing does it
+  if (desk.visit !== page.visit && !page.isBusy) { // if busy, the next render loads it
     look(id);
   }
   const seat = page.live?.seats.get(id) ?? desk.seat;
@@ -80,8 +80,7 @@ function offer(seat, wish) {
   if (!other && sitting?.reason === 'RESERVATION_NEEDED') {
     return reserveFirst(seat, now, whyNot(sitting));
   }
-  // The API says whether an hour is possible. That the seat is taken then is no obstacle, because a shorter time may be
-  // free.
+  // The API checks a stay of one hour. Ignore a "taken" refusal, because a shorter stay may still be possible.
   const why = whyNot(desk.actions.find((each) => each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN')
     && !(each.reason === 'CODE_NEEDED' && ticket())));
   return html`
@@ -95,8 +94,7 @@ function offer(seat, wish) {
 }
 
 /**
- * Leads to the seat on the plan, where nobody may sit down without a reservation.
- *
+ * Renders a button that opens the seat on the plan, for areas that require a reservation.
  * @param {Seat} seat
  * @param {import('../../standing.js').Standing} now
  * @param {string | undefined} why
@@ -113,8 +111,7 @@ function reserveFirst(seat, now, why) {
 }
 
 /**
- * Shows until when the seat is taken, and which free seat is the nearest.
- *
+ * Shows how long the seat is taken, and offers the nearest free seat.
  * @param {Seat} seat
  * @param {import('../../standing.js').Standing} now
  * @param {Wish} wish

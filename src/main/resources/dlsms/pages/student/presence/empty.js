@@ -1,4 +1,4 @@
-/** Lets somebody report that nobody sits at a seat that is taken. */
+/** Lets a user report that a taken seat is empty. */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -12,8 +12,8 @@ import { page, seatName, show } from '../page.js';
  * @typedef {object} Known
  * @property {number} seat
  * @property {number} visit
- * @property {import('../reservations/card.js').SeatAction} [action] undefined: the seat can't be reported
- * @property {string} [said] the answer to the user's report
+ * @property {import('../reservations/card.js').SeatAction} [action] undefined if the seat can't be reported
+ * @property {string} [said] the confirmation of the user's report
  */
 
 /** @type {Known} the seat that was shown last */
@@ -33,7 +33,10 @@ const report = (shown) => proven(async (code) => {
   return shown.said;
 });
 
-/** The button for a taken seat, if the library accepts a report about it. @param {number} [seat] */
+/**
+ * Renders the button for reporting an empty seat, if this seat can be reported.
+ * @param {number} [seat]
+ */
 export function reportButton(seat = 0) {
   if (known.seat !== seat || known.visit !== page.visit) {
     known = { seat, visit: page.visit };

@@ -1,4 +1,4 @@
-/** The page of somebody who has scanned a screen, and the page that asks for a screen's digits. */
+/** The page that opens after scanning a presence screen, and the page that asks for the screen's digits. */
 
 import { ask, Problem } from '../../api.js';
 import { digitsForm } from '../../digits.js';
@@ -11,17 +11,20 @@ import { endArrival, exchange, proof } from './proof.js';
 
 /** @typedef {import('./proof.js').Scan} Scan */
 
-/** Checks in what was due at the time of the scan. @param {Scan} scan */
+/**
+ * Checks in the reservations that were due at the time of the scan.
+ * @param {Scan} scan
+ */
 const arrive = (scan) => attempt(async () => {
   try {
     const answer = await ask('/v1/presence:arrive', { verb: 'POST', body: { ticket: scan.ticket?.ticket } });
     endArrival();
-    await refreshMine().catch(() => {}); // the user is checked in, even if their card comes later
+    await refreshMine().catch(() => {}); // the check-in has succeeded even if this fails
     scan.arrived = answer.reservations ?? [];
     page.said = say(scan.arrived?.length ? 'here.arrived' : 'here.lost');
   } catch (error) {
     if (!(error instanceof Problem) || error.isSignedOut) {
-      throw error; // the arrival is repeated after the sign-in
+      throw error; // the check-in is retried after sign-in
     }
     scan.problem = error;
     page.said = error.reason === 'NOTHING_DUE' ? say('here.nothing') : '';
@@ -40,7 +43,10 @@ function tryAgain(scan) {
   show();
 }
 
-/** Shows the seats of the screen's place. @param {Scan} scan */
+/**
+ * Opens the seat page for the branch and area of the scanned screen.
+ * @param {Scan} scan
+ */
 function findSeat({ ticket }) {
   if (ticket?.branch && ticket.branch !== page.branch) {
     watch(ticket.branch, ticket.area);
@@ -53,7 +59,7 @@ function findSeat({ ticket }) {
 
 export function herePage() {
   const scan = proof.scan ?? {};
-  if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) { // else the next drawing does it
+  if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) { // if busy, the next render does it
     arrive(scan);
   }
   return html`<main class="reads here">${result(scan)}</main>`;
@@ -86,7 +92,7 @@ function result(scan) {
 const toMine = () => html`<button class="wide" @click=${() => go('mine')}>${say('mine.title')}</button>`;
 
 export function digitsPage() {
-  if (!document.querySelector('.digits')) { // the field exists once this drawing is over
+  if (!document.querySelector('.digits')) { // focus the field after this render has created it
     queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.digits input'))?.focus());
   }
   const cancel = () => {

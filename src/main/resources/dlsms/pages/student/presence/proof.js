@@ -1,4 +1,4 @@
-/** Proves that the user is in the library: with the ticket of a screen that they scanned, or with its digits. */
+/** Proves that the user is in the library, with a ticket from scanning a screen or with the screen's digits. */
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -9,29 +9,31 @@ import { page, show } from '../page.js';
 /** @typedef {import('dlsms/api').components['schemas']['ScanTicket']} Ticket */
 
 /**
- * A scan of a screen, and what became of it.
- *
+ * A scan of a presence screen and its result.
  * @typedef {object} Scan
  * @property {string} [code]
  * @property {Ticket} [ticket]
- * @property {Problem} [problem] why the scan or the arrival failed
+ * @property {Problem} [problem] why the scan or the check-in failed
  * @property {import('../page.js').Reservation[]} [arrived] the reservations that are checked in
  */
 
-/** This tab keeps the ticket until the user has arrived, because signing in may lead to another site and back. */
+/** Storage key for the ticket until check-in is done. It must survive a redirect to an external sign-in site. */
 const pending = 'dlsms.arriving';
 
-/** All tabs know the latest ticket, because a phone's camera opens the code on a desk in a new one. */
+/** Storage key for the latest ticket. It is shared by all tabs, because a camera app opens desk codes in a new tab. */
 const latest = 'dlsms.ticket';
 
 export const proof = {
   /** @type {Scan | undefined} */
   scan: undefined,
-  /** @type {{visit: number, send: (digits: string) => unknown} | undefined} the action that waits for digits */
+  /**
+   * The action that is waiting for the user to enter the screen's digits.
+   * @type {{visit: number, send: (digits: string) => unknown} | undefined}
+   */
   asked: undefined,
 };
 
-/** Takes the code of a screen out of the address and exchanges it for a ticket, or continues after a sign-in. */
+/** Removes a screen's code from the URL and exchanges it for a ticket, or resumes a scan after sign-in. */
 export function takeScan() {
   const code = location.hash.match(/^#here\/(.+)$/)?.[1];
   const kept = sessionStorage.getItem(pending);
@@ -66,29 +68,32 @@ export async function exchange(code) {
 
 export const endArrival = () => sessionStorage.removeItem(pending);
 
-/** Tells somebody who must sign in first what became of their scan. */
+/** Renders the result of a scan for a user who must still sign in. */
 export function scanNote() {
   const scan = page.tab === 'here' ? proof.scan : undefined;
   return scan?.problem ? html`<p class="alert" role="alert">${scan.problem.message}</p>`
     : scan?.ticket ? html`<p class="done" role="status">${say('here.sign-in')}</p>` : nothing;
 }
 
-/** Returns the ticket of the latest scan while it is valid. @returns {string | undefined} */
+/**
+ * Returns the ticket of the latest scan while it is valid.
+ * @returns {string | undefined}
+ */
 export function ticket() {
   const kept = JSON.parse(localStorage.getItem(latest) ?? '{}');
   return time(kept.expire_time) > libraryNow() ? kept.ticket : undefined;
 }
 
-/** Whether the page shows the form for digits. Going to another page closes it. */
+/** Whether the form for the screen's digits is shown. Navigating to another page closes it. */
 export const asksDigits = () => proof.asked?.visit === page.visit;
 
 /**
- * Runs work that may need a code. If it does, the ticket is tried, and then the user is asked for digits. The first
- * attempt has no code, because the ticket of another area would spoil a request that needs none.
- *
- * @param {(code?: string) => Promise<string>} work returns what was done, in words
- * @param {string | undefined} digits what the user has typed
- * @param {(digits: string) => unknown} send runs the work again
+ * Runs an action that may need a presence code. It is tried first without a code, then with the saved ticket, and
+ * finally the user is asked for the digits. The first attempt has no code because a ticket from another area would make
+ * the request fail even if it needs none.
+ * @param {(code?: string) => Promise<string>} work returns the confirmation message
+ * @param {string | undefined} digits the digits that the user entered
+ * @param {(digits: string) => unknown} send retries the action
  */
 export async function withProof(work, digits, send) {
   const { visit } = page;

@@ -1,4 +1,6 @@
-/** Reads the code on a desk or a screen with the camera, if the browser can. Users can also type a seat's name. */
+/**
+ * Scans the QR code of a desk or screen with the camera, if the browser supports it. Users can also type a seat's name.
+ */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -18,7 +20,7 @@ const lookMillis = 200;
 let camera;
 let isRefused = false;
 
-/** @param {string} path of a desk or a screen */
+/** @param {string} path the URL path from the code of a desk or screen */
 function found(path) {
   stop();
   history.pushState(null, '', path);
@@ -26,7 +28,7 @@ function found(path) {
   arrive();
 }
 
-/** Switches the camera off when the user leaves the page. */
+/** Turns the camera off. */
 function stop() {
   camera?.getTracks().forEach((each) => each.stop());
   camera = undefined;
@@ -64,7 +66,10 @@ async function start() {
   requestAnimationFrame(look);
 }
 
-/** Finds a seat by the name on its desk, or by its number if it has no name. @param {SubmitEvent} event */
+/**
+ * Finds a seat by its label, or by its id if it has no label.
+ * @param {SubmitEvent} event
+ */
 function typed(event) {
   event.preventDefault();
   const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('seat')).trim();

@@ -1,4 +1,4 @@
-/** Shows people what the library stores about them. It is loaded with its texts only when they open it. */
+/** Shows users the data that the library stores about them. This module and its texts are loaded on demand. */
 
 import { Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -19,18 +19,18 @@ const { texts } = await import(`../../texts/${language}-data.js`);
 /** @param {Text} text @param {import('../../words.js').Values} [values] */
 const tell = (text, values = {}) => fillIn(texts[text], values);
 
-/** Further entries of a list are only in the file. */
+/** The maximum number of entries shown per list. The rest are only in the downloaded file. */
 const shownMax = 20;
 
 const state = {
   /** @type {PersonalData | undefined} */
   data: undefined,
   problem: '',
-  /** Counts the requests, so that only the newest answer is shown. */
+  /** Counts the requests, so that only the latest response is shown. */
   asked: 0,
 };
 
-/** Reads the data anew. */
+/** Reloads the user's personal data. */
 export async function look() {
   const asked = ++state.asked;
   Object.assign(state, { data: undefined, problem: '' });
@@ -86,7 +86,11 @@ const list = (title, rows) => html`
     ${rows.length > shownMax ? html`<p class="small">${tell('more', { count: rows.length - shownMax })}</p>` : nothing}
   </details>`;
 
-/** Stored data can be years old, so dates have their year. @param {string} [text] @param {string} [timeZone] */
+/**
+ * Formats a date with its year, because stored data can be years old.
+ * @param {string} [text]
+ * @param {string} [timeZone]
+ */
 const dated = (text, timeZone = zoneNow()) =>
   (text ? time(text).toLocaleDateString(locale, { dateStyle: 'medium', timeZone }) : '');
 

@@ -1,5 +1,5 @@
 /**
- * The card of one of the user's reservations. The next step is one large button, and everything else is under
+ * The card of one of the user's reservations. The most likely action is a large button, and the others are under
  * "Options".
  */
 
@@ -19,27 +19,29 @@ import { minutesMore } from './slots.js';
 /**
  * @typedef {object} Choice
  * @property {string} text
- * @property {string} [why] it is impossible
- * @property {boolean} [isLast] its button is not emphasised
+ * @property {string} [why] the reason, if the action is not allowed
+ * @property {boolean} [isLast] whether the button is shown without emphasis
  * @property {() => void} act
  */
 
 const minute = 60_000;
 
-/** With less time left, the first choice is to stay longer. */
+/** If less than this time remains, extending the reservation becomes the main action. */
 const endsSoon = 20 * minute;
 const longer = 30;
 
-/** The reservation whose options are shown. */
+/** The id of the reservation whose options are expanded, and its available actions. */
 const open = {
   id: 0,
-  /** @type {SeatAction[]} what can be done at the seat now, as far as it is known */
+  /**
+   * The actions currently available at the seat. Empty until loaded.
+   * @type {SeatAction[]}
+   */
   actions: [],
 };
 
 /**
- * Returns why an action is impossible, in the words of its refusal; undefined: it is possible or unknown.
- *
+ * Returns the refusal message of an action, or undefined if the action is allowed or not loaded.
  * @param {SeatAction | undefined} action
  */
 export function whyNot(action) {
@@ -70,10 +72,16 @@ function timesOf(reservation) {
   return { start, end, canCheckIn: start.getTime() - early <= libraryNow().getTime(), hasBegun: start <= libraryNow() };
 }
 
-/** The user's reservations that were made in one step with this one. @param {Reservation} reservation */
+/**
+ * Returns the user's reservations that were created in the same batch as this one.
+ * @param {Reservation} reservation
+ */
 const madeWith = (reservation) => page.mine.filter((each) => each.create_time === reservation.create_time);
 
-/** The seats of a group share a card for as long as they agree. @param {Reservation} reservation */
+/**
+ * Returns the reservations that share a card with this one: same batch, times and status.
+ * @param {Reservation} reservation
+ */
 const groupOf = (reservation) => madeWith(reservation).filter((each) => /** @type {const} */ (
   ['start_time', 'end_time', 'status', 'away', 'reported_empty']).every((field) => each[field] === reservation[field]));
 
@@ -89,7 +97,11 @@ function beginChange(reservation) {
   Object.assign(page, { changing: reservation, chosen: undefined, isAsking: true });
 }
 
-/** The possible actions, the most likely first. @param {Reservation[]} group @returns {Choice[]} */
+/**
+ * Returns the available actions, most likely first.
+ * @param {Reservation[]} group
+ * @returns {Choice[]}
+ */
 function choices(group) {
   const [reservation] = group;
   const { end, canCheckIn, hasBegun } = timesOf(reservation);
@@ -141,14 +153,14 @@ function deadline(reservation) {
     : say('mine.begins', { left: left(start), time: clock(by) });
 }
 
-/** Says since when there has been no connection, if there is none. */
+/** Renders an offline notice with the time of the last update, or nothing while online. */
 export function asOf() {
   const since = page.live?.isOld() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.asOf;
   return since ? html`<p class="offline" role="status">
     ${say('mine.as-of', { day: shortDay(since), time: clock(since) })}</p>` : nothing;
 }
 
-/** Says why the buttons of a card wait. */
+/** Renders a note that a card's buttons are disabled because the page is offline. */
 export const waitsNote = () => (page.asOf ? html`<small class="why">${say('offline.waits')}</small>` : nothing);
 
 /** @param {Reservation[]} reservations */
@@ -163,7 +175,7 @@ export function card(reservation) {
   const [next, ...others] = choices(group);
   const isOpen = open.id === reservation.id && !page.asOf;
   const isLocated = page.desk || (page.tab === 'seats' && reservation.area === page.area)
-    || (group.length > 1 && !hasBegun); // the card of such a group has it among its choices
+    || (group.length > 1 && !hasBegun); // such a group has this button among its options
   const passed = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
   return html`
@@ -188,7 +200,10 @@ export function card(reservation) {
     </section>`;
 }
 
-/** An impossible action is shown with the reason instead of a button. @param {Choice} choice */
+/**
+ * Renders an action as a button, or as text with the reason if it is not allowed.
+ * @param {Choice} choice
+ */
 const choice = ({ text, why, act }) => html`
   <li>${why ? html`<p><b>${text}</b><br><small>${why}</small></p>`
     : html`<button @click=${act}>${text}</button>`}</li>`;

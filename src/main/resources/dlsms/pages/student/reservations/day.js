@@ -1,4 +1,6 @@
-/** Draws a day as a bar: when others have the seat, and when the user would have it. Dragging on it sets the time. */
+/**
+ * Renders a day as a bar that shows when the seat is taken and the requested period. Dragging on it sets the period.
+ */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { closes, takenOf } from '../../standing.js';
@@ -12,17 +14,17 @@ import { canStartNow, fromNow, possibleStarts } from './wish.js';
 const minute = 60_000;
 const hour = 60 * minute;
 
-/** Longer days are cut, so that a finger can hit a quarter of an hour. */
+/** The maximum number of hours on the bar, so that a finger can still hit a quarter of an hour. */
 const hoursMax = 16;
 const ticksMax = 5;
 
-/** A finger that moves less has tapped. */
+/** A pointer movement up to this distance counts as a tap instead of a drag. */
 const tapPixels = 6;
 
 /** @param {Date} at */
 const fullHour = (at) => at.getTime() - (at.getTime() - moment(date(at), '00:00').getTime()) % hour;
 
-/** Returns the period from opening to closing. If it is too long, the bar begins now or in the morning. */
+/** Returns the period that the bar covers: from opening to closing or, if that is too long, from now or the morning. */
 function dayOf(/** @type {Date} */ from) {
   const period = (page.open ?? []).find((each) => time(each.start_time) <= from && time(each.end_time) > from);
   const opens = period ? time(period.start_time).getTime() : 0;
@@ -36,7 +38,10 @@ function dayOf(/** @type {Date} */ from) {
   return { start, end: Math.min(start + hoursMax * hour, end) };
 }
 
-/** @type {{day: Day, x: number, starts: Date[], hasMoved: boolean} | undefined} the day stays still under a finger */
+/**
+ * The drag in progress. It fixes the bar's period, so that the scale doesn't shift under the finger.
+ * @type {{day: Day, x: number, starts: Date[], hasMoved: boolean} | undefined}
+ */
 let held;
 
 /** @param {PointerEvent} event @param {Day} day */
@@ -50,7 +55,7 @@ function grab(event, day) {
   }
 }
 
-// The bar may have left the page before the finger is lifted.
+// Listen on the document, because the bar may be removed before the drag ends.
 for (const type of ['pointerup', 'pointercancel']) {
   document.addEventListener(type, () => {
     if (held) {
@@ -60,7 +65,10 @@ for (const type of ['pointerup', 'pointercancel']) {
   });
 }
 
-/** A tap sets the start, and a drag sets the start and the end. @param {PointerEvent} event */
+/**
+ * Handles the pointer on the bar. A tap sets the start, and a drag sets the start and the end.
+ * @param {PointerEvent} event
+ */
 function drag(event) {
   if (!held) {
     return;
@@ -79,7 +87,7 @@ function drag(event) {
   }
 }
 
-/** The full hours that are written under the bar. They keep away from its ends, where they would be cut off. */
+/** Returns the full hours that label the bar. Labels too close to either end are omitted, as they would be cut off. */
 function ticks(/** @type {Day} */ { start, end }) {
   const step = Math.ceil((end - start) / hour / ticksMax) * hour;
   const margin = (end - start) / 14;
@@ -88,7 +96,7 @@ function ticks(/** @type {Day} */ { start, end }) {
 }
 
 /**
- * @param {import('../page.js').Seat | undefined} seat undefined: none is chosen
+ * @param {import('../page.js').Seat | undefined} seat undefined if no seat is selected
  * @param {Date} from
  * @param {Date} until
  */

@@ -1,4 +1,4 @@
-/** The booking rules of the coming days. They differ from those of today where staff have set rules with dates. */
+/** The booking rules of the coming days. They differ from today's if staff have set rules for a date range. */
 
 import { ask } from '../../api.js';
 import { date, libraryNow } from '../../times.js';
@@ -9,7 +9,10 @@ import { daysMax } from './starts.js';
 /** @typedef {import('../page.js').BookingRules} BookingRules */
 
 const known = {
-  /** @type {BookingRules | undefined} today's rules when the others were requested; both are renewed together */
+  /**
+   * Today's rules at the time of the last load. When they are replaced, the other days are reloaded.
+   * @type {BookingRules | undefined}
+   */
   beside: undefined,
   place: '',
   /** @type {Map<string, BookingRules>} only the days whose rules differ from today's */
@@ -18,14 +21,17 @@ const known = {
 
 const placeNow = () => String([page.branch, page.area]);
 
-/** The rules of the area on a day. Today's stand in until they are loaded. @param {string} day */
+/**
+ * Returns the area's rules for a day, or today's rules until they are loaded.
+ * @param {string} day
+ */
 export const rulesOn = (day) => (known.place === placeNow() && known.byDay.get(day)) || page.rules;
 
-/** Loads the rules of the coming days, unless they are as new as those of today. */
+/** Loads the rules of the coming days if today's rules have been reloaded since the last call. */
 export function keepDays() {
   if (page.open && known.beside !== page.rules) {
     known.beside = page.rules;
-    load().catch(() => {}); // the library names the rule if it refuses a time
+    load().catch(() => {}); // the server still enforces the rules
   }
 }
 
@@ -40,7 +46,10 @@ async function load() {
   const today = date(libraryNow());
   const days = Array.from({ length: daysMax }, (_, at) => daysAfter(today, at + 1))
     .filter((day) => periodOf(day) !== periodOf(today));
-  /** @type {Map<string, BookingRules>} one request serves all days of a period */
+  /**
+   * The rules by period. All days of a period share one request.
+   * @type {Map<string, BookingRules>}
+   */
   const byPeriod = new Map();
   await Promise.all([...new Map(days.map((day) => [periodOf(day), day]))]
     .map(async ([period, day]) => byPeriod.set(period, await ask(`${path}&day=${day}`))));

@@ -1,4 +1,4 @@
-/** The cards of the rooms to which others have invited the user. */
+/** The cards for the user's invitations to group rooms. */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -11,7 +11,10 @@ import { page, show, whereIs } from '../page.js';
 /** @typedef {import('../page.js').Reservation} Reservation */
 
 const loaded = {
-  /** @type {Reservation[] | undefined} the user's own reservations then; both lists are renewed together */
+  /**
+   * The value of `page.mine` at the last load. When it is replaced, the invitations are reloaded.
+   * @type {Reservation[] | undefined}
+   */
   beside: undefined,
   /** @type {number | undefined} */
   user: undefined,
@@ -39,7 +42,7 @@ const answer = (invitation, accept) => act(async () => {
 /** Returns one card for each invitation. */
 export function invitations() {
   if (loaded.beside !== page.mine && !page.asOf) {
-    load().catch(() => {}); // the next renewal tries it again
+    load().catch(() => {}); // the next refresh retries
   }
   return loaded.user === page.user?.id && !page.asOf ? loaded.invitations.map(card) : [];
 }

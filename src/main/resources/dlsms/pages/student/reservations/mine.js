@@ -1,4 +1,4 @@
-/** The user's reservations, current, future and past, and their notices. */
+/** The page with the user's current, future and past reservations, and their notices. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
@@ -17,9 +17,7 @@ const become = /** @type {const} */ ({
   COMPLETED: 'mine.was-completed', CANCELLED: 'mine.was-cancelled', NO_SHOW: 'mine.was-no-show',
 });
 
-/**
- * The open reservations for which the past ones were loaded. When one of them is over, the past ones are loaded again.
- */
+/** The ids of the open reservations when the past ones were last loaded. A change triggers a reload. */
 let known = '';
 
 function askForPast() {
@@ -55,7 +53,10 @@ export function mineTab() {
     </main>`;
 }
 
-/** The number by which staff at a desk can find the reservation. @param {Reservation} reservation */
+/**
+ * Renders the reservation's number, by which desk staff can find it.
+ * @param {Reservation} reservation
+ */
 const code = ({ id }) => html`<p class="code">${say('mine.code')} <b>${id}</b></p>`;
 
 /** @param {Reservation} reservation */

@@ -1,4 +1,4 @@
-/** The people who share a room: the form in which the host names them, and their answers on the host's card. */
+/** The guests of a group room: the form in which the host adds them, and their replies on the host's card. */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -24,7 +24,11 @@ const answers = /** @type {const} */ ({
 /** @param {BookingRules} rules */
 const peopleMin = (rules) => Math.max(rules.people_min ?? 1, (rules.confirmations_min ?? 0) + 1);
 
-/** Whether the user is asked who comes. @param {Seat | undefined} seat @param {BookingRules} rules */
+/**
+ * Whether reserving this seat requires the form for the number of people and the guests.
+ * @param {Seat | undefined} seat
+ * @param {BookingRules} rules
+ */
 export const asksForPeople = (seat, rules) => isRoom(seat) || peopleMin(rules) > 1;
 
 /** @param {BookingRules} rules */
@@ -40,9 +44,7 @@ function typedIn(form) {
 }
 
 /**
- * Returns the form for the number of people and the guests. Its fields keep what was typed when the page is drawn
- * again.
- *
+ * Renders the form for the number of people and the guests. Its fields keep their input across renders.
  * @param {{seat: Seat | undefined, rules: BookingRules, known?: People}} room
  * @param {string} button
  * @param {(people: People) => void} send
@@ -84,7 +86,10 @@ const save = (reservation, people) => act(async () => {
   return say('party.said-saved');
 });
 
-/** The sentences about whom a reservation waits for. @param {Reservation} reservation */
+/**
+ * Returns sentences about the confirmations and the approval that a reservation is waiting for.
+ * @param {Reservation} reservation
+ */
 function waitsFor({ party }) {
   const confirmed = (party?.guests ?? []).filter((each) => each.answer === 'CONFIRMED').length;
   const missing = (party?.confirmations_needed ?? 0) - confirmed;
@@ -100,7 +105,10 @@ function waitsFor({ party }) {
 const guestLine = ({ name, invited_as: invited = '', answer }) =>
   html`<li>${say(answers[/** @type {'INVITED'} */ (answer)], { guest: name || invited })}</li>`;
 
-/** The part of a reservation's card that shows its people. @param {Reservation} reservation */
+/**
+ * Renders the guest section of a reservation's card.
+ * @param {Reservation} reservation
+ */
 export function partyOf(reservation) {
   const seat = page.live?.seats.get(reservation.seat_id ?? 0);
   const { people = 1, guests = [] } = reservation.party ?? {};

@@ -1,4 +1,4 @@
-/** The choice of several reservations at once: seats that stand together, and the same time every week. */
+/** The controls for making several reservations at once: adjacent seats, and weekly repetition. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
@@ -12,10 +12,13 @@ import { rulesThen } from './wish.js';
 
 const togetherMax = 4;
 
-/** The last one is a whole term. */
+/** The numbers of weeks offered for a weekly reservation. The largest covers a whole term. */
 const weekChoices = [2, 3, 4, 6, 8, 10, 12, 15];
 
-/** The most seats that the rules give one person at once. @param {Seat[]} seats of the area */
+/**
+ * Returns the maximum number of seats that one user may reserve at once.
+ * @param {Seat[]} seats of the area
+ */
 function seatsMax(seats) {
   const { seats_at_a_time_max: atOnce = togetherMax, open_reservations_max: open = togetherMax } = rulesThen();
   return page.changing ? 1 : Math.min(togetherMax, atOnce, open, seats.filter((each) => !isRoom(each)).length);
@@ -42,7 +45,7 @@ export function togetherFilter(seats) {
     </select>` : nothing;
 }
 
-/** The numbers of weeks that the rules allow from the chosen start on. */
+/** Returns the numbers of weeks that the rules allow, counting from the chosen start. */
 function possibleWeeks() {
   const { ahead_days_max: days = 366, ahead_hours_max: hours = Infinity, open_reservations_max: open } = rulesThen();
   const { start } = page;
@@ -64,9 +67,10 @@ export function weeksChoice() {
 }
 
 /**
- * Returns the reservations to make. Each week has the same time of day, even if the clocks change in between.
- *
- * @param {Seat[]} seats @param {Date} from @param {Date} until
+ * Returns the reservations to create. Each week has the same local time, even across a daylight saving change.
+ * @param {Seat[]} seats
+ * @param {Date} from
+ * @param {Date} until
  * @returns {import('../act.js').Wanted[]}
  */
 export function weekly(seats, from, until) {

@@ -1,4 +1,4 @@
-/** The sheet with the chosen seat and the button that reserves it. */
+/** The detail sheet for the selected seat, with the button that reserves it. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
@@ -18,7 +18,7 @@ import { canHave, endAt, lengthName, lengths, rulesThen } from './wish.js';
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
 
-/** If no rule is set, a seat is released this long after the start. */
+/** The default check-in deadline in minutes after the start, used if no rule sets one. */
 const graceMinutes = 15;
 
 const bar = lazily(() => import('./day.js'));
@@ -31,12 +31,12 @@ const freeUntil = ({ now }) => now.until?.getTime() ?? Infinity;
 /**
  * @param {Shown[]} group the chosen seat, and those that are reserved with it
  * @param {Wish} wish
- * @param {Shown[]} area all its seats
+ * @param {Shown[]} area all seats of the area
  */
 export function sheet(group, wish, area) {
   const [shown] = group;
   const { seat } = shown;
-  const isOpen = seat.id === page.chosen; // all details are shown then
+  const isOpen = seat.id === page.chosen; // an open sheet shows all details
   const { now } = group.reduce((one, other) => (freeUntil(other) < freeUntil(one) ? other : one));
   const seats = group.map((each) => each.seat).sort((one, other) => one.id - other.id);
   const title = group.length > 1 ? say('several.title', { seat: seats.map(nameOf).join(', ') }) : titleOf(seat);
@@ -66,7 +66,7 @@ export function sheet(group, wish, area) {
     </section>`;
 }
 
-/** Takes the place of the sheet without a connection, because seats that were free then may be taken now. */
+/** Renders a disabled sheet while offline, because seats that were free may have been taken since. */
 export const waitingSheet = () => html`
   <div class="sheet">
     <button class="main wide" disabled aria-describedby="reserving-waits">${say('offline.reserve')}</button>
@@ -101,9 +101,10 @@ function changeButton(old, seat, from, until) {
 }
 
 /**
- * The button that reserves the seats. If the user has another seat then, it changes to this one.
- *
- * @param {Seat[]} seats @param {Date} from @param {Date} until
+ * Renders the reserve button. If the user already has a seat at that time, the button moves that reservation here.
+ * @param {Seat[]} seats
+ * @param {Date} from
+ * @param {Date} until
  * @param {boolean} isOpen whether there is room for the form for guests
  */
 function reserveButton(seats, from, until, isOpen) {

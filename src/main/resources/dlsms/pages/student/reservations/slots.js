@@ -1,4 +1,4 @@
-/** The ends of a reservation that the rules `slots` and `length_step_minutes` allow. */
+/** Computes the end times that the rules `slots` and `length_step_minutes` allow. */
 
 import { date, moment } from '../../times.js';
 
@@ -7,10 +7,17 @@ import { date, moment } from '../../times.js';
 const minute = 60_000;
 const dayMinutes = 1440;
 
-/** The items of a rule that is a list. @param {string} [list] */
+/**
+ * Splits a comma-separated rule value into its items.
+ * @param {string} [list]
+ */
 export const items = (list) => (list ? list.split(', ') : []);
 
-/** The date that is so many days later. @param {string} day such as `2026-12-24` @param {number} days */
+/**
+ * Adds a number of days to a date.
+ * @param {string} day such as `2026-12-24`
+ * @param {number} days
+ */
 export const daysAfter = (day, days) =>
   new Date(Date.parse(day) + days * dayMinutes * minute).toISOString().slice(0, 10);
 
@@ -25,9 +32,9 @@ export const slotsOn = (rules, day) => items(rules.slots).map((each) => {
 });
 
 /**
- * Returns the end of the slot in which a moment lies, and the ends of those that follow it without a gap.
- *
- * @param {BookingRules} rules @param {Date} from
+ * Returns the end of the slot that contains `from`, and the ends of the slots that follow it without a gap.
+ * @param {BookingRules} rules
+ * @param {Date} from
  */
 function slotEnds(rules, from) {
   /** @type {Set<number>} */
@@ -41,10 +48,10 @@ function slotEnds(rules, from) {
 }
 
 /**
- * Returns the possible ends in order, whatever the limits for the duration are.
- *
- * @param {BookingRules} rules @param {Date} from
- * @returns {number[] | undefined} undefined: every end is possible
+ * Returns the allowed end times in order, ignoring the limits on duration.
+ * @param {BookingRules} rules
+ * @param {Date} from
+ * @returns {number[] | undefined} undefined if any end time is allowed
  */
 export function possibleEnds(rules, from) {
   const step = rules.length_step_minutes ?? 1;
@@ -57,8 +64,9 @@ export function possibleEnds(rules, from) {
 
 /**
  * Returns the minutes by which a reservation can be extended: the next slot, or whole steps.
- *
- * @param {BookingRules} rules @param {Date} end @param {number} usual the minutes where these rules are not set
+ * @param {BookingRules} rules
+ * @param {Date} end
+ * @param {number} usual the default if neither slots nor steps are set
  */
 export function minutesMore(rules, end, usual) {
   const ends = possibleEnds(rules, end)?.map((each) => (each - end.getTime()) / minute);

@@ -1,4 +1,4 @@
-/** The possible starts of a reservation. The rules set their interval, which is counted from midnight in the branch. */
+/** Computes the allowed start times of a reservation. The rules set their interval, counted from local midnight. */
 
 import { date, moment, time, timeOfDay } from '../../times.js';
 import { daysAfter, slotsOn } from './slots.js';
@@ -8,19 +8,24 @@ import { daysAfter, slotsOn } from './slots.js';
 const minute = 60_000;
 const dayMinutes = 1440;
 
-/** The shortest interval: more choices would only make the list longer. */
+/** The minimum interval between offered start times, which keeps the list short. */
 const leastMinutes = 15;
 
 /** Starts are offered up to this many days ahead. */
 export const daysMax = 13;
 
-/** A start is offered if the library stays open for more than one interval, or for more than this. */
+/** A start time is offered only if closing time is more than one interval, or more than this many minutes, away. */
 const enoughMinutes = 60;
 
-/** The interval that is offered where a rule has this one. */
+/** Rounds a rule's interval up to its first multiple of at least `leastMinutes`. */
 export const stepOf = (step = leastMinutes) => Math.ceil(leastMinutes / step) * step;
 
-/** Returns the steps of the clock on a day. @param {string} day @param {number} step @returns {Date[]} */
+/**
+ * Returns the times of a day at intervals of `step` minutes from midnight.
+ * @param {string} day
+ * @param {number} step
+ * @returns {Date[]}
+ */
 export function ofDay(day, step) {
   const midnight = moment(day, '00:00').getTime();
   const isUsual = moment(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
@@ -28,7 +33,7 @@ export function ofDay(day, step) {
   if (isUsual) {
     return all.map((minutes) => new Date(midnight + minutes * minute));
   }
-  return all.flatMap((minutes) => { // on days when clocks change, some times don't exist
+  return all.flatMap((minutes) => { // skip times lost to a daylight saving change
     const text = new Date(minutes * minute).toISOString().slice(11, 16);
     const start = moment(day, text);
     return timeOfDay(start) === text ? [start] : [];
@@ -36,9 +41,10 @@ export function ofDay(day, step) {
 }
 
 /**
- * Returns the starts that the rules of a day allow on it.
- *
- * @param {string} day @param {BookingRules} rules @param {Date} now
+ * Returns the start times that the rules allow on a day.
+ * @param {string} day
+ * @param {BookingRules} rules
+ * @param {Date} now
  */
 function allowed(day, rules, now) {
   if (rules.only_for_now || day > daysAfter(date(now), rules.ahead_days_max ?? 366)) {
@@ -51,10 +57,10 @@ function allowed(day, rules, now) {
 }
 
 /**
- * Returns the possible starts after now, by day in the branch.
- *
+ * Returns the allowed start times after now, grouped by local date.
  * @param {{start_time?: string, end_time?: string}[]} open
- * @param {BookingRules | ((day: string) => BookingRules)} rules of all days, or of each
+ * @param {BookingRules | ((day: string) => BookingRules)} rules the rules for all days, or a function that returns them
+ *     for a day
  * @param {Date} now
  * @returns {Map<string, Date[]>}
  */

@@ -1,4 +1,4 @@
-/** The bar that takes the last action back. It stays until the next one, because people need time to notice. */
+/** The undo bar for the last action. It stays until the next action, because users need time to notice a mistake. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../standing.js';

@@ -31,7 +31,10 @@ function inLine(entry) {
 
 const phone = lazily(() => import('../messages/phone.js'));
 
-/** Asks whether the user wants the seat that is held for them. @param {WaitlistEntry} entry */
+/**
+ * Renders a waitlist offer, with buttons to accept or decline the held seat.
+ * @param {WaitlistEntry} entry
+ */
 function offer(entry) {
   const id = entry.offered_seat_id ?? 0;
   const { from, until } = offeredTime(entry);
@@ -61,7 +64,10 @@ function placeOf({ branch, area, offered_seat_id: offered, seat_id: wanted }) {
   return html`<p class="where">${whereIs({ branch: branch || seat?.branch, area: area || seat?.area })}</p>`;
 }
 
-/** The desired time, whichever time is chosen on the page. @param {WaitlistEntry} entry */
+/**
+ * Returns the period of an offer. It comes from the waitlist entry, not from the time selected on the page.
+ * @param {WaitlistEntry} entry
+ */
 function offeredTime(entry) {
   const from = fromNow(entry.desired_time ? time(entry.desired_time) : undefined);
   if (entry.desired_end_time) {

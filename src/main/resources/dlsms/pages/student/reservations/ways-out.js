@@ -1,4 +1,4 @@
-/** Offers other seats and times when the user can't have the chosen one. */
+/** Suggests alternative seats and times when the selected seat is not available. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, nameOf, standing } from '../../standing.js';
@@ -21,7 +21,12 @@ function choose({ seat }) {
   show();
 }
 
-/** Offers the free seat nearest to a taken one. @param {Shown} taken @param {Wish} wish @param {Shown[]} area */
+/**
+ * Offers the free seat nearest to a taken one.
+ * @param {Shown} taken
+ * @param {Wish} wish
+ * @param {Shown[]} area
+ */
 export function neighbour({ seat }, wish, area) {
   const next = nearestTo(seat, area.filter((each) =>
     each.fits && each.now.kind === 'free' && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)));
@@ -34,7 +39,10 @@ export function neighbour({ seat }, wish, area) {
   return html`<button class="main wide beside" @click=${take}>${text}</button>`;
 }
 
-/** Leads to the first possible start from a moment on. @param {Date} from */
+/**
+ * Renders a button that selects the first allowed start time at or after `from`.
+ * @param {Date} from
+ */
 function later(from) {
   const start = [...possibleStarts().values()].flat().find((each) => each >= from);
   if (!start) {
@@ -47,7 +55,11 @@ function later(from) {
     ${say('out.from', { day, time: clock(start) })}</button>`;
 }
 
-/** Offers a shorter time, or says when the first seat falls free. @param {Wish} wish @param {Shown[]} fitting */
+/**
+ * Offers a shorter reservation, or says when the first seat becomes free.
+ * @param {Wish} wish
+ * @param {Shown[]} fitting
+ */
 function inThisArea(wish, fitting) {
   const end = (/** @type {Shown} */ { now }) => now.until?.getTime() ?? Infinity;
   const [longest] = fitting.filter((each) => each.now.kind === 'short').sort((one, other) => end(other) - end(one));
@@ -61,7 +73,10 @@ function inThisArea(wish, fitting) {
     : later(wish.closing);
 }
 
-/** Offers the area that has the most free seats. @param {Wish} wish */
+/**
+ * Offers the area that has the most free seats.
+ * @param {Wish} wish
+ */
 function inAnotherArea(wish) {
   /** @type {Map<string, number>} */
   const free = new Map();
@@ -75,7 +90,11 @@ function inAnotherArea(wish) {
     ${count('seats.one-there', 'seats.many-there', number, { area: areaName(area) })}</button>` : nothing;
 }
 
-/** Offers another time, another area or the waitlist. @param {Wish} wish @param {Shown[]} seats of the area */
+/**
+ * Offers another time, another area or the waitlist.
+ * @param {Wish} wish
+ * @param {Shown[]} seats of the area
+ */
 export const noneFree = (wish, seats) => html`
   <div class="none">${wish.closing < wish.until ? later(wish.closing) : html`
     ${inThisArea(wish, seats.filter((each) => each.fits))}
@@ -84,7 +103,10 @@ export const noneFree = (wish, seats) => html`
       <button class="wait" @click=${() => wait(wish.from, wish.until)}>${say('seats.wait')}</button>`}`}
   </div>`;
 
-/** @param {Wish} wish @param {number} wanted the number of seats that don't stand together anywhere */
+/**
+ * @param {Wish} wish
+ * @param {number} wanted the requested number of adjacent seats, which is not available
+ */
 export const noneTogether = (wish, wanted) => html`
   <div class="none"><p>${say('several.none', { count: wanted })}</p>
     <button class="main" @click=${() => { page.together = wanted - 1; show(); }}>

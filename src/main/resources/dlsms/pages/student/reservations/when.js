@@ -1,4 +1,4 @@
-/** The choice of the time: with a tap, by dragging on the day's bar, or from lists. */
+/** The time picker: quick buttons, a draggable day bar and drop-down lists. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { clock, date, libraryNow, moment, shortDay, timeOfDay } from '../../times.js';
@@ -10,9 +10,9 @@ import { daysAfter } from './slots.js';
 import { canStartNow, endsToChoose, lengthName, possibleStarts, someLengths, startAt } from './wish.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
-/** @typedef {Map<string, Date[]>} Days the possible starts */
+/** @typedef {Map<string, Date[]>} Days the allowed start times by date */
 
-/** Another day begins at this time, unless the user has chosen one. */
+/** The default start time when the user switches to another day. */
 const morning = '08:00';
 
 /** @param {Event} event */
@@ -55,11 +55,15 @@ export function timeChoice(wish) {
 const option = (at, chosen) =>
   html`<option value=${at.getTime()} .selected=${at.getTime() === chosen?.getTime()}>${clock(at)}</option>`;
 
-/** Everything that dragging can set. @param {Wish} wish @param {Days} days */
+/**
+ * Renders drop-down lists for the day, start and end, as an alternative to dragging.
+ * @param {Wish} wish
+ * @param {Days} days
+ */
 function lists(wish, days) {
   const [today, chosen] = [date(libraryNow()), date(wish.from)];
   const all = [...new Set([...(canStartNow() ? [today] : []), ...days.keys()])];
-  const starts = new Set([...(days.get(chosen) ?? []), page.start ?? []].flat().map(Number)); // it may not be round
+  const starts = new Set([...(days.get(chosen) ?? []), page.start ?? []].flat().map(Number)); // may be off-step
   const chooseStart = (/** @type {Event} */ e) => startAt(value(e) ? new Date(Number(value(e))) : undefined);
   const chooseEnd = (/** @type {Event} */ e) => {
     page.minutes = (Number(value(e)) - wish.from.getTime()) / 60_000;

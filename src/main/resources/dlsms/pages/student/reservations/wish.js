@@ -1,4 +1,4 @@
-/** When the user wants a seat, and for how long they can have it. */
+/** Computes the period for which the user requests a seat, and the durations that are available. */
 
 import { closes } from '../../standing.js';
 import { clock, date, libraryNow, moment, span, time } from '../../times.js';
@@ -14,27 +14,29 @@ import { ofDay, starts, stepOf } from './starts.js';
 const minute = 60_000;
 const dayMinutes = 1440;
 
-/** A shorter time is not worth the walk to the seat. */
+/** The minimum duration offered. A shorter stay is not worth the walk to the seat. */
 const leastMinutes = 15;
 
-/** Nobody wants to sit for longer. If a seat is free for this long, its end is not offered as a choice. */
+/** If a seat is free for longer than this, "as long as possible" is not offered as a duration. */
 const longDay = 16 * 60 * minute;
 
-/** The rules of the day for which a seat is wanted. */
+/** Returns the booking rules for the requested day. */
 export const rulesThen = () => (page.start ? rulesOn(date(page.start)) : page.rules);
 
 const least = (rules = rulesThen()) => Math.max(rules.minutes_min ?? 0, leastMinutes) * minute;
 const most = (rules = rulesThen()) => (rules.minutes_max ?? dayMinutes) * minute;
 
-/** The ends that the rules allow, in order; undefined: every end. @param {Date} from */
+/**
+ * Returns the allowed end times in order, or undefined if any end time is allowed.
+ * @param {Date} from
+ */
 function ends(from, rules = rulesThen()) {
   const [first, last] = [from.getTime() + least(rules), from.getTime() + most(rules)];
   return possibleEnds(rules, from)?.filter((end) => end >= first && end <= last);
 }
 
 /**
- * Returns the ends that are offered, in order. They are round times wherever the rules allow that.
- *
+ * Returns the end times to offer, in order. They are round times if the rules allow that.
  * @param {Date} from
  */
 function goodEnds(from) {
@@ -46,16 +48,17 @@ function goodEnds(from) {
   return round.length ? round : ends(from) ?? [];
 }
 
-/** The ends that are offered up to a limit. It is one of them if the rules allow every end. */
+/** Returns the end times to offer up to `limit`, including `limit` itself if the rules allow any end time. */
 function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
   const isEnd = limit >= from.getTime() + least() && limit <= from.getTime() + most() && !ends(from);
   return [...goodEnds(from).filter((end) => (isEnd ? end < limit : end <= limit)), ...(isEnd ? [limit] : [])];
 }
 
 /**
- * Returns the offered end that is nearest to the desired one. If none is possible, the library will say why.
- *
- * @param {Date} from @param {number} desired @param {Date} limit
+ * Returns the offered end time closest to `desired`. If none is allowed, the server's refusal will explain why.
+ * @param {Date} from
+ * @param {number} desired
+ * @param {Date} limit
  */
 function nearestEnd(from, desired, limit) {
   const fitting = endsUpTo(from, limit.getTime());
@@ -64,36 +67,42 @@ function nearestEnd(from, desired, limit) {
   return new Date(all.reduce((one, other) => (off(other) < off(one) ? other : one), all[0] ?? desired));
 }
 
-/** The ends in the list. @param {Wish} wish */
+/**
+ * Returns the end times for the drop-down list.
+ * @param {Wish} wish
+ */
 export function endsToChoose({ from, until, closing }) {
   const all = new Set([...endsUpTo(from, closing.getTime()), until.getTime()]);
   return [...all].sort((one, other) => one - other).map((end) => new Date(end));
 }
 
-/** @param {Date | undefined} start undefined: now */
+/** @param {Date | undefined} start undefined for now */
 export function startAt(start) {
   page.start = start;
   page.chosen = undefined;
   show();
 }
 
-/** The possible starts after now, by day. */
+/** Returns the allowed start times after now, grouped by date. */
 export function possibleStarts() {
   keepDays();
   return starts(page.open ?? [], rulesOn, libraryNow());
 }
 
-/** Whether the rules allow a reservation from now on. */
+/** Whether the rules allow a reservation that starts now. */
 export const canStartNow = () =>
   !page.rules.reserve_before_minutes && (!page.rules.slots || Boolean(ends(fromNow(undefined), page.rules)?.length));
 
-/** @type {Date | undefined} the start that the page has chosen, because none is possible now */
+/**
+ * The start time that was selected automatically because starting now is not allowed.
+ * @type {Date | undefined}
+ */
 let proposed;
 
-/** A reservation that is being changed keeps its start until the user chooses another, even if it isn't round. */
+/** Whether a reservation that is being changed still has its original start, which is kept even if it isn't round. */
 const keepsStart = () => page.changing && page.start?.getTime() === time(page.changing.start_time).getTime();
 
-/** Moves the desired start to the next one that the rules allow, and back to now when they allow that again. */
+/** Moves the requested start to the next allowed time, and back to now once that is allowed again. */
 export function fitStart() {
   if (keepsStart()) {
     return;
@@ -107,13 +116,13 @@ export function fitStart() {
   }
 }
 
-/**
- * The clocks of device and library may still differ by this much. A start in the library's future would be a
- * reservation for later.
- */
+/** The possible error of the estimated server time. It is subtracted so that "now" is never in the server's future. */
 const clockErrorMillis = 3_000;
 
-/** The current minute, or `start` if that is later. @param {Date | undefined} start */
+/**
+ * Returns the start of the current minute, or `start` if that is later.
+ * @param {Date | undefined} start
+ */
 export function fromNow(start) {
   const now = new Date(libraryNow().getTime() - clockErrorMillis);
   now.setSeconds(0, 0);
@@ -121,9 +130,8 @@ export function fromNow(start) {
 }
 
 /**
- * Returns until when seats can be reserved now. If tomorrow can't be reserved yet, that is midnight, or closing time if
- * it is later.
- *
+ * Returns the end of the window that is open for reservations. If tomorrow can't be reserved yet, that is midnight, or
+ * closing time if it is later.
  * @param {Date} from
  */
 function opened(from) {
@@ -139,7 +147,10 @@ function opened(from) {
   return night ? time(night.end_time).getTime() : midnight;
 }
 
-/** The time for which a seat is wanted. Before closing time, it ends when the library closes. @returns {Wish} */
+/**
+ * Returns the requested period, shortened if necessary to end at closing time.
+ * @returns {Wish}
+ */
 export function wanted() {
   const from = fromNow(page.start);
   const closing = new Date(Math.min(closes(page.open, from).getTime(), opened(from)));
@@ -154,8 +165,7 @@ export function wanted() {
 }
 
 /**
- * Returns the latest possible end of a reservation of the seat.
- *
+ * Returns the latest time at which a reservation of the seat can end.
  * @param {Wish} wish
  * @param {Standing} now
  */
@@ -167,8 +177,7 @@ export function latest({ from, closing }, now) {
 }
 
 /**
- * Returns the end that a reservation of this seat would have.
- *
+ * Returns the end time for reserving this seat: the requested end, or the latest possible one if that is earlier.
  * @param {Wish} wish
  * @param {Standing} now
  */
@@ -177,11 +186,10 @@ export function endAt(wish, now) {
   return page.minutes && wish.until < end ? wish.until : end;
 }
 
-/** @typedef {{minutes: number, end: Date}} Length 0 minutes: as long as possible */
+/** @typedef {{minutes: number, end: Date}} Length 0 minutes means as long as possible */
 
 /**
- * Returns some durations to choose from: the first slots, or those that are nearest to whole hours.
- *
+ * Returns a few durations to choose from: the first slots, or the durations closest to whole hours.
  * @param {Wish} wish
  * @param {number} count
  * @returns {Length[]}
@@ -193,7 +201,10 @@ export function someLengths({ from, closing }, count) {
   return [...new Set(all)].filter((end) => end - from.getTime() <= most()).map((end) => lengthUntil(from, end));
 }
 
-/** An end that was rounded to a quarter of an hour still counts as whole hours. @returns {Length} */
+/**
+ * Returns the duration up to `end`. An end that was rounded to a quarter of an hour still counts as whole hours.
+ * @returns {Length}
+ */
 function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
   const minutes = (end - from.getTime()) / minute;
   const hours = Math.round(minutes / 60) * 60;
@@ -201,7 +212,10 @@ function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
   return { minutes: isRounded ? hours : minutes, end: new Date(end) };
 }
 
-/** Names a duration, or the end if that says more. @param {Length} length */
+/**
+ * Returns a duration's label: its length, or its end time if that is more informative.
+ * @param {Length} length
+ */
 export const lengthName = ({ minutes, end }) =>
   (minutes && !rulesThen().slots && (page.start || minutes % 60 === 0)
     ? span(minutes) : say('when.to', { time: clock(end) }));

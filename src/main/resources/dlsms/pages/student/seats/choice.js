@@ -1,4 +1,4 @@
-/** Chooses the seats that the page proposes, and keeps the user's favourites on this device. */
+/** Selects the seats that the page suggests, and stores the user's favourites on this device. */
 
 import { place } from '../../room.js';
 import { isRoom } from '../../standing.js';
@@ -7,18 +7,27 @@ import { lastSeat, page } from '../page.js';
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../page.js').Seat} Seat */
 
-/** Seats are neighbours up to this multiple of the usual distance in their area. No seat fits in between. */
+/**
+ * Two seats are adjacent if their distance is at most this multiple of the area's typical seat distance. No seat fits
+ * in between.
+ */
 const reach = 1.95;
 const samples = 15;
 
-/** Chooses a favourite, else the seat that is nearest to the one that the user had last. @param {Shown[]} free */
+/**
+ * Returns a free favourite if there is one, otherwise the free seat closest to the user's last seat.
+ * @param {Shown[]} free
+ */
 export function best(free) {
   const liked = favourites();
   const last = page.live?.seats.get(lastSeat());
   return free.find((each) => liked.includes(each.seat.id ?? 0)) ?? nearestTo(last, free);
 }
 
-/** Step-free desks and rooms stay for those who need them, unless nothing else is free. @param {Shown[]} free */
+/**
+ * Filters out accessible desks and group rooms, to leave them for those who need them, unless nothing else is free.
+ * @param {Shown[]} free
+ */
 function ordinary(free) {
   const last = lastSeat();
   const desks = free.filter(({ seat }) => !isRoom(seat));
@@ -40,7 +49,10 @@ export function nearestTo(seat, free) {
     ? all.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one)) : all[0];
 }
 
-/** The median distance to the nearest other seat. A few seats stand for all. @param {Seat[]} seats */
+/**
+ * Returns the median distance from a seat to its nearest neighbour, estimated from a sample.
+ * @param {Seat[]} seats
+ */
 function usualDistance(seats) {
   const some = seats.filter((_, at) => at % Math.ceil(seats.length / samples) === 0);
   const distances = some.map((one) =>
@@ -49,9 +61,8 @@ function usualDistance(seats) {
 }
 
 /**
- * Returns a test of whether two seats of an area are neighbours. Without a plan they follow each other in the list.
- *
- * @param {Shown[]} area all its seats
+ * Returns a predicate for whether two seats of an area are adjacent. Without a plan, list order decides.
+ * @param {Shown[]} area all seats of the area
  * @returns {(one: Seat, other: Seat) => boolean}
  */
 export function neighbours(area) {
@@ -64,11 +75,10 @@ export function neighbours(area) {
 }
 
 /**
- * Finds free desks that stand together, as near as possible to the chosen one or the best one.
- *
+ * Finds adjacent free desks as close as possible to the selected seat, or else to the best seat.
  * @param {number} count
  * @param {{area: Shown[], free: Shown[], chosen: Shown | undefined}} seats
- * @returns {Shown[] | undefined} undefined: there are not enough
+ * @returns {Shown[] | undefined} undefined if there are not enough
  */
 export function together(count, { area, free, chosen }) {
   const isBeside = neighbours(area);

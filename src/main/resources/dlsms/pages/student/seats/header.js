@@ -1,4 +1,4 @@
-/** The header, in which users choose the place, the time and the features of the seat. */
+/** The header in which users choose the branch, area, time and seat features. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { clock, when } from '../../times.js';
@@ -13,7 +13,7 @@ const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', '
 
 const panel = lazily(() => import('../reservations/when.js'));
 
-// The chosen seat is closed, because both together would leave no room for the plan.
+// Toggles the time picker. Closes the seat's sheet, because both together would leave no room for the plan.
 function ask() {
   page.isAsking = !page.isAsking;
   page.chosen = undefined;
@@ -35,7 +35,7 @@ function toggle(feature) {
 /** @param {Event} event */
 const value = (event) => /** @type {HTMLSelectElement} */ (event.target).value;
 
-/** The areas that have seats, with their names. */
+/** Returns the ids and names of the areas that have seats. */
 function areas() {
   const ids = new Set([...(page.live?.seats.values() ?? [])].map((seat) => seat.area ?? ''));
   const names = new Map(page.areas.map((each) => [each.id, each.name]));

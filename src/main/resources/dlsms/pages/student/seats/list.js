@@ -10,7 +10,7 @@ import { featureName } from './header.js';
 import { page, show } from '../page.js';
 import { featuresOf } from './rooms.js';
 
-/** The list is extended by this number of rows on request, because nobody reads thousands. */
+/** The number of rows shown at first, and added each time the user asks for more. */
 const rowsMore = 60;
 let rows = rowsMore;
 

@@ -1,20 +1,18 @@
-/**
- * Moves and zooms a plan by finger, mouse, wheel and keys. The browser itself scrolls it, because nothing is smoother.
- */
+/** Pans and zooms a plan by touch, mouse, wheel and keyboard. Panning uses native scrolling, which is the smoothest. */
 
 const zoomMost = 3;
 const step = 1.25;
 const sharpAfter = 200;
 
-/** Seats are never drawn smaller at first, so that they are 44 pixels wide. A wider plan is scrolled. */
+/** The minimum initial zoom, which keeps seats 44 pixels wide. A plan that doesn't fit is scrolled. */
 const smallest = 0.96;
 
-/** A plan of a few seats grows up to this zoom to fill its window. */
+/** The maximum initial zoom, which lets a plan with few seats fill its viewport. */
 const largest = 2.4;
 
-/** Moves and zooms one plan in its window. */
+/** Pans and zooms one plan in its viewport. */
 export class Moves {
-  /** @param {HTMLElement} hall the window */
+  /** @param {HTMLElement} hall the viewport */
   constructor(hall) {
     this.hall = hall;
     this.zoom = 1;
@@ -25,14 +23,13 @@ export class Moves {
     hall.addEventListener('touchmove', (event) => this.pinch(event), { passive: false });
     hall.addEventListener('pointerdown', (event) => this.drag(event));
     hall.addEventListener('keydown', (event) => this.key(event));
-    // The height changes with the sheet, and seats must not move under the finger then.
+    // Refit only when the width changes. The sheet changes the height, and seats must not move under the finger.
     new ResizeObserver(() => hall.offsetWidth !== this.width && this.fit()).observe(hall);
   }
 
   /**
-   * Shows the whole plan, or else its whole width, if that leaves the seats large enough.
-   *
-   * @param {{width: number, height: number}} [size] undefined: the seats stand in rows
+   * Fits the whole plan, or else its width, into the viewport, provided that the seats stay large enough.
+   * @param {{width: number, height: number}} [size] undefined if the seats are laid out in rows
    */
   show(size) {
     this.size = size;
@@ -52,7 +49,10 @@ export class Moves {
     }
   }
 
-  /** Scrolls a seat into the middle, unless all of it can be seen. @param {Element | null} seat */
+  /**
+   * Scrolls a seat to the centre unless it is fully visible.
+   * @param {Element | null} seat
+   */
   reveal(seat) {
     const [box, window] = [seat?.getBoundingClientRect(), this.hall.getBoundingClientRect()];
     if (box && (box.left < window.left || box.right > window.right)) {
@@ -81,10 +81,9 @@ export class Moves {
   }
 
   /**
-   * Changes the zoom. What lies under the given point stays there.
-   *
+   * Sets the zoom, keeping the given point fixed.
    * @param {number} zoom
-   * @param {number} [x] in the window
+   * @param {number} [x] relative to the viewport
    * @param {number} [y]
    */
   to(zoom, x = this.hall.clientWidth / 2, y = this.hall.clientHeight / 2) {
@@ -103,7 +102,7 @@ export class Moves {
     this.hall.scrollTo({ left, top, behavior: 'instant' });
   }
 
-  // While the zoom changes, the browser scales the picture that it has. It draws a sharp one afterwards.
+  // Lets the browser scale a cached bitmap during zooming, and repaint it sharply afterwards.
   hold() {
     this.seats.style.willChange = 'transform';
     clearTimeout(this.sharpen);
@@ -118,7 +117,7 @@ export class Moves {
     this.to(this.zoom / step);
   }
 
-  // Two fingers on a touchpad arrive as a wheel event with the control key.
+  // Browsers report a touchpad pinch as a wheel event with the control key.
   /** @param {WheelEvent} event */
   wheel(event) {
     if (event.ctrlKey && this.size) {
@@ -145,7 +144,7 @@ export class Moves {
     }
   }
 
-  // Only the mouse needs this: the browser scrolls for fingers.
+  // Pans with the mouse. The browser handles touch scrolling itself.
   /** @param {PointerEvent} event */
   drag(event) {
     if (event.pointerType !== 'mouse' || event.button !== 0) {
@@ -175,9 +174,9 @@ export class Moves {
   }
 
   /**
-   * The nearest seat in a direction. A seat that lies off to the side counts as further away.
-   *
-   * @param {number} x @param {number} y
+   * Returns the nearest seat in a direction. Seats off to the side count as further away.
+   * @param {number} x
+   * @param {number} y
    */
   next(x, y) {
     const middle = (/** @type {Element | null | undefined} */ each) => {

@@ -1,4 +1,4 @@
-/** Names rooms for groups, and filters them by their size. */
+/** The titles of group rooms, and the filter by room size. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, nameOf } from '../../standing.js';
@@ -7,21 +7,28 @@ import { page, show } from '../page.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 
-/** Such as “Seat 38” or “Room G3, for 8”. @param {Seat} seat */
+/**
+ * Returns a seat's title, such as “Seat 38” or “Room G3, for 8”.
+ * @param {Seat} seat
+ */
 export const titleOf = (seat) => (isRoom(seat) ? say('room.title', { seat: nameOf(seat), people: seat.people ?? 1 })
   : say('seats.seat', { seat: nameOf(seat) }));
 
-/** The features of a seat, without the one that makes it a room. @param {Seat} seat */
+/**
+ * Returns a seat's features other than `group_room`.
+ * @param {Seat} seat
+ */
 export const featuresOf = (seat) => (seat.features ?? []).filter((each) => each !== 'group_room');
 
-/** The sizes of the rooms, in order. @param {Seat[]} seats */
+/**
+ * Returns the distinct room sizes in ascending order.
+ * @param {Seat[]} seats
+ */
 const sizesOf = (seats) =>
   [...new Set(seats.filter(isRoom).map((each) => each.people ?? 1))].sort((one, other) => one - other);
 
 /**
- * Returns the least size that the user has chosen. A size from another area doesn't count, because the filter could not
- * show it.
- *
+ * Returns the selected minimum room size, or 0 if this area has no room of that size and so the filter can't show it.
  * @param {Seat[]} seats of the area
  */
 export const sizeWanted = (seats) => (page.people && sizesOf(seats).includes(page.people) ? page.people : 0);

@@ -1,4 +1,4 @@
-/** The first page. It shows the seats of an area as a plan or a list, and proposes the one that fits best. */
+/** The seat page, which opens first. It shows an area's seats as a plan or a list, and suggests the best match. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { noticeCard, unseen } from '../../notices.js';
@@ -23,12 +23,12 @@ const listed = lazily(() => import('./list.js'));
 const waiting = lazily(() => import('../reservations/waits.js'));
 const loans = lazily(() => import('../loans/loan-data.js'));
 
-/** The user's reservations without the one that they are changing. */
+/** Returns the user's reservations, except the one that is being changed. */
 const kept = () => page.mine.filter((each) => each !== page.changing);
 
 /**
- * The reservation that is being changed is not in its own way, even if it lies beyond the times that a seat lists.
- *
+ * Returns the seat without the reservation that is being changed, so that it can't conflict with itself, even if it
+ * lies beyond the seat's listed times.
  * @param {import('../page.js').Seat} seat
  */
 const vacated = (seat) => (seat.id !== page.changing?.seat_id ? seat : {
@@ -38,9 +38,9 @@ const vacated = (seat) => (seat.id !== page.changing?.seat_id ? seat : {
 });
 
 /**
- * All seats of the area. A filter hides none of them, so that the plan does not jump.
- *
- * @param {Wish} wish @returns {Shown[]}
+ * Returns all seats of the area. Filters only mark seats instead of hiding them, so that the plan does not jump.
+ * @param {Wish} wish
+ * @returns {Shown[]}
  */
 function areaSeats(wish) {
   const features = [...page.features];
@@ -64,16 +64,17 @@ function choose(event) {
   if (item?.dataset.seat) {
     const seat = Number(item.dataset.seat);
     page.chosen = page.chosen === seat ? undefined : seat;
-    page.isAsking = false; // the sheet needs its room
+    page.isAsking = false; // make room for the sheet
     show();
   }
 }
 
 /**
- * Returns the seats that the sheet offers: the chosen one, or those that fit best.
- *
- * @param {Wish} wish @param {Shown[]} area @param {Shown[]} free
- * @returns {Shown[] | undefined} undefined: the user wants more seats than stand together
+ * Returns the seats for the sheet: the selected seat, or the best matches.
+ * @param {Wish} wish
+ * @param {Shown[]} area
+ * @param {Shown[]} free
+ * @returns {Shown[] | undefined} undefined if there are not enough adjacent seats
  */
 function propose(wish, area, free) {
   const chosen = area.find((each) => each.seat.id === page.chosen);
@@ -94,7 +95,10 @@ const isTaking = (wish) => kept().some((each) => overlaps(each, wish.from, wish.
 /** @type {unknown} */
 let lastSheet = nothing;
 
-/** @type {number | undefined} the seat that the plan shows first */
+/**
+ * The seat that the plan scrolls into view.
+ * @type {number | undefined}
+ */
 let leading;
 
 export function seatsTab() {
@@ -114,7 +118,7 @@ export function seatsTab() {
   const found = propose(wish, seats, free);
   const group = found ?? [];
   leading = (group[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  // A seat that is being reserved is taken a moment before it belongs to the user. No other one is proposed meanwhile.
+  // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
   lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet() : group.length ? sheet(group, wish, seats) : nothing;
   return html`
     ${header(wish)}
@@ -138,7 +142,7 @@ export function seatsTab() {
 
 const planOf = () => page.areas.find((each) => each.id === page.area)?.plan;
 
-/** The cards that need an answer: the current reservation, an offer and notices. */
+/** Renders the cards that need the user's attention: the current reservation, offers and notices. */
 function cards() {
   const news = unseen(page.told);
   const soon = new Date(libraryNow().getTime() + 3.6e6);
@@ -158,7 +162,7 @@ const changing = ({ seat_id: seat, start_time: start, end_time: end }) => html`
     <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
   </section>`;
 
-/** Screen readers hear the number of free seats when the user chooses something, not whenever others come and go. */
+/** The free-seat count for screen readers. It is announced when the user changes a filter, not on every live update. */
 const announced = { choice: '', text: '' };
 
 /** @param {Wish} wish @param {number} free @param {Shown[]} seats */
@@ -192,7 +196,7 @@ let arranged = '';
 
 let inSight = '';
 
-/** Updates the plan after each drawing. */
+/** Updates the plan after each render. */
 export function settle() {
   const hall = /** @type {HTMLElement | null} */ (document.querySelector('.hall'));
   if (!hall) {
@@ -207,7 +211,10 @@ export function settle() {
   }
 }
 
-/** Arranges the seats anew only if one was added, removed or moved. @param {HTMLElement} hall */
+/**
+ * Lays out the seats again if one was added, removed or moved. Returns whether it did.
+ * @param {HTMLElement} hall
+ */
 function furnish(hall) {
   const plan = planOf();
   const place = [page.branch, page.area, page.live?.layout, plan?.shapes?.length].join();
