@@ -17,7 +17,7 @@ import { say } from './words.js';
 /** @typedef {{shapes?: Shape[]}} Plan in ten-thousandths of its width and height */
 
 /** The distance in pixels between the centres of the two closest seats, large enough for a finger to hit just one. */
-const apart = 50;
+const seatDistance = 50;
 
 /** The number of characters that fit on a seat. The seat's detail sheet shows the full name. */
 const letters = 5;
@@ -129,16 +129,16 @@ export function arrange(floor, area, plan) {
   const points = [...seats, ...corners];
   const [left, right] = ends(points.map((each) => each.x));
   const [top, bottom] = ends(points.map((each) => each.y));
-  const scale = Math.min(apart / nearest(seats), widthMax / Math.max(right - left, 1));
+  const scale = Math.min(seatDistance / nearest(seats), widthMax / Math.max(right - left, 1));
   seats.forEach(({ x, y }, at) => {
     items[at].style.left = `${(x - left) * scale}px`;
     items[at].style.top = `${(y - top) * scale}px`;
   });
-  const size = { width: (right - left) * scale + apart, height: (bottom - top) * scale + apart };
+  const size = { width: (right - left) * scale + seatDistance, height: (bottom - top) * scale + seatDistance };
   list.style.width = `${size.width}px`;
   list.style.height = `${size.height}px`;
   const shapes = floor.querySelector('.shapes');
-  const margin = apart / 2 / scale;
+  const margin = seatDistance / 2 / scale;
   shapes?.setAttribute('viewBox', [left - margin, top - margin, size.width / scale, size.height / scale].join(' '));
   shapes?.setAttribute('font-size', String(13 / scale));
   return size;

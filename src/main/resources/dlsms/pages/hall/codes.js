@@ -26,7 +26,7 @@ const page = {
   isSignedOut: false,
 };
 
-async function look() {
+async function load() {
   try {
     page.branches = (await ask('/v1/branches')).branches;
     page.branch = (page.branches.find((each) => each.id === page.branch) ?? page.branches[0])?.id ?? '';
@@ -84,7 +84,7 @@ function choose(branch, area) {
   page.branch = branch;
   page.area = area;
   history.replaceState(null, '', `?${new URLSearchParams({ branch, ...(area && { area }) })}`);
-  look();
+  load();
 }
 
 /** @param {Seat} seat @param {string} address */
@@ -98,4 +98,4 @@ function code(seat, address) {
 }
 
 show();
-await look();
+await load();

@@ -16,7 +16,7 @@ const warnSeconds = 5;
 const renewMillis = 600_000;
 
 /** Storage key for the kiosk's default language, which is restored after each user. */
-const ownLanguage = 'dlsms.kiosk-language';
+const defaultLanguageKey = 'dlsms.kiosk-language';
 
 /** Storage key for the kiosk's query string, which is restored after a sign-in at the university. */
 const ownAddress = 'dlsms.kiosk-address';
@@ -45,7 +45,7 @@ export class Kiosk {
   }
 
   async begin() {
-    sessionStorage.setItem(ownLanguage, sessionStorage.getItem(ownLanguage) ?? locale.slice(0, 2));
+    sessionStorage.setItem(defaultLanguageKey, sessionStorage.getItem(defaultLanguageKey) ?? locale.slice(0, 2));
     for (const each of ['pointerdown', 'keydown', 'input']) {
       addEventListener(each, () => { this.touchedAt = Date.now(); }, true);
     }
@@ -109,7 +109,7 @@ export class Kiosk {
       this.show();
     }
     this.focus();
-    const own = /** @type {keyof typeof languages} */ (sessionStorage.getItem(ownLanguage));
+    const own = /** @type {keyof typeof languages} */ (sessionStorage.getItem(defaultLanguageKey));
     if (!locale.startsWith(own)) {
       isServed().then((isIt) => isIt && speak(own));
     }

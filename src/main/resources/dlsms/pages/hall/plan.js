@@ -34,7 +34,7 @@ export function planOf({ places, shapes, width, height }, now, isOpen) {
           <span class="key taken">${say('hall-is-taken')}</span></span></p>
       <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', { free, all })}>
         ${shapes.map(outline)}
-        ${places.map(({ seat, x, y }) => drawn(seat, x, y, isOpen && isFree(seat, now)))}
+        ${places.map(({ seat, x, y }) => seatPicture(seat, x, y, isOpen && isFree(seat, now)))}
         ${shapes.map((each) => caption(each, letters))}</svg>
     </main>`;
 }
@@ -74,7 +74,7 @@ const ems = (text) => [...text].reduce((sum, letter) => sum + (letter > '\u2e7f'
  * @param {number} y the centre's y coordinate
  * @param {boolean} free
  */
-function drawn(seat, x, y, free) {
+function seatPicture(seat, x, y, free) {
   const name = nameOf(seat);
   const gap = name.length > lineCharsMax ? name.lastIndexOf(' ') : -1;
   const lines = gap > 0 ? [name.slice(0, gap), name.slice(gap + 1)] : [name];

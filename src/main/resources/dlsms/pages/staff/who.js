@@ -9,7 +9,7 @@ import { findPeople, value } from './parts.js';
 
 /** @typedef {import('./desk.js').User} User */
 
-const restMillis = 120;
+const debounceMillis = 120;
 
 const state = {
   /** @type {User | undefined} */
@@ -37,7 +37,7 @@ function typed(event) {
   state.next = setTimeout(async () => {
     state.people = text.length > 1 ? await findPeople(text) : [];
     show();
-  }, restMillis);
+  }, debounceMillis);
 }
 
 export const who = () => (state.user ? html`

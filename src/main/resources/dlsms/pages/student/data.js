@@ -251,7 +251,7 @@ function changed() {
     const last = seats.find((each) => each.area === localStorage.getItem(lastArea));
     page.area = (page.mine.find((each) => each.branch === page.branch) ?? last ?? seats[0])?.area ?? '';
   }
-  keepPlace();
+  loadPlaceIfDue();
   const offered = offersOf(seats);
   if (page.waiting.length && offered !== offers) {
     refreshMine().catch(() => {}).finally(show);
@@ -268,7 +268,7 @@ let requests = 0;
 /** Reloads the booking rules and opening hours immediately. */
 export function refreshPlace() {
   asked = '';
-  keepPlace();
+  loadPlaceIfDue();
 }
 
 /** Loads two weeks of opening hours, plus the days around the chosen start if that is later. */
@@ -282,7 +282,7 @@ async function openDays(/** @type {string} */ branch, /** @type {string} */ area
 }
 
 /** Loads the booking rules and opening hours of the current area, at most once an hour. */
-function keepPlace() {
+function loadPlaceIfDue() {
   const place = [page.branch, page.area, new Date().toISOString().slice(0, 13)].join();
   if (!page.area || asked === place) {
     return;

@@ -13,7 +13,7 @@ import { importTable } from '../imports/tables.js';
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
 
-const restMillis = 120;
+const debounceMillis = 120;
 const pageSize = 50;
 
 const state = {
@@ -58,7 +58,7 @@ export const people = {
       .value=${state.query} @input=${(/** @type {Event} */ event) => {
         state.query = value(event).trim();
         clearTimeout(state.next);
-        state.next = setTimeout(refresh, restMillis);
+        state.next = setTimeout(refresh, debounceMillis);
       }}></p>
     ${state.isKnown ? table() : nothing}`),
 };

@@ -22,7 +22,7 @@ const extensionDaysMax = 366;
 const pageSizeMax = 2_000;
 
 const pageSize = 50;
-const restMillis = 120;
+const debounceMillis = 120;
 
 /** @param {string} day @param {number} days */
 export const daysAfter = (day, days) => new Date(Date.parse(day) + days * dayMillis).toISOString().slice(0, 10);
@@ -224,7 +224,7 @@ export class Listing {
     const typed = (/** @type {Event} */ event) => {
       this.query = value(event);
       clearTimeout(this.next);
-      this.next = setTimeout(() => this.refresh(), restMillis);
+      this.next = setTimeout(() => this.refresh(), debounceMillis);
       show();
     };
     // A scanner types the card number and presses Enter. Select the text, so that the next scan replaces it.

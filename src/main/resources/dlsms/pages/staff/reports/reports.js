@@ -33,7 +33,7 @@ const daysMax = 366;
 const earliestDay = '2000-01-01';
 
 /** The request timeout. It is long because a full-year report for a large branch is slow. */
-const patienceMillis = 60_000;
+const timeoutMillis = 60_000;
 
 const state = { first: '', last: '', loaded: /** @type {Loaded} */ ({}) };
 
@@ -43,7 +43,7 @@ const isPeriod = () => state.first >= earliestDay && state.first <= state.last
   && dayCount(state.first, state.last) <= daysMax;
 
 /** @param {string} branch @param {string} days @returns {Promise<Report>} */
-const load = (branch, days) => ask(`${path(branch)}/report?${days}`, { millisMax: patienceMillis });
+const load = (branch, days) => ask(`${path(branch)}/report?${days}`, { millisMax: timeoutMillis });
 
 /** @param {{first?: string, last?: string}} days */
 function turnTo(days) {

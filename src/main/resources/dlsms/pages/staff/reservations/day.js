@@ -118,8 +118,8 @@ export function dayGrid(day, reservations) {
   return html`
     <section class="grid" aria-label=${say('staff.seats-by-hours')}
         .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * letters, 6.5), 14)}rem`}
-        @click=${bookAt} @pointerdown=${grab} @keydown=${key} @keyup=${uncover}
-        @touchmove=${still} @contextmenu=${still}>
+        @click=${bookAt} @pointerdown=${grab} @keydown=${key} @keyup=${revealFocused}
+        @touchmove=${touchGuard} @contextmenu=${touchGuard}>
       <div class="line hours" aria-hidden="true"><div>${say('staff.seat')}</div>
         <div>${hours.map((at) => html`<span>${clock(new Date(at))}</span>`)}${nowMark()}</div></div>
       ${desk.areas.map(({ id }) => html`
@@ -136,7 +136,7 @@ export function dayGrid(day, reservations) {
  * Scrolls a focused block into view, because the browser leaves it partly hidden behind the seat names.
  * @param {KeyboardEvent} event
  */
-function uncover(event) {
+function revealFocused(event) {
   if (event.key === 'Tab') {
     blockAt(event)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }
@@ -309,7 +309,7 @@ function hold(event, pickUp) {
 }
 
 /** The event listener that prevents scrolling and the context menu while a block is dragged by touch. */
-const still = { handleEvent: (/** @type {Event} */ event) => isHeld && event.preventDefault(), passive: false };
+const touchGuard = { handleEvent: (/** @type {Event} */ event) => isHeld && event.preventDefault(), passive: false };
 
 /**
  * @param {PointerEvent} event the event that started the drag
@@ -345,7 +345,7 @@ function carry(event, block, reservation) {
       addEventListener('click', swallow, true);
       setTimeout(() => {
         removeEventListener('click', swallow, true);
-        (up.type === 'pointerup' ? drop : put)();
+        (up.type === 'pointerup' ? drop : cancelMove)();
       });
     }
   };
@@ -354,7 +354,7 @@ function carry(event, block, reservation) {
   addEventListener('pointercancel', end);
 }
 
-function put() {
+function cancelMove() {
   moved = undefined;
   show();
 }

@@ -11,7 +11,7 @@ import { openPerson } from '../account/person.js';
 /** @typedef {import('../desk.js').Seat} Seat */
 /** @typedef {{key: string, name: string, more: string, go: () => void}} Found */
 
-const restMillis = 120;
+const debounceMillis = 120;
 const seatsMax = 6;
 
 const state = {
@@ -105,7 +105,7 @@ function key(event) {
 function typed(event) {
   state.text = value(event).trim();
   clearTimeout(state.next);
-  state.next = setTimeout(() => attempt(search), restMillis);
+  state.next = setTimeout(() => attempt(search), debounceMillis);
 }
 
 export function finder() {

@@ -175,11 +175,11 @@ function drawing() {
       <defs><pattern id="dots" width=${draft.cell} height=${draft.cell} patternUnits="userSpaceOnUse">
         <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
       <rect class="ground" width=${whole} height=${height} fill="url(#dots)"></rect>
-      ${items.map((each) => drawn(each, draft.cell * Math.min(0.34, 1 / longest)))}</svg>`;
+      ${items.map((each) => itemPicture(each, draft.cell * Math.min(0.34, 1 / longest)))}</svg>`;
 }
 
 /** @param {Item} item @param {number} labelSize */
-function drawn(item, labelSize) {
+function itemPicture(item, labelSize) {
   const { key: id, kind, width, height, text } = item;
   const gap = draft.cell * 0.07;
   const isChosen = draft.chosen.has(id);

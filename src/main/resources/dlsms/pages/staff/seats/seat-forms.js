@@ -166,7 +166,7 @@ export const closeSeats = (those, done) => attempt(async () => {
     <label class="box"><input type="checkbox" .checked=${times.isForGood}
       @change=${() => { times.isForGood = !times.isForGood; show(); }}> ${say('staff.until-opened')}</label>
     ${reason()}
-    ${whomItHits(hit())}`, {
+    ${affectedList(hit())}`, {
     text: say('staff.close-seats'),
     said: say('staff.said-closed'),
     send: async (values) => {
@@ -185,7 +185,7 @@ export const closeSeats = (those, done) => attempt(async () => {
 const fate = (values) => ({ move_reservations: values.fate === 'move', cancel_reservations: values.fate === 'cancel' });
 
 /** @param {Reservation[]} hit */
-const whomItHits = (hit) => (hit.length ? html`
+const affectedList = (hit) => (hit.length ? html`
   <fieldset><legend>${count('staff.hits-one', 'staff.hits-many', hit.length)}</legend>
     <ul class="hit">${hit.map((each) => html`<li>${each.user_name} <small>${span(each)}</small></li>`)}</ul>
     <label class="box"><input type="radio" name="fate" value="move" checked> ${say('staff.move-them')}</label>
@@ -204,7 +204,7 @@ export const openSeats = (those, done) => attempt(async () => {
 export const retireSeats = (those, done) => attempt(async () => {
   const hit = await reservationsOf(those);
   open(() => form(`${say('staff.retire')} · ${titleOf(those)}`, html`
-    <p>${say('staff.retire-what')}</p>${reason()}${whomItHits(hit)}`, {
+    <p>${say('staff.retire-what')}</p>${reason()}${affectedList(hit)}`, {
     text: say('staff.retire'),
     said: say('staff.said-retired'),
     send: async (values) => {

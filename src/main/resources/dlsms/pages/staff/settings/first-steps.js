@@ -149,7 +149,7 @@ function item(step, at) {
       <div><h2>${say(`steps.${step}`)}<span class="unseen">: ${say(isDone(step) ? 'steps.done' : 'steps.to-do')}</span>
         </h2><p>${standing(step)}</p>
         ${mayTick ? box(say(`steps.${step}-tick`), step, isDone(step), ticked) : nothing}</div>
-      ${waits ? html`<small>${say('steps.seats-first')}</small>` : way(step)}</li>`;
+      ${waits ? html`<small>${say('steps.seats-first')}</small>` : stepButton(step)}</li>`;
 }
 
 /** @param {Step} step */
@@ -163,7 +163,7 @@ function standing(step) {
 }
 
 /** @param {Step} step */
-function way(step) {
+function stepButton(step) {
   const look = `button ${step === nextStep() ? 'first' : ''}`;
   const text = say(`steps.${step}-go`);
   if (step === 'sign-in') {

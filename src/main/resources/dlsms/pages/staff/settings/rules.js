@@ -17,7 +17,7 @@ import { addRule, hasHiddenRules, lists, ruleNames, ruleText, sentences } from '
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 /** @typedef {import('../../words.js').Text} Text */
 
-const restMillis = 400;
+const debounceMillis = 400;
 const weeksTried = 4;
 const noDays = { first_day: '', last_day: '' };
 
@@ -179,7 +179,7 @@ const editor = () => html`
 
 function changed() {
   clearTimeout(state.next);
-  state.next = setTimeout(() => look(tryOut), restMillis);
+  state.next = setTimeout(() => look(tryOut), debounceMillis);
 }
 
 /** Runs a trial of the edited rules. Rules for a period are merged over the undated ones and applied to all days. */

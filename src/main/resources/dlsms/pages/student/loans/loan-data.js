@@ -74,7 +74,7 @@ export function overview() {
 let hints;
 
 /** @param {'hint' | 'entry'} kind */
-function drawn(kind) {
+function renderHints(kind) {
   const all = overview();
   if (!all || page.asOf || !(all.allocations.length || all.loans.length)) {
     return nothing;
@@ -86,7 +86,7 @@ function drawn(kind) {
 }
 
 /** Renders a hint on the seat page if a loan or an allocation needs the user's attention. */
-export const loanHint = () => drawn('hint');
+export const loanHint = () => renderHints('hint');
 
 /** Renders the card under "My seats" that links to the loans page. */
-export const loanEntry = () => drawn('entry');
+export const loanEntry = () => renderHints('entry');

@@ -29,7 +29,7 @@ const mails = {
   isChanging: false,
 };
 
-async function look() {
+async function loadSettings() {
   mails.visit = page.visit;
   mails.settings = await ask(path).catch(() => undefined);
   show();
@@ -73,7 +73,7 @@ const confirm = (email, code) => attempt(async () => {
 
 export function messages() {
   if (mails.visit !== page.visit) {
-    look();
+    loadSettings();
   }
   const { settings, unconfirmed, isChanging } = mails;
   return settings?.sends_mail ? html`

@@ -34,7 +34,7 @@ const canShow = () => 'PushManager' in window && 'serviceWorker' in navigator;
 const mustInstall = () => /** @type {any} */ (navigator).standalone === false;
 
 /** Checks and renews the push subscription once per user, because the browser or the server may have dropped it. */
-async function look() {
+async function checkSubscription() {
   const user = page.user?.id;
   Object.assign(phone, { user, key: '', isOn: false, isRefused: false });
   const settings = await ask(settingsPath);
@@ -52,7 +52,7 @@ async function look() {
 /** Updates this browser's push subscription if the signed-in user has changed. */
 export function lookAfterPhone() {
   if (page.user && phone.user !== page.user.id) {
-    look().catch(() => {}); // the browser may refuse; the next visit retries
+    checkSubscription().catch(() => {}); // the browser may refuse; the next visit retries
   }
 }
 

@@ -28,7 +28,7 @@ const desk = {
 };
 
 /** @param {number} id */
-function look(id) {
+function loadSeat(id) {
   desk.visit = page.visit;
   desk.seat = undefined;
   desk.actions = [];
@@ -47,7 +47,7 @@ function look(id) {
 export function deskPage() {
   const id = page.desk ?? 0;
   if (desk.visit !== page.visit && !page.isBusy) { // if busy, the next render loads it
-    look(id);
+    loadSeat(id);
   }
   const seat = page.live?.seats.get(id) ?? desk.seat;
   if (!seat) {

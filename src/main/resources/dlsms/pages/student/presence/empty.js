@@ -20,7 +20,7 @@ import { page, seatName, show } from '../page.js';
 let known = { seat: 0, visit: -1 };
 
 /** @param {Known} shown */
-async function look(shown) {
+async function loadAction(shown) {
   const { actions = [] } = await ask(`/v1/seats/${shown.seat}/actions`).catch(() => ({}));
   shown.action = actions.find((/** @type {{kind: string}} */ each) => each.kind === 'REPORT_EMPTY');
   show();
@@ -40,7 +40,7 @@ const report = (shown) => proven(async (code) => {
 export function reportButton(seat = 0) {
   if (known.seat !== seat || known.visit !== page.visit) {
     known = { seat, visit: page.visit };
-    look(known);
+    loadAction(known);
   }
   const shown = known;
   if (shown.said) {

@@ -48,7 +48,7 @@ async function start() {
   }
   show();
   const detector = new BarcodeDetector({ formats: ['qr_code'] });
-  const look = async () => {
+  const detectCode = async () => {
     const video = document.querySelector('video');
     if (!camera || page.tab !== 'scan' || !video) {
       stop();
@@ -60,10 +60,10 @@ async function start() {
     if (path) {
       found(path[0]);
     } else {
-      setTimeout(look, lookMillis);
+      setTimeout(detectCode, lookMillis);
     }
   };
-  requestAnimationFrame(look);
+  requestAnimationFrame(detectCode);
 }
 
 /**

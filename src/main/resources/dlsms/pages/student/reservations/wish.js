@@ -39,7 +39,7 @@ function ends(from, rules = rulesThen()) {
  * Returns the end times to offer, in order. They are round times if the rules allow that.
  * @param {Date} from
  */
-function goodEnds(from) {
+function offeredEnds(from) {
   const { slots, length_step_minutes: step = 1 } = rulesThen();
   const isByClock = !slots && (step === 1 || from <= libraryNow());
   const days = isByClock ? [date(from), daysAfter(date(from), 1)] : [];
@@ -51,7 +51,7 @@ function goodEnds(from) {
 /** Returns the end times to offer up to `limit`, including `limit` itself if the rules allow any end time. */
 function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
   const isEnd = limit >= from.getTime() + least() && limit <= from.getTime() + most() && !ends(from);
-  return [...goodEnds(from).filter((end) => (isEnd ? end < limit : end <= limit)), ...(isEnd ? [limit] : [])];
+  return [...offeredEnds(from).filter((end) => (isEnd ? end < limit : end <= limit)), ...(isEnd ? [limit] : [])];
 }
 
 /**
@@ -62,7 +62,7 @@ function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
  */
 function nearestEnd(from, desired, limit) {
   const fitting = endsUpTo(from, limit.getTime());
-  const all = fitting.length ? fitting : goodEnds(from);
+  const all = fitting.length ? fitting : offeredEnds(from);
   const off = (/** @type {number} */ end) => Math.abs(end - desired);
   return new Date(all.reduce((one, other) => (off(other) < off(one) ? other : one), all[0] ?? desired));
 }
@@ -134,7 +134,7 @@ export function fromNow(start) {
  * closing time if it is later.
  * @param {Date} from
  */
-function opened(from) {
+function reservableUntil(from) {
   const ahead = rulesThen().ahead_days_max;
   const noon = moment(date(libraryNow()), '12:00').getTime();
   const next = (ahead ?? 0) + 1;
@@ -153,7 +153,7 @@ function opened(from) {
  */
 export function wanted() {
   const from = fromNow(page.start);
-  const closing = new Date(Math.min(closes(page.open, from).getTime(), opened(from)));
+  const closing = new Date(Math.min(closes(page.open, from).getTime(), reservableUntil(from)));
   const ownEnd = time(page.changing?.end_time);
   if (keepsStart() && page.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
     return { from, closing, until: ownEnd };
@@ -172,7 +172,7 @@ export function wanted() {
 export function latest({ from, closing }, now) {
   const free = now.until ?? closing;
   const limit = Math.min(free.getTime(), closing.getTime());
-  const otherwise = goodEnds(from).length ? from : Math.min(limit, from.getTime() + most());
+  const otherwise = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + most());
   return new Date(endsUpTo(from, limit).pop() ?? otherwise);
 }
 

@@ -203,7 +203,7 @@ export function settle() {
     moves = undefined;
     return;
   }
-  const isNew = furnish(hall);
+  const isNew = layOutIfChanged(hall);
   const choice = [page.chosen, page.together, page.visit].join();
   if (isNew || choice !== inSight) {
     inSight = choice;
@@ -215,7 +215,7 @@ export function settle() {
  * Lays out the seats again if one was added, removed or moved. Returns whether it did.
  * @param {HTMLElement} hall
  */
-function furnish(hall) {
+function layOutIfChanged(hall) {
   const plan = planOf();
   const place = [page.branch, page.area, page.live?.layout, plan?.shapes?.length].join();
   if (moves?.hall === hall && arranged === place) {
