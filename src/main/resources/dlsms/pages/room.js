@@ -72,8 +72,10 @@ const seatButton = (shown, isChosen, isFirst) => html`<li data-seat=${shown.seat
       tabindex=${isFirst ? 0 : -1} aria-label=${label(shown)}
       aria-describedby=${shown.fits ? nothing : 'filtered'}>${short(nameOf(shown.seat))}</button></li>`;
 
-// Shortening the names here is much faster than letting the browser cut them off.
-/** @param {string} name */
+/**
+ * Shortening the names here is much faster than letting the browser cut them off.
+ * @param {string} name
+ */
 const short = (name) => (name.length > letters ? `${name.slice(0, letters - 1)}…` : name);
 
 /**

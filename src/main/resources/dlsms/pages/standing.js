@@ -88,8 +88,11 @@ const never = new Date(8.64e15);
 /** @param {number} at */
 const moment = (at) => (at < never.getTime() ? new Date(at) : undefined);
 
-// Returns when the seat is free again, skipping over back-to-back reservations.
-/** @param {Span[]} taken @param {number} end */
+/**
+ * Returns when the seat is free again, skipping over back-to-back reservations.
+ * @param {Span[]} taken
+ * @param {number} end
+ */
 const freeFrom = (taken, end) =>
   taken.reduce((last, each) => (each.start <= last && each.end > last ? each.end : last), end);
 

@@ -117,8 +117,10 @@ export class Moves {
     this.to(this.zoom / step);
   }
 
-  // Browsers report a touchpad pinch as a wheel event with the control key.
-  /** @param {WheelEvent} event */
+  /**
+   * Browsers report a touchpad pinch as a wheel event with the control key.
+   * @param {WheelEvent} event
+   */
   wheel(event) {
     if (event.ctrlKey && this.size) {
       event.preventDefault();
@@ -144,8 +146,10 @@ export class Moves {
     }
   }
 
-  // Pans with the mouse. The browser handles touch scrolling itself.
-  /** @param {PointerEvent} event */
+  /**
+   * Pans with the mouse. The browser handles touch scrolling itself.
+   * @param {PointerEvent} event
+   */
   drag(event) {
     if (event.pointerType !== 'mouse' || event.button !== 0) {
       return;
