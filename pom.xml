@@ -66,8 +66,8 @@
     <!-- Maven 3.8 cannot load newer ones. -->
     <plexus-compiler.version>2.13.0</plexus-compiler.version>
 
-    <!-- The tiers of docs/contributing/testing.md, as JUnit tags (dlsms.tier.Tier). "mvn test" runs the tests that have none of these
-         tags; "mvn verify" adds those that have one, except for the omitted ones. -->
+    <!-- The tiers of docs/contributing/testing.md, as JUnit tags (dlsms.tier.Tier). "mvn test" runs the tests
+         without these tags; "mvn verify" adds those that have one, except for the omitted ones. -->
     <tags.slow>all,upgrade,packaging,release</tags.slow>
     <tags.omitted>upgrade,packaging,release</tags.omitted>
 

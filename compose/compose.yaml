@@ -1,5 +1,5 @@
-# The whole system on one machine: five nodes behind nginx, with PostgreSQL and Redis. docs/running/install.md says how to
-# use it and what each value is for.
+# The whole system on one machine: five nodes behind nginx, with PostgreSQL and Redis. docs/running/install.md says
+# how to use it and what each value is for.
 #
 #   compose/make-secrets                                     once
 #   docker compose -f compose/compose.yaml up -d --build

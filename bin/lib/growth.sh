@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# For bin/check-servers: what docs/running/one-server.md and docs/running/one-to-three.md promise. The first server of the latter has a library
-# with a reservation before its page begins.
+# For bin/check-servers: checks docs/running/one-server.md and docs/running/one-to-three.md. For the latter, the first
+# server starts with a reservation.
 
 check_one_server() {
   servers=(lib1)

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Holds the code to the package table of docs/contributing/architecture.md: imports, homes of libraries, purity. No exceptions. */
+/** Checks imports, library use and purity against the package table in docs/contributing/architecture.md. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
 

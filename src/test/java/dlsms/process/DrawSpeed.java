@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures how a large allocation delays reservations, for docs/contributing/benchmarks.md. It is no part of the check: run it with
- * {@code bin/test DrawSpeed}.
+ * Measures how a large allocation delays reservations, for docs/contributing/benchmarks.md. It is not part of the
+ * check; run it with {@code bin/test DrawSpeed}.
  */
 class DrawSpeed {
 

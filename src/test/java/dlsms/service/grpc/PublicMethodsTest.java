@@ -62,7 +62,8 @@ class PublicMethodsTest {
 
     @Test
     void unauthenticatedMethodsAreListedInTheManual() throws IOException {
-        String manual = Files.readString(Path.of("docs/api/api.md")) + Files.readString(Path.of("docs/api/original.md"));
+        String manual =
+                Files.readString(Path.of("docs/api/api.md")) + Files.readString(Path.of("docs/api/original.md"));
         assertThat(methods())
                 .filteredOn(method -> callers(method) == Callers.ANYBODY)
                 .filteredOn(method -> !method.getServiceName().startsWith("grpc."))
