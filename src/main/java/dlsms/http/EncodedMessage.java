@@ -5,11 +5,10 @@ import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.JsonFormat.TypeRegistry;
+import dlsms.engine.hash.Sha256;
 import dlsms.service.grpc.Gzip;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -53,12 +52,8 @@ record EncodedMessage(Buffer plain, Buffer gzip, String tag) {
     }
 
     private static String tag(byte[] plain) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(plain);
-            // The ETag is weak because the compressed form shares it.
-            return "W/\"" + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + "\"";
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is in every JDK", e);
-        }
+        byte[] hash = Sha256.digest().digest(plain);
+        // The ETag is weak because the compressed form shares it.
+        return "W/\"" + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + "\"";
     }
 }

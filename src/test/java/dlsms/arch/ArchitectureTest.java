@@ -120,7 +120,7 @@ class ArchitectureTest {
             "java.util.stream.Collectors.groupingBy");
 
     private static final Set<String> PURE_PACKAGES =
-            Set.of("raft", "rules", "seat", "seat.command", "seat.state", "seat.value", "hours", "lot", "time");
+            Set.of("raft", "rules", "seat", "seat.command", "seat.state", "seat.value", "hours", "lot", "time", "hash");
 
     private final PackageTable table = PackageTable.read();
     // Reading takes longer than all tests. The builders of generated messages are left out, because they import

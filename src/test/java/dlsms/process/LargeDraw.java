@@ -6,7 +6,6 @@ import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
 import dlsms.core.lot.PublicNumber;
 import dlsms.core.lot.RandomTickets;
-import dlsms.core.lot.Sha256;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.AllocationTerms;
 import dlsms.core.seat.Cluster;
@@ -22,6 +21,7 @@ import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
+import dlsms.engine.hash.Sha256;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
@@ -61,7 +61,7 @@ final class LargeDraw implements AutoCloseable {
     private static final int WISHES = 10;
     private static final int SEATS = 50;
     private static final String BRANCH = "Main Library";
-    private static final String NUMBER = new Sha256().hex("a public number");
+    private static final String NUMBER = Sha256.hex("a public number");
 
     final RealCluster cluster = RealCluster.prepare("draw", 5, List.of());
     final Instant applyUntil;

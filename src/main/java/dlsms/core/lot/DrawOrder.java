@@ -1,5 +1,6 @@
 package dlsms.core.lot;
 
+import dlsms.engine.hash.Sha256;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
@@ -43,18 +44,17 @@ public final class DrawOrder<T> {
 
     /** Computes about {@code hashesMax} more hashes. Returns whether the order is complete. */
     public boolean advance(int hashesMax) {
-        var sha = new Sha256();
         for (int hashes = 0; hashes < hashesMax && !unhashed.isEmpty(); ) {
             Ticket next = ticket.apply(unhashed.getFirst());
-            byHash.put(smallest(sha, next), unhashed.removeFirst());
+            byHash.put(smallest(next), unhashed.removeFirst());
             hashes += next.weight();
         }
         return unhashed.isEmpty();
     }
 
-    private byte[] smallest(Sha256 sha, Ticket next) {
+    private byte[] smallest(Ticket next) {
         return IntStream.rangeClosed(1, next.weight())
-                .mapToObj(copy -> sha.of(number + " " + next.code() + " " + copy))
+                .mapToObj(copy -> Sha256.of(number + " " + next.code() + " " + copy))
                 .min(Arrays::compareUnsigned)
                 .orElseThrow();
     }

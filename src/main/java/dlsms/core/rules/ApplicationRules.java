@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.lot.Sha256;
 import dlsms.core.lot.Ticket;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Allocation;
@@ -18,6 +17,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.command.AllocationCommand;
 import dlsms.core.seat.state.Applications;
 import dlsms.core.seat.state.LoanBook;
+import dlsms.engine.hash.Sha256;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
@@ -75,7 +75,7 @@ final class ApplicationRules {
         }
         String code = ticket.code();
         while (others.withCode(code).isPresent()) {
-            code = Ticket.code(new Sha256().of(code));
+            code = Ticket.code(Sha256.of(code));
         }
         var application = new Application(
                 LoanBook.nextNumber(draft.book().applications()),

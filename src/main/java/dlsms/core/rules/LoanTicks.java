@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.lot.Sha256;
 import dlsms.core.lot.Ticket;
 import dlsms.core.seat.Allocation;
 import dlsms.core.seat.AllocationTerms;
@@ -14,6 +13,7 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.Applications;
 import dlsms.core.seat.state.LoanChore;
+import dlsms.engine.hash.Sha256;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,7 +89,7 @@ final class LoanTicks {
         List<Ticket> tickets =
                 all.all().map(each -> draft.current(each).ticket()).toList();
         String list = FrozenList.text(allocation, draft.book().placesOf(allocation), tickets);
-        var freeze = new DrawProgress.Freeze(draft.now(), new Sha256().hex(list), tickets.size());
+        var freeze = new DrawProgress.Freeze(draft.now(), Sha256.hex(list), tickets.size());
         draft.change(
                 Cause.ALLOCATION_FROZEN,
                 allocation,

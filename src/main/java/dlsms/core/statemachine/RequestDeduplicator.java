@@ -9,11 +9,11 @@ import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.LatestTimeReset;
 import dlsms.core.storage.RememberedRequest;
 import dlsms.core.storage.SeatRecords;
+import dlsms.engine.hash.Sha256;
 import dlsms.engine.raft.LogPosition;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class RequestDeduplicator {
     private final SeatRecords records;
     private final int max;
     private final RequestTable table = new RequestTable();
-    private final MessageDigest sha256 = sha256();
+    private final MessageDigest sha256 = Sha256.digest();
 
     // The requests that have been applied but not yet written to disk, by log index.
     private final SortedMap<Long, RememberedRequest> unwritten = new TreeMap<>();
@@ -149,13 +149,5 @@ final class RequestDeduplicator {
 
     private byte[] commandHash(byte[] encoded, SeatCommand command) {
         return Arrays.copyOf(sha256.digest(CommandIdentity.of(encoded, command)), COMMAND_HASH_BYTES);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dlsms.core.storage;
 
+import dlsms.engine.hash.Sha256;
 import dlsms.engine.node.SnapshotReader;
 import dlsms.engine.raft.SnapshotMeta;
 import java.nio.ByteBuffer;
@@ -18,7 +19,7 @@ public final class Backup implements AutoCloseable {
 
     private final SnapshotReader reader;
     private final BackupInfo info;
-    private final MessageDigest digest = BackupFormat.digest();
+    private final MessageDigest digest = Sha256.digest();
     private long chunks;
     private boolean begun;
     private boolean ended;

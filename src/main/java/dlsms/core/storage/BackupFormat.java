@@ -1,8 +1,6 @@
 package dlsms.core.storage;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
@@ -21,14 +19,6 @@ final class BackupFormat {
     static final int DIGEST_BYTES = 32;
 
     private BackupFormat() {}
-
-    static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
-    }
 
     /** Returns the deflated chunk, or the chunk itself if deflating doesn't make it shorter. */
     static byte[] compressed(byte[] chunk) {

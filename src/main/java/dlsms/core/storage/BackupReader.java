@@ -2,6 +2,7 @@ package dlsms.core.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dlsms.core.codec.CorruptDataException;
+import dlsms.engine.hash.Sha256;
 import dlsms.engine.node.DiskException;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -30,7 +31,7 @@ public final class BackupReader {
      * @throws DiskException if it can't be read
      */
     public BackupReader(InputStream file) {
-        digested = new DigestInputStream(file, BackupFormat.digest());
+        digested = new DigestInputStream(file, Sha256.digest());
         input = new DataInputStream(digested);
         info = reading(this::readInfo);
     }

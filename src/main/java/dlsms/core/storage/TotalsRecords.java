@@ -3,6 +3,7 @@ package dlsms.core.storage;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.NamesCodec;
 import dlsms.core.seat.DayTotals;
+import dlsms.engine.hash.Sha256;
 import dlsms.wire.command.TotalsRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +72,6 @@ final class TotalsRecords {
 
     // Hashes a name for use in a key, because a key in a snapshot has at most 255 bytes and names may be longer.
     private static byte[] hash(String name) {
-        return Arrays.copyOf(BackupFormat.digest().digest(name.getBytes(StandardCharsets.UTF_8)), HASH_BYTES);
+        return Arrays.copyOf(Sha256.digest().digest(name.getBytes(StandardCharsets.UTF_8)), HASH_BYTES);
     }
 }

@@ -1,11 +1,9 @@
 package dlsms.engine.transport;
 
 import com.google.protobuf.ByteString;
+import dlsms.engine.hash.Sha256;
 import dlsms.wire.raft.CountAttemptRequest;
 import dlsms.wire.raft.CountAttemptResponse;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -50,11 +48,7 @@ public final class AttemptCounts {
         }
 
         private byte[] hash() {
-            try {
-                return MessageDigest.getInstance("SHA-256").digest(account.getBytes(StandardCharsets.UTF_8));
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException(e); // every JDK has SHA-256
-            }
+            return Sha256.of(account);
         }
     }
 

@@ -7,14 +7,13 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Role;
 import dlsms.core.statemachine.SeatAnswer;
+import dlsms.engine.hash.Sha256;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Readiness;
 import dlsms.service.Result;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -209,14 +208,10 @@ public final class Bootstrap implements AutoCloseable {
     }
 
     private static String hash(byte[] secret, String name) {
-        try {
-            var sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update(secret);
-            sha256.update(name.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(sha256.digest(), 0, REQUEST_ID_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is in every JDK", e);
-        }
+        var sha256 = Sha256.digest();
+        sha256.update(secret);
+        sha256.update(name.getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(sha256.digest(), 0, REQUEST_ID_BYTES);
     }
 
     private List<SampleData.Missing> missing(SeatState state) {

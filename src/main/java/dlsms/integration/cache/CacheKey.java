@@ -1,9 +1,8 @@
 package dlsms.integration.cache;
 
+import dlsms.engine.hash.Sha256;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -46,11 +45,7 @@ public record CacheKey(String cluster, String scope, long version, String query)
     }
 
     private static String hash(String query) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(query.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is in every JDK", e);
-        }
+        byte[] hash = Sha256.of(query);
+        return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
     }
 }

@@ -7,7 +7,6 @@ import static dlsms.core.rules.Term.SEAT_PLACE;
 import static dlsms.core.rules.Term.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.lot.Sha256;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.AllocationTerms;
 import dlsms.core.seat.DrawProgress;
@@ -34,6 +33,7 @@ import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
+import dlsms.engine.hash.Sha256;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,7 @@ class AllocationRulesTest {
                 ticket T1 1 5 2
                 ticket T2 3 any
                 """;
-        assertThat(term.allocation().draw().freeze().orElseThrow().sha256()).isEqualTo(new Sha256().hex(list));
+        assertThat(term.allocation().draw().freeze().orElseThrow().sha256()).isEqualTo(Sha256.hex(list));
         assertThat(said(term.apply(3, 2))).isEqualTo("APPLICATIONS_CLOSED");
         assertThat(said(term.apply(1, 2))).isEqualTo("APPLICATIONS_CLOSED");
     }

@@ -6,7 +6,6 @@ import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.RecordCodec;
 import dlsms.core.codec.Request;
 import dlsms.core.lot.RandomTickets;
-import dlsms.core.lot.Sha256;
 import dlsms.core.lot.Ticket;
 import dlsms.core.seat.Allocation;
 import dlsms.core.seat.Application;
@@ -24,6 +23,7 @@ import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.state.LoanBook;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Slot;
+import dlsms.engine.hash.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -175,7 +175,7 @@ class LendingProperties {
         var tickets = new TreeMap<Integer, Ticket>();
         dice.ints(dice.nextInt(1, 20), 1, Term.STUDENTS + 1)
                 .forEach(student -> tickets.put(student, RandomTickets.of(dice, List.of(1, 2, 3))));
-        String number = new Sha256().hex("number " + seed);
+        String number = Sha256.hex("number " + seed);
         assertThat(drawn(tickets, number, dice)).isEqualTo(drawn(tickets, number, dice));
     }
 

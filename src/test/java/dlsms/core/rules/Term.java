@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.lot.DrawOrder;
 import dlsms.core.lot.PublicNumber;
-import dlsms.core.lot.Sha256;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Allocation;
 import dlsms.core.seat.AllocationTerms;
@@ -25,6 +24,7 @@ import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
+import dlsms.engine.hash.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -181,7 +181,7 @@ public final class Term {
                 .sorted(Comparator.comparing(Application::user))
                 .toList();
         String number = IntStream.iterate(0, attempt -> attempt + 1)
-                .mapToObj(attempt -> new Sha256().hex("attempt " + attempt))
+                .mapToObj(attempt -> Sha256.hex("attempt " + attempt))
                 .filter(each -> DrawOrder.of(each, wanted, Application::ticket).equals(wanted))
                 .findFirst()
                 .orElseThrow();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.core.lot.DrawProgram;
-import dlsms.core.lot.Sha256;
 import dlsms.core.seat.value.Role;
+import dlsms.engine.hash.Sha256;
 import dlsms.http.OnOneNode;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
@@ -184,7 +184,7 @@ class DrawPageTest extends OnOneNode {
         assertThat(page.agreesWithNumber("3 9 17 21 40 45")).isFalse();
         assertThat(page.agreesWithNumber("44, 09, 3, 17, 21, 40")).isTrue();
         assertThat(page.agreesWithSha256(TermLibrary.NUMBER)).isFalse();
-        assertThat(page.agreesWithSha256(new Sha256().hex(saved(".save-list")))).isTrue();
+        assertThat(page.agreesWithSha256(Sha256.hex(saved(".save-list")))).isTrue();
         assertThat(DrawProgram.run(folder, saved(".save-record"))).contains(page.sha256(), "24 tickets agree");
         assertThat(browser.text()).contains("only the substitute counts").doesNotContain("Tina", "Desk", "{");
         checkLayout("drawn");
@@ -205,7 +205,7 @@ class DrawPageTest extends OnOneNode {
                 const hashes = await Promise.all(arguments[0].map((_, length) => sha256('x'.repeat(length))));
                 return [...hashes.keys()].filter((length) => hashes[length] !== arguments[0][length]);""",
                 IntStream.range(0, 130)
-                        .mapToObj(length -> new Sha256().hex("x".repeat(length)))
+                        .mapToObj(length -> Sha256.hex("x".repeat(length)))
                         .toList());
         assertThat(wrongLengths).isEqualTo(List.of());
         browser.ask("sessionStorage.clear()");

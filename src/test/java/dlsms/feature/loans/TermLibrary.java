@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.core.lot.DrawOrder;
-import dlsms.core.lot.Sha256;
 import dlsms.core.lot.Ticket;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Role;
+import dlsms.engine.hash.Sha256;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Result;
@@ -172,7 +172,7 @@ public final class TermLibrary {
                         student -> new Ticket(application(student).get("ticket").getAsString(), 1, List.of(), true))
                 .toList();
         return IntStream.iterate(0, attempt -> attempt + 1)
-                .mapToObj(attempt -> new Sha256().hex("attempt " + attempt))
+                .mapToObj(attempt -> Sha256.hex("attempt " + attempt))
                 .filter(number -> DrawOrder.of(number, wanted, ticket -> ticket).equals(wanted))
                 .findFirst()
                 .orElseThrow();

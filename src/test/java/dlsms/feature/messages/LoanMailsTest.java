@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
-import dlsms.core.lot.Sha256;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.command.MessagingCommand;
@@ -18,6 +17,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.UserId;
+import dlsms.engine.hash.Sha256;
 import dlsms.feature.loans.LoanStory;
 import dlsms.feature.loans.TermLibrary;
 import dlsms.http.WebNode;
@@ -226,7 +226,7 @@ class LoanMailsTest {
         assertThat(mails.get(0)).contains(ticket + ", weight 1", "Basement / L01; Basement / L02");
         assertThat(mails.get(1)).contains("Basement / L01; any free place");
         assertThat(mails.get(2))
-                .contains(new Sha256().hex(list), "decides: Round 1000 (", "decides: Lotto (")
+                .contains(Sha256.hex(list), "decides: Round 1000 (", "decides: Lotto (")
                 .contains("https://seats.uni.example/#loans", "https://seats.uni.example/draw/1#" + ticket)
                 .doesNotContain("/#me");
         assertThat(mails.get(3)).contains("Your rank: 1 of 4", "Locker L01 · Basement · Main Library");

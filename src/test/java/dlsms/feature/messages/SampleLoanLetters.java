@@ -3,7 +3,6 @@ package dlsms.feature.messages;
 import static dlsms.feature.messages.SampleLetters.NOW;
 
 import dlsms.core.lot.PublicNumber;
-import dlsms.core.lot.Sha256;
 import dlsms.core.lot.Ticket;
 import dlsms.core.seat.Allocation;
 import dlsms.core.seat.AllocationTerms;
@@ -21,6 +20,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.value.NoticeId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import dlsms.engine.hash.Sha256;
 import dlsms.feature.loans.ApplicationView;
 import dlsms.integration.auth.ActionLinks;
 import java.net.URI;
@@ -96,7 +96,7 @@ final class SampleLoanLetters {
                 new PublicNumber("Lotto 6 aus 49", "https://lotto.example.org/", inDays(4), 6),
                 72,
                 30);
-        var frozen = DrawProgress.NONE.frozen(new DrawProgress.Freeze(NOW, new Sha256().hex("list"), 5_200));
+        var frozen = DrawProgress.NONE.frozen(new DrawProgress.Freeze(NOW, Sha256.hex("list"), 5_200));
         return new Allocation(1, terms, PERIOD, inDays(-14), frozen, List.of(), Optional.empty(), false);
     }
 }

@@ -1,29 +1,30 @@
-package dlsms.core.lot;
+package dlsms.engine.hash;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Computes SHA-256 of texts in UTF-8. Not thread-safe. */
+/** Computes SHA-256 hashes. Text is encoded as UTF-8. */
 public final class Sha256 {
 
-    private final MessageDigest digest;
+    private Sha256() {}
 
-    public Sha256() {
+    /** Returns a new digest, for callers that hash a stream or many values. */
+    public static MessageDigest digest() {
         try {
-            digest = MessageDigest.getInstance("SHA-256");
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 
-    public byte[] of(String text) {
-        return digest.digest(text.getBytes(StandardCharsets.UTF_8));
+    public static byte[] of(String text) {
+        return digest().digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns 64 hexadecimal digits in lower case, as {@code sha256sum} prints them. */
-    public String hex(String text) {
+    public static String hex(String text) {
         return HexFormat.of().formatHex(of(text));
     }
 }
