@@ -86,24 +86,7 @@ public sealed interface SeatCommand {
         SeatId seat();
     }
 
-    /** The cluster's first command. */
-    record InitializeCluster(Cluster cluster) implements SeatCommand, ForStaff {}
-
-    /**
-     * Creates an account.
-     *
-     * @param passwordHash the bcrypt hash of the password
-     * @param role the account's role; only staff may create staff accounts
-     */
-    record Register(String studentId, String name, String passwordHash, Role role) implements SeatCommand {}
-
-    /**
-     * Adds a seat.
-     *
-     * @param maintenance true if the seat is closed until further notice
-     */
-    record AddSeat(String branch, String area, boolean power, boolean monitor, boolean maintenance)
-            implements SeatCommand, ForStaff {}
+    // --- Reservations
 
     /**
      * Reserves a seat for a user.
@@ -123,43 +106,6 @@ public sealed interface SeatCommand {
         @Override
         public Level since() {
             return late || !party.isAlone() ? Level.TWO : Level.ZERO;
-        }
-    }
-
-    /** Checks the user in. */
-    record CheckIn(ReservationId reservation, Optional<Proof> proof) implements SeatCommand, OfReservation {
-
-        public CheckIn(ReservationId reservation) {
-            this(reservation, Optional.empty());
-        }
-
-        @Override
-        public Level since() {
-            return proof.isPresent() ? Level.TWO : Level.ZERO;
-        }
-    }
-
-    /** Cancels a reservation. */
-    record Cancel(ReservationId reservation) implements SeatCommand, OfReservation {}
-
-    /**
-     * Extends or shortens a reservation.
-     *
-     * @param end the new end
-     */
-    record ChangeEnd(ReservationId reservation, Instant end) implements SinceOne, OfReservation {}
-
-    /** Moves the rest of a reservation to another seat, or the reservation to another {@code time}. */
-    record Move(ReservationId reservation, SeatId seat, Optional<Proof> proof, Optional<Slot> time)
-            implements SinceOne, OfReservation {
-
-        public Move(ReservationId reservation, SeatId seat) {
-            this(reservation, seat, Optional.empty(), Optional.empty());
-        }
-
-        @Override
-        public Level since() {
-            return proof.isPresent() || time.isPresent() ? Level.TWO : Level.ONE;
         }
     }
 
@@ -185,6 +131,67 @@ public sealed interface SeatCommand {
 
     /** A seat and the time slot for which it is requested. */
     record SeatTime(SeatId seat, Slot slot) {}
+
+    /** Reserves a free seat from now until {@code end}, and checks the user in. */
+    record SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) implements SinceOne, OfSeat {
+
+        public SitDown(UserId user, SeatId seat, Instant end) {
+            this(user, seat, end, Optional.empty());
+        }
+
+        @Override
+        public Level since() {
+            return proof.isPresent() ? Level.TWO : Level.ONE;
+        }
+    }
+
+    /** Checks the user in. */
+    record CheckIn(ReservationId reservation, Optional<Proof> proof) implements SeatCommand, OfReservation {
+
+        public CheckIn(ReservationId reservation) {
+            this(reservation, Optional.empty());
+        }
+
+        @Override
+        public Level since() {
+            return proof.isPresent() ? Level.TWO : Level.ZERO;
+        }
+    }
+
+    /** Begins a break, during which the user keeps the seat. {@link CheckIn} ends the break. */
+    record StepAway(ReservationId reservation) implements SinceOne, OfReservation {}
+
+    /**
+     * Extends or shortens a reservation.
+     *
+     * @param end the new end
+     */
+    record ChangeEnd(ReservationId reservation, Instant end) implements SinceOne, OfReservation {}
+
+    /** Moves the rest of a reservation to another seat, or the reservation to another {@code time}. */
+    record Move(ReservationId reservation, SeatId seat, Optional<Proof> proof, Optional<Slot> time)
+            implements SinceOne, OfReservation {
+
+        public Move(ReservationId reservation, SeatId seat) {
+            this(reservation, seat, Optional.empty(), Optional.empty());
+        }
+
+        @Override
+        public Level since() {
+            return proof.isPresent() || time.isPresent() ? Level.TWO : Level.ONE;
+        }
+    }
+
+    /** Checks the user out and frees the seat. */
+    record End(ReservationId reservation) implements SinceOne, OfReservation {}
+
+    /** Cancels a reservation. */
+    record Cancel(ReservationId reservation) implements SeatCommand, OfReservation {}
+
+    /** Processes all deadlines that have passed by the entry's time stamp. */
+    record Tick() implements SeatCommand, ForStaff {}
+
+    // --- The waitlist
 
     /**
      * Adds a user to the waitlist for a seat or, if no seat is given, for any seat of a branch.
@@ -230,44 +237,15 @@ public sealed interface SeatCommand {
      */
     record Notify(SeatId seat, String message) implements SeatCommand, OfSeat, ForStaff {}
 
-    /** An operator's test command. It changes nothing and returns its position in the log. */
-    record Operation(String text, String sourceId) implements SeatCommand, ForOperators {}
+    // --- Seats
 
     /**
-     * Sets how long past reservations are kept.
+     * Adds a seat.
      *
-     * @param days the retention period; 0 means forever
+     * @param maintenance true if the seat is closed until further notice
      */
-    record SetRetention(int days) implements SeatCommand, ForOperators {}
-
-    /** Deletes one batch of the reservations whose retention period has passed. */
-    record DropHistory() implements SeatCommand, ForStaff {}
-
-    /**
-     * Raises the cluster to {@code level}, which all members support.
-     *
-     * @param asOf the log index up to which the leader knew that no operator holds the upgrade
-     */
-    record RaiseLevel(Level level, long asOf) implements SeatCommand, ForStaff {}
-
-    /** Reserves a free seat from now until {@code end}, and checks the user in. */
-    record SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) implements SinceOne, OfSeat {
-
-        public SitDown(UserId user, SeatId seat, Instant end) {
-            this(user, seat, end, Optional.empty());
-        }
-
-        @Override
-        public Level since() {
-            return proof.isPresent() ? Level.TWO : Level.ONE;
-        }
-    }
-
-    /** Begins a break, during which the user keeps the seat. {@link CheckIn} ends the break. */
-    record StepAway(ReservationId reservation) implements SinceOne, OfReservation {}
-
-    /** Checks the user out and frees the seat. */
-    record End(ReservationId reservation) implements SinceOne, OfReservation {}
+    record AddSeat(String branch, String area, boolean power, boolean monitor, boolean maintenance)
+            implements SeatCommand, ForStaff {}
 
     /**
      * Changes a seat.
@@ -292,99 +270,6 @@ public sealed interface SeatCommand {
         MOVE
     }
 
-    /**
-     * Sets a user's password.
-     *
-     * @param passwordHash the bcrypt hash of the password
-     */
-    record SetPassword(UserId user, String passwordHash) implements SinceOne {}
-
-    /** Changes an account. */
-    record ChangeUser(UserId user, UserChange change) implements SinceOne, ForStaff {
-
-        @Override
-        public Level since() {
-            return change.since();
-        }
-    }
-
-    /**
-     * Finds the account of a person whom the university has authenticated. If no account is linked to the identity,
-     * links the account with the same student ID, or creates one.
-     *
-     * @param name the name for a new account
-     * @param told the other attributes that the university supplied
-     * @param proof the hash of the account's password or code if the person entered it, otherwise empty
-     */
-    record LinkPerson(ExternalIdentity identity, String studentId, String name, UserChange told, String proof)
-            implements SinceOne, ForStaff {
-
-        @Override
-        public Level since() {
-            return Level.TWO;
-        }
-    }
-
-    /** A command that changes a user's own message settings. */
-    sealed interface OwnMessages extends SinceTwo {}
-
-    /**
-     * Changes a user's email address, language or choice of message channels.
-     *
-     * @param texts values for the fields in {@link ProfileField#WRITING}. Choices of channels are merged with the
-     *     existing ones
-     */
-    record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) implements OwnMessages {}
-
-    /**
-     * Subscribes a browser to a user's push notifications.
-     *
-     * @param keys the browser's keys, or empty to unsubscribe
-     */
-    record Subscribe(UserId user, String endpoint, Optional<PushSubscription.Keys> keys) implements OwnMessages {}
-
-    /** Stops or resumes email to a user. Does nothing if the user's address has changed in the meantime. */
-    record MarkAddress(UserId user, String email, boolean bounces) implements OwnMessages {}
-
-    /** Erases a user's personal data. The user's reservations still count in reports. */
-    record EraseUser(UserId user) implements SinceOne, ForStaff {}
-
-    /** Invalidates all tokens of the user. */
-    record SignOut(UserId user) implements SinceOne {}
-
-    /** Issues a one-time code with which the user can set a password, valid for the given number of days. */
-    record SetCode(UserId user, String codeHash, int days) implements SinceOne, ForStaff {}
-
-    /**
-     * Creates and updates accounts atomically.
-     *
-     * @param codeDays how many days the one-time codes of new accounts are valid
-     */
-    record ImportUsers(List<UserRow> users, int codeDays) implements SinceOne, ForStaff {
-
-        public ImportUsers {
-            users = List.copyOf(users);
-        }
-
-        /** Drops the columns that the cluster can store only after an upgrade. The other columns are imported. */
-        @Override
-        public ImportUsers storedAt(Level level) {
-            return new ImportUsers(
-                    users.stream()
-                            .map(row ->
-                                    new UserRow(row.studentId(), row.change().storedAt(level), row.codeHash()))
-                            .toList(),
-                    codeDays);
-        }
-    }
-
-    /**
-     * One account in an import.
-     *
-     * @param codeHash the hash of the one-time code with which the user of a new account can set a password
-     */
-    record UserRow(String studentId, UserChange change, String codeHash) {}
-
     /** Adds and updates seats atomically. */
     record ImportSeats(List<SeatRow> seats) implements SinceOne, ForStaff {
 
@@ -408,6 +293,8 @@ public sealed interface SeatCommand {
      * @param seat the seat to update; if empty, the area's seat with the same label is updated, or a new seat is added
      */
     record SeatRow(Optional<SeatId> seat, String branch, String area, SeatChange change) {}
+
+    // --- Settings of the library, its branches and areas
 
     /**
      * Replaces all booking rules of a scope.
@@ -451,6 +338,9 @@ public sealed interface SeatCommand {
      */
     record UsualHours(Optional<ZoneOffsets> zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
 
+    /** Updates the stored offsets of a time zone from a node's more recent time zone data. */
+    record RenewTimeZone(ZoneOffsets zone) implements SinceOne, ForStaff {}
+
     /** Changes the details of a branch, an area or the library. */
     record ChangePlace(Scope scope, PlaceDetails.Change change) implements SinceOne, ForStaff {
 
@@ -461,12 +351,134 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** Updates the stored offsets of a time zone from a node's more recent time zone data. */
-    record RenewTimeZone(ZoneOffsets zone) implements SinceOne, ForStaff {}
+    // --- Accounts
+
+    /**
+     * Creates an account.
+     *
+     * @param passwordHash the bcrypt hash of the password
+     * @param role the account's role; only staff may create staff accounts
+     */
+    record Register(String studentId, String name, String passwordHash, Role role) implements SeatCommand {}
+
+    /**
+     * Finds the account of a person whom the university has authenticated. If no account is linked to the identity,
+     * links the account with the same student ID, or creates one.
+     *
+     * @param name the name for a new account
+     * @param told the other attributes that the university supplied
+     * @param proof the hash of the account's password or code if the person entered it, otherwise empty
+     */
+    record LinkPerson(ExternalIdentity identity, String studentId, String name, UserChange told, String proof)
+            implements SinceOne, ForStaff {
+
+        @Override
+        public Level since() {
+            return Level.TWO;
+        }
+    }
+
+    /** Changes an account. */
+    record ChangeUser(UserId user, UserChange change) implements SinceOne, ForStaff {
+
+        @Override
+        public Level since() {
+            return change.since();
+        }
+    }
+
+    /**
+     * Sets a user's password.
+     *
+     * @param passwordHash the bcrypt hash of the password
+     */
+    record SetPassword(UserId user, String passwordHash) implements SinceOne {}
+
+    /** Issues a one-time code with which the user can set a password, valid for the given number of days. */
+    record SetCode(UserId user, String codeHash, int days) implements SinceOne, ForStaff {}
+
+    /** Invalidates all tokens of the user. */
+    record SignOut(UserId user) implements SinceOne {}
+
+    /** Erases a user's personal data. The user's reservations still count in reports. */
+    record EraseUser(UserId user) implements SinceOne, ForStaff {}
+
+    /**
+     * Creates and updates accounts atomically.
+     *
+     * @param codeDays how many days the one-time codes of new accounts are valid
+     */
+    record ImportUsers(List<UserRow> users, int codeDays) implements SinceOne, ForStaff {
+
+        public ImportUsers {
+            users = List.copyOf(users);
+        }
+
+        /** Drops the columns that the cluster can store only after an upgrade. The other columns are imported. */
+        @Override
+        public ImportUsers storedAt(Level level) {
+            return new ImportUsers(
+                    users.stream()
+                            .map(row ->
+                                    new UserRow(row.studentId(), row.change().storedAt(level), row.codeHash()))
+                            .toList(),
+                    codeDays);
+        }
+    }
+
+    /**
+     * One account in an import.
+     *
+     * @param codeHash the hash of the one-time code with which the user of a new account can set a password
+     */
+    record UserRow(String studentId, UserChange change, String codeHash) {}
+
+    /** A command that changes a user's own message settings. */
+    sealed interface OwnMessages extends SinceTwo {}
+
+    /**
+     * Changes a user's email address, language or choice of message channels.
+     *
+     * @param texts values for the fields in {@link ProfileField#WRITING}. Choices of channels are merged with the
+     *     existing ones
+     */
+    record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) implements OwnMessages {}
+
+    /**
+     * Subscribes a browser to a user's push notifications.
+     *
+     * @param keys the browser's keys, or empty to unsubscribe
+     */
+    record Subscribe(UserId user, String endpoint, Optional<PushSubscription.Keys> keys) implements OwnMessages {}
+
+    /** Stops or resumes email to a user. Does nothing if the user's address has changed in the meantime. */
+    record MarkAddress(UserId user, String email, boolean bounces) implements OwnMessages {}
+
+    // --- Cluster administration
+
+    /** The cluster's first command. */
+    record InitializeCluster(Cluster cluster) implements SeatCommand, ForStaff {}
+
+    /**
+     * Raises the cluster to {@code level}, which all members support.
+     *
+     * @param asOf the log index up to which the leader knew that no operator holds the upgrade
+     */
+    record RaiseLevel(Level level, long asOf) implements SeatCommand, ForStaff {}
+
+    /**
+     * Sets how long past reservations are kept.
+     *
+     * @param days the retention period; 0 means forever
+     */
+    record SetRetention(int days) implements SeatCommand, ForOperators {}
+
+    /** Deletes one batch of the reservations whose retention period has passed. */
+    record DropHistory() implements SeatCommand, ForStaff {}
 
     /** Resets the state's time to {@code now}, after a wrong clock has moved it into the future. */
     record SetTimeBack(Instant now) implements SinceOne, ForOperators {}
 
-    /** Processes all deadlines that have passed by the entry's time stamp. */
-    record Tick() implements SeatCommand, ForStaff {}
+    /** An operator's test command. It changes nothing and returns its position in the log. */
+    record Operation(String text, String sourceId) implements SeatCommand, ForOperators {}
 }
