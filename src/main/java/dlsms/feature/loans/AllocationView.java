@@ -62,7 +62,7 @@ public record AllocationView(
                         .zone());
     }
 
-    private static Stage stage(Allocation allocation, Instant now) {
+    static Stage stage(Allocation allocation, Instant now) {
         if (allocation.archived()) {
             return Stage.ARCHIVED;
         }

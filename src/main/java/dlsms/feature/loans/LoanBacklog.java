@@ -1,6 +1,5 @@
 package dlsms.feature.loans;
 
-import dlsms.core.seat.Allocation;
 import dlsms.core.seat.Loan;
 import dlsms.core.seat.state.LoanBook;
 import dlsms.service.Call;
@@ -62,16 +61,10 @@ public final class LoanBacklog {
         }
         overdueKeys = overdueSoFar;
         awaitingNumber = (int)
-                book.recentAllocations().filter(each -> awaitsNumber(each, now)).count();
+                book.recentAllocations().filter(each -> each.makesOffers(now) && AllocationView.stage(each, now) == AllocationView.Stage.AWAITS_NUMBER).count();
         countedTo = 0;
         overdueSoFar = 0;
         countedAt = now;
         return true;
-    }
-
-    private static boolean awaitsNumber(Allocation allocation, Instant now) {
-        return !allocation.isDrawn()
-                && allocation.makesOffers(now)
-                && !now.isBefore(allocation.numberAt(now).time());
     }
 }

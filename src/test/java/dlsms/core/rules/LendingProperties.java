@@ -114,7 +114,7 @@ class LendingProperties {
                 .draw()
                 .freeze()
                 .ifPresent(freeze -> assertThat(freeze.sha256())
-                        .isEqualTo(new Sha256()
+                        .isEqualTo(Sha256
                                 .hex(FrozenList.text(
                                         allocation,
                                         book.placesOf(allocation),

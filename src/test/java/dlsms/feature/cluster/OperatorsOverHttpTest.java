@@ -7,29 +7,18 @@ import static dlsms.http.WebNode.patch;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.http.WebNode;
+import dlsms.http.OnOneNode;
 import java.net.http.HttpRequest;
-import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that operators may run the cluster, and otherwise have only a student's rights. */
-class OperatorsOverHttpTest {
-
-    private WebNode node;
+class OperatorsOverHttpTest extends OnOneNode {
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder);
+    void prepare() throws Exception {
         assertThat(change("OPERATOR")).contains("\"role\":\"OPERATOR\"");
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
     }
 
     private String change(String role) {

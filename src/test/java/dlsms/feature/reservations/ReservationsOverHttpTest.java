@@ -8,35 +8,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dlsms.http.WebNode;
+import dlsms.http.OnOneNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class ReservationsOverHttpTest {
+class ReservationsOverHttpTest extends OnOneNode {
 
-    private WebNode node;
     private Instant now;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder);
+    void prepare() throws Exception {
         now = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
     }
 
     private String slot(int seat, int fromMinutes, int untilMinutes) {

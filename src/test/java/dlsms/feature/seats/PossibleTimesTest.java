@@ -5,32 +5,21 @@ import static dlsms.http.WebNode.json;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.http.WebNode;
+import dlsms.http.OnOneNode;
 import java.net.http.HttpRequest;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a seat is never shown as free for a time that the caller may not reserve. */
-class PossibleTimesTest {
-
-    private WebNode node;
+class PossibleTimesTest extends OnOneNode {
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder);
+    void prepare() throws Exception {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"minutes_max\":60,\"start_step_minutes\":15}"));
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
     }
 
     private String window(int minutes, int length) {

@@ -7,31 +7,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
+import dlsms.http.OnOneNode;
 import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class SeatsOverHttpTest {
+class SeatsOverHttpTest extends OnOneNode {
 
-    private WebNode node;
     private Instant now;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder);
+    void prepare() throws Exception {
         now = node.one.clock.now();
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
     }
 
     private HttpResponse<String> change(String body) {

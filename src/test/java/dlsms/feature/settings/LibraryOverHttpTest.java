@@ -5,35 +5,21 @@ import static dlsms.http.WebNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
-import dlsms.http.WebNode;
+import dlsms.http.OnOneNode;
 import dlsms.tier.NeedsBrowser;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the library's name, logo and links, which are public and which only staff may change. */
-class LibraryOverHttpTest {
+class LibraryOverHttpTest extends OnOneNode {
 
     private static final String LOGO = "data:image/svg+xml;base64,"
             + "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHdpZHRoPSI0IiBoZWlnaHQ9IjQiLz4=";
-
-    private WebNode node;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     private HttpResponse<String> change(HttpRequest.Builder request, String body) {
         return node.send(request.header("Content-Type", "application/json")

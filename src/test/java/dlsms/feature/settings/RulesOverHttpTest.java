@@ -7,30 +7,14 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.http.WebNode;
-import java.nio.file.Path;
+import dlsms.http.OnOneNode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the booking rules for users whose clock or time zone differs from the node's. */
-class RulesOverHttpTest {
-
-    private WebNode node;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
+class RulesOverHttpTest extends OnOneNode {
 
     @Test
     void startTooFarInThePastIsRefusedWithTheEarliestValidStart() {
