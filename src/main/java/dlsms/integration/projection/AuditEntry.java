@@ -30,8 +30,8 @@ public record AuditEntry(
         String reason,
         int otherSeat) {
 
-    /** The fields of an account that identify a person. */
-    private static final List<String> PERSONAL = List.of("student_id", "name", "card", "email");
+    /** The fields of an account that an erasure removes from the audit log, with or without PostgreSQL. */
+    static final List<String> PERSONAL = List.of("student_id", "name", "card", "email", "language", "messages");
 
     /** Returns the number of the record that has changed. */
     public Optional<Integer> record() {

@@ -32,9 +32,9 @@ final class HistoryWriter {
     /** Removes the personal fields from the users' account records, which are recognized by their student_id. */
     private static final String FORGET = """
             UPDATE projection.audit_log
-            SET before = before - '{student_id,name,card,email,language,messages}'::text[],
-                after = after - '{student_id,name,card,email,language,messages}'::text[]
-            WHERE cluster = :cluster AND (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id')""";
+            SET before = before - '{%1$s}'::text[], after = after - '{%1$s}'::text[]
+            WHERE cluster = :cluster AND (after->>'id')::integer = ANY(:users)
+                AND jsonb_exists(after, 'student_id')""".formatted(String.join(",", AuditEntry.PERSONAL));
 
     private static final String FORGET_ACTOR =
             "UPDATE projection.audit_log SET actor = '' WHERE cluster = :cluster AND actor_user_id = ANY(:users)";
