@@ -71,7 +71,7 @@ final class ClusterOptions {
     }
 
     private ClientSettings settings(Duration timeout) {
-        Main.resolveNamesAnew();
+        Main.disableDnsCache();
         return ClientSettings.of(addresses())
                 .withToken(this::token)
                 .withTimeout(timeout)

@@ -30,7 +30,7 @@ public final class Main {
     public static void main(String[] arguments) {
         LogLines.use();
         if (arguments.length > 0 && arguments[0].equals(NodeCommand.NAME)) {
-            resolveNamesAnew();
+            disableDnsCache();
             NodeProcess.expectSignals();
             NodeProcess.exit(node(Arrays.copyOfRange(arguments, 1, arguments.length)));
         }
@@ -57,7 +57,7 @@ public final class Main {
      * <p>Call this before the first lookup. The start scripts already set the properties, because setting one here
      * makes the JVM scan all libraries.
      */
-    static void resolveNamesAnew() {
+    static void disableDnsCache() {
         for (String kept : KEPT_NAMES) {
             if (!"0".equals(Security.getProperty(kept))) {
                 Security.setProperty(kept, "0");

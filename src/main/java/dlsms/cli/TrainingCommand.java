@@ -71,7 +71,7 @@ final class TrainingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Main.resolveNamesAnew();
+        Main.disableDnsCache();
         NodeProcess.expectSignals();
         CompletableFuture.delayedExecutor(RUN_MINUTES_MAX, TimeUnit.MINUTES).execute(TrainingCommand::endAtLimit);
         Main.nodeAlone().parseArgs("--id", id(0), "--data", data(0).toString());

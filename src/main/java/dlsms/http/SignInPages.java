@@ -15,7 +15,7 @@ final class SignInPages {
 
     static void addTo(Router router, Access access, DirectCalls calls) {
         var signIn = new BrowserSignIn(access.tokens().confirmations(), calls);
-        Access.SignIn ways = access.logIns().ways();
+        Access.SignIn ways = access.logIns().signInMethods();
         ways.university().ifPresent(accounts -> new UniversitySignIn(accounts, signIn).addTo(router));
         ways.cas().ifPresent(server -> new CasSignIn(server, signIn, access).addTo(router));
         ways.proxy().ifPresent(proxy -> new ProxySignIn(proxy, signIn).addTo(router));

@@ -22,7 +22,7 @@ final class Visitors {
     private final Steps steps;
     private final List<Place> places;
     private final Agenda agenda = new Agenda();
-    private final Bustle bustle;
+    private final DemoActivity activity;
     private final Instant began;
 
     /** Creates a simulation that continues from the reservations of an earlier run, if any. */
@@ -30,7 +30,7 @@ final class Visitors {
         this.steps = new Steps(calls);
         this.places = places;
         this.began = calls.now();
-        this.bustle = new Bustle(steps, agenda);
+        this.activity = new DemoActivity(steps, agenda);
     }
 
     /**
@@ -49,7 +49,7 @@ final class Visitors {
                 .forEach(visit ->
                         booked.of(visit).ifPresentOrElse(one -> resume(visit, one, booked), () -> plan(visit)));
         planAhead(today.plusDays(3));
-        bustle.begin();
+        activity.begin();
     }
 
     /** Performs the actions that are due by {@code until}. */
@@ -89,8 +89,8 @@ final class Visitors {
         } else if (one.status() == Status.COMPLETED && visit.place().room() == Rooms.FIRST) {
             booked.successor(visit)
                     .map(next -> new Held(next.id(), next.studentId(), held.seat(), next.end()))
-                    .or(() -> steps.sitDown(bustle.nextPerson(), held.seat(), visit.end()))
-                    .ifPresent(bustle::seated);
+                    .or(() -> steps.sitDown(activity.nextPerson(), held.seat(), visit.end()))
+                    .ifPresent(activity::seated);
         }
     }
 
@@ -103,7 +103,7 @@ final class Visitors {
             agenda.at(visit.decided(), () -> come(visit, held));
         }
         if (visit.people() > 1 && held.id() % 3 == 0 && visit.start().isAfter(began)) {
-            steps.waitFor(bustle.nextPerson(), held.seat(), visit.start(), visit.end())
+            steps.waitFor(activity.nextPerson(), held.seat(), visit.start(), visit.end())
                     .ifPresent(entry -> agenda.at(visit.decided(), () -> steps.stopWaiting(entry)));
         }
     }
@@ -117,7 +117,7 @@ final class Visitors {
     /** Simulates a user's stay. Half of the users who stay for two hours or more take a break. */
     private void stay(Visit visit, Held held) {
         if (visit.place().room() == Rooms.FIRST) {
-            bustle.seated(held);
+            activity.seated(held);
         }
         long seconds = Duration.between(visit.start(), visit.end()).toSeconds();
         Instant leaves = visit.start().plusSeconds(new Random(held.id()).nextLong(seconds / 3, seconds * 2 / 3));

@@ -37,15 +37,15 @@ final class BackgroundTasks {
             level.raiseNew();
         }
         var checks = new ArrayList<Runnable>(List.of(
-                new StateComparison(gateway, replica.links()::reports, replica.diverged())::look,
-                level::look,
-                new TimeZones(gateway)::look,
-                new HeapGrowth()::look,
-                new ScreenWatch(gateway)::look,
-                new ErasureRepeater(gateway, config.data())::look));
+                new StateComparison(gateway, replica.links()::reports, replica.diverged())::compareStates,
+                level::raiseIfPossible,
+                new TimeZones(gateway)::renewIfDue,
+                new HeapGrowth()::collectIfDue,
+                new ScreenWatch(gateway)::checkScreens,
+                new ErasureRepeater(gateway, config.data())::repeatErasures));
         checks.addAll(CapacityMetrics.watch(registry, gateway));
         if (config.sampleData()) {
-            checks.add(new SampleRules(gateway)::look);
+            checks.add(new SampleRules(gateway)::proposeMissing);
         }
         parts.own(new PeriodicChecks(checks)).start();
         parts.own(new ExpiryScheduler(gateway)).start();

@@ -26,7 +26,7 @@ final class CapacityMetrics {
         Gauge.builder("dlsms.keys.overdue", loans::overdueKeys).register(registry);
         Gauge.builder("dlsms.allocations.awaiting.number", loans::awaitingNumber)
                 .register(registry);
-        return List.of(upkeep::look, loans::look);
+        return List.of(upkeep::startTasks, loans::countIfDue);
     }
 
     private static void gauge(

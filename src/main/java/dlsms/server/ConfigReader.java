@@ -69,7 +69,7 @@ final class ConfigReader {
                 limits(),
                 isOn(NodeOption.SAMPLE_DATA),
                 access(),
-                new ServerConfig.Outside(
+                new ServerConfig.ExternalServices(
                         postgres(),
                         redis(),
                         SignInServices.site(this),

@@ -46,7 +46,7 @@ final class DiskSpace {
     }
 
     /** Checks the free space. Called periodically. */
-    void look() {
+    void checkFreeSpace() {
         try {
             usableBytes = disk.usableBytes();
             unknown = false;

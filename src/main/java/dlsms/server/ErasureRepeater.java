@@ -32,7 +32,7 @@ final class ErasureRepeater {
         this.pending = new ArrayList<>(LaterErasures.pending(dataDir));
     }
 
-    void look() {
+    void repeatErasures() {
         if (pending.isEmpty() || !gateway.node().leads()) {
             return;
         }

@@ -20,7 +20,7 @@ final class HeapGrowth {
     /** Randomized, because all nodes produce the same garbage and would otherwise pause at the same moment. */
     private final long growthBytesMin = ThreadLocalRandom.current().nextLong(48L << 20, 64L << 20);
 
-    void look() {
+    void collectIfDue() {
         for (MemoryPoolMXBean pool : Pools.OLD) {
             long used = pool.getUsage().getUsed();
             if (isDue(pool.getCollectionUsage().getUsed(), used)) {

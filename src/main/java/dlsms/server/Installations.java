@@ -23,7 +23,7 @@ public final class Installations {
                 guards(config));
     }
 
-    private static Installation.Servers servers(ServerConfig.Outside outside, ServerConfig.Access access) {
+    private static Installation.Servers servers(ServerConfig.ExternalServices outside, ServerConfig.Access access) {
         return new Installation.Servers(
                 outside.postgres().stream()
                         .map(url -> url.toString().replaceFirst("^jdbc:", ""))

@@ -64,14 +64,14 @@ final class MemberAddressUpdater {
      * one is ready.
      */
     void settle() {
-        look();
+        recordMovedMember();
         written.completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failed -> null)
                 .join();
     }
 
     /** Records the address of one member that has moved, if this node is the leader. Called periodically. */
-    void look() {
+    void recordMovedMember() {
         if (node.leads()) {
             Collection<Member> members = node.status().membership().membership().members();
             members.stream()

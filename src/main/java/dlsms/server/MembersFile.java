@@ -27,7 +27,7 @@ final class MembersFile {
     }
 
     /** Rewrites the file if the members have changed. Called periodically. */
-    void look() {
+    void writeIfChanged() {
         String text = KnownMembers.of(
                         config, cluster.get(), node.status().membership().membership())
                 .text();

@@ -21,7 +21,7 @@ final class MembershipLogger {
     }
 
     /** Logs the role if it has changed. Called periodically. */
-    void look() {
+    void logIfChanged() {
         RaftStatus status = node.status();
         NodeId self = status.self();
         Optional<Member.Role> now =

@@ -31,7 +31,7 @@ import java.util.function.BiFunction;
 /** Creates and runs the senders of emails, push notifications and webhooks that are configured. */
 final class Messaging implements AutoCloseable {
 
-    private final ServerConfig.Outside config;
+    private final ServerConfig.ExternalServices config;
     private final Gateway gateway;
     private final PersonalNotices notices;
     private final CloseableStack parts = new CloseableStack();
@@ -40,7 +40,7 @@ final class Messaging implements AutoCloseable {
     private final Optional<PushSender> push;
     private final Optional<WebhookSender> webhooks;
 
-    private Messaging(ServerConfig.Outside config, Gateway gateway, NodeStorage store) {
+    private Messaging(ServerConfig.ExternalServices config, Gateway gateway, NodeStorage store) {
         this.config = config;
         this.gateway = gateway;
         this.notices = store.notices();
@@ -55,7 +55,7 @@ final class Messaging implements AutoCloseable {
     }
 
     /** Starts the senders. A node sends messages only while it is the leader. */
-    static Messaging start(ServerConfig.Outside config, Gateway gateway, NodeStorage store, MeterRegistry registry) {
+    static Messaging start(ServerConfig.ExternalServices config, Gateway gateway, NodeStorage store, MeterRegistry registry) {
         var messaging = new Messaging(config, gateway, store);
         messaging.start(new MessageMetrics(registry, gateway.machine()));
         return messaging;

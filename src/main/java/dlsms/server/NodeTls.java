@@ -71,8 +71,8 @@ final class NodeTls implements AutoCloseable {
      *
      * @param renewed receives a renewed key and certificate for clients
      */
-    void look(Consumer<KeyAndCertificates> renewed) {
-        folder.look(Instant.now());
+    void reloadIfChanged(Consumer<KeyAndCertificates> renewed) {
+        folder.reloadIfChanged(Instant.now());
         if (keys() != shown) {
             shown = keys();
             renewed.accept(shown);
@@ -83,7 +83,7 @@ final class NodeTls implements AutoCloseable {
     static void watchCertificates(
             ServerConfig config, Optional<NodeTls> secured, MeterRegistry registry, CloseableStack parts) {
         Optional<FrontCertificate> front = config.outside().frontCertificate().map(FrontCertificate::new);
-        front.ifPresent(each -> parts.own(new PeriodicChecks(List.of(() -> each.look(Instant.now()))))
+        front.ifPresent(each -> parts.own(new PeriodicChecks(List.of(() -> each.reloadIfChanged(Instant.now()))))
                 .start());
         end(
                 registry,

@@ -85,12 +85,12 @@ final class Replica {
         metrics.watch(space);
         metrics.watch(time);
         List<Runnable> checks = List.of(
-                space::look,
-                new MembershipLogger(node)::look,
-                time::look,
-                addresses::look,
-                new MembersFile(config, node, store.database()::clusterId)::look,
-                new TokenKeyCheck(config.id().value(), tokenKeys)::look);
+                space::checkFreeSpace,
+                new MembershipLogger(node)::logIfChanged,
+                time::compareWithClock,
+                addresses::recordMovedMember,
+                new MembersFile(config, node, store.database()::clusterId)::writeIfChanged,
+                new TokenKeyCheck(config.id().value(), tokenKeys)::compareSecrets);
         parts.own(new PeriodicChecks(checks)).start();
     }
 

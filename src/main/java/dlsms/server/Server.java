@@ -79,7 +79,7 @@ public final class Server implements AutoCloseable {
             var useCases = UseCases.of(gateway, cache.answers(), notices, messaging.codes(), messaging.notifications());
             var upkeep = Upkeep.of(gateway, new LogTail(store.log()), projection);
             var audit = new AuditLog(gateway, upkeep.projections(), store.events());
-            var signIn = SignInSettings.ways(config.access(), replica.wrongPasswords());
+            var signIn = SignInSettings.signInMethods(config.access(), replica.wrongPasswords());
             var access = Access.of(
                     gateway, tokens, passwords, signIn, config.access().allowUnauthenticated());
             var seatFeed = parts.own(new SeatFeed(gateway));

@@ -43,7 +43,7 @@ public record ServerConfig(
         Limits limits,
         boolean sampleData,
         Access access,
-        Outside outside) {
+        ExternalServices outside) {
 
     /**
      * Encryption of connections.
@@ -104,7 +104,7 @@ public record ServerConfig(
      * @param backups folder in which another program writes backups
      * @param frontCertificate file with the certificate of the web server in front of the node
      */
-    public record Outside(
+    public record ExternalServices(
             Optional<PostgresUrl> postgres,
             Optional<RedisAddress> redis,
             Optional<URI> site,

@@ -53,7 +53,7 @@ public final class SignInSettings {
         return new Report(check.subject(), found.problems(), found.notes());
     }
 
-    static Access.SignIn ways(ServerConfig.Access config, WrongPasswords wrong) {
+    static Access.SignIn signInMethods(ServerConfig.Access config, WrongPasswords wrong) {
         return new Access.SignIn(
                 config.university().map(UniversityAccounts::new),
                 config.directory().map(settings -> new UniversityDirectory(settings, wrong)),

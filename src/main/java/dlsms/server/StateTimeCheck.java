@@ -27,7 +27,7 @@ final class StateTimeCheck {
     }
 
     /** Compares the state's time with the clock. Called periodically. */
-    void look() {
+    void compareWithClock() {
         boolean now = aheadSeconds() > AHEAD_MAX.toSeconds();
         if (now == isAhead) {
             return;

@@ -21,7 +21,7 @@ final class TokenKeyCheck {
     }
 
     /** Compares the nodes' token secrets. Called periodically. */
-    void look() {
+    void compareSecrets() {
         SortedSet<String> now = prints.differing();
         if (now.equals(known)) {
             return;

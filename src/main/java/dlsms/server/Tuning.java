@@ -77,7 +77,7 @@ final class Tuning {
         var limits = TransportSettings.Limits.of(
                         RaftSettings.Limits.DEFAULT.appendBytesMax(), NodeSettings.Limits.DEFAULT.commandBytesMax())
                 .with(snapshots(config));
-        var peerMetadata = new PeerMetadata(prints::told, (peer, told) -> prints.heard(peer.value(), told));
+        var peerMetadata = new PeerMetadata(prints::encode, (peer, told) -> prints.recordPeer(peer.value(), told));
         return new TransportSettings(
                 config.id(),
                 members,

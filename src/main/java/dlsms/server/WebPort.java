@@ -41,7 +41,7 @@ final class WebPort {
         HttpPort port = opening.opened();
         port.open(calls, OriginalRoutes::all, clocks, config.access().corsOrigins(), access);
         tls.ifPresent(each -> parts.own(
-                        new PeriodicChecks(List.of(() -> each.look(keys -> port.renew(keys.managers())))))
+                        new PeriodicChecks(List.of(() -> each.reloadIfChanged(keys -> port.renew(keys.managers())))))
                 .start());
         AutoCloseable refuseNewCalls = port::refuseNewCalls;
         parts.own(refuseNewCalls); // closed before the parts that answer the calls

@@ -50,10 +50,10 @@ public sealed interface Failure {
     record LibraryAccount() implements Failure {}
 
     /** The library has disabled the requested feature. */
-    record SwitchedOff(Way way) implements Failure {}
+    record SwitchedOff(Feature way) implements Failure {}
 
     /** A feature that a library can disable. */
-    enum Way {
+    enum Feature {
         PASSWORDS,
         REGISTRATION,
         /** Emails from the library. */

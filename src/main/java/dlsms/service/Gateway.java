@@ -75,7 +75,7 @@ public final class Gateway implements AutoCloseable {
                         Inputs.text(TextRule.REASON, reason),
                         tooNew(reason.isEmpty() ? Level.ZERO : Level.ONE),
                         tooNew(command.since()))
-                .then(fine -> {
+                .then(valid -> {
                     byte[] bytes = CommandCodec.encode(
                             new Request(call.requestId(), call.actor(), command.storedAt(machine.level())));
                     boolean repeatable = !call.requestId().isEmpty();
@@ -129,7 +129,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** Runs slow work, such as a disk read, on its own virtual thread. Dependent stages continue on that thread. */
-    public <R> CompletableFuture<R> aside(Supplier<R> work) {
+    public <R> CompletableFuture<R> runAsync(Supplier<R> work) {
         return CompletableFuture.supplyAsync(work, aside);
     }
 

@@ -18,17 +18,17 @@ public final class Inputs {
     private Inputs() {}
 
     /** The result of a successful validation. */
-    public record Fine() {}
+    public record Success() {}
 
     /** Returns the first failure, or success if there is none. */
     @SafeVarargs
-    public static Result<Fine> check(Optional<Failure>... problems) {
+    public static Result<Success> check(Optional<Failure>... problems) {
         for (Optional<Failure> problem : problems) {
             if (problem.isPresent()) {
                 return Result.failed(problem.get());
             }
         }
-        return Result.ok(new Fine());
+        return Result.ok(new Success());
     }
 
     /** Validates an optional text. */

@@ -62,7 +62,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
                         Kind.PERMISSION,
                         "LIBRARY_ACCOUNT",
                         "The university's sign-in doesn't open this account: use its own password");
-            case Failure.SwitchedOff(Failure.Way way) -> of(Kind.PERMISSION, way.name() + "_OFF", text(way));
+            case Failure.SwitchedOff(Failure.Feature way) -> of(Kind.PERMISSION, way.name() + "_OFF", text(way));
             case Failure.Busy(String limit, long retryMillis) ->
                 new Problem(
                         Kind.EXHAUSTED, "BUSY", "Busy: " + limit + " is reached", Map.of("limit", limit), retryMillis);
@@ -150,7 +150,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
                 "voters", Integer.toString(voters.all())));
     }
 
-    private static String text(Failure.Way way) {
+    private static String text(Failure.Feature way) {
         return switch (way) {
             case PASSWORDS -> "Sign in with the university's account";
             case REGISTRATION -> "Accounts are made by the library only";

@@ -47,7 +47,7 @@ class NamesTest {
 
         public static void main(String[] arguments) throws IOException {
             System.setProperty("jdk.net.hosts.file", arguments[0]);
-            Main.resolveNamesAnew();
+            Main.disableDnsCache();
             Path hosts = Path.of(arguments[0]);
             for (String line : new String[] {"127.0.0.9 other", "127.0.0.7 n7", "127.0.0.8 n7"}) {
                 Files.writeString(hosts, line + System.lineSeparator());

@@ -110,7 +110,7 @@ class SecureHttpTest {
     void renewedCertificateIsUsedWithoutARestart() throws Exception {
         var before = serverCertificate();
         issue(Instant.now());
-        keys.look(Instant.now());
+        keys.reloadIfChanged(Instant.now());
         node.port().renew(keys.now().callers().managers());
         await().until(() -> !serverCertificate().equals(before));
         assertThat(serverCertificate()).isEqualTo(keys.now().callers().chain().getFirst());

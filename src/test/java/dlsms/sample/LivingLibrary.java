@@ -28,7 +28,7 @@ public final class LivingLibrary implements AutoCloseable {
         this.node = node;
         this.grpc = Loopback.beside(node.one);
         this.historyDays = historyDays;
-        new SampleRules(node.one.gateway).look();
+        new SampleRules(node.one.gateway).proposeMissing();
         await().until(() -> node.send(node.byStaff("/v1/openingHours")).body().contains("Berlin"));
         node.one.clock.forward(ahead);
         start();

@@ -20,22 +20,22 @@ class DiskSpaceTest {
     @Test
     void belowTheReserveItIsFullAndGoodAgainAboveTwiceTheReserve() {
         var space = new DiskSpace(() -> usable, RESERVE, heard::add);
-        space.look();
+        space.checkFreeSpace();
         assertThat(heard).as("a good disk is no news").isEmpty();
 
         usable = RESERVE - 1;
-        space.look();
-        space.look();
+        space.checkFreeSpace();
+        space.checkFreeSpace();
         assertThat(heard).containsExactly(DiskHealth.FULL, DiskHealth.FULL);
 
         heard.clear();
         usable = 2 * RESERVE - 1;
-        space.look();
+        space.checkFreeSpace();
         assertThat(heard).as("not enough yet").isEmpty();
 
         usable = 2 * RESERVE;
-        space.look();
-        space.look();
+        space.checkFreeSpace();
+        space.checkFreeSpace();
         assertThat(heard).containsExactly(DiskHealth.GOOD);
         assertThat(space.usableBytes()).isEqualTo(2 * RESERVE);
     }
@@ -46,7 +46,7 @@ class DiskSpaceTest {
             throw new IOException("gone");
         };
         var space = new DiskSpace(gone, RESERVE, heard::add);
-        space.look();
+        space.checkFreeSpace();
         assertThat(heard).isEmpty();
     }
 

@@ -54,7 +54,7 @@ class HeapGrowthTest {
                 }
                 largest = Math.max(largest, Runtime.getRuntime().totalMemory());
                 kept.clear();
-                growth.look();
+                growth.collectIfDue();
             }
             System.out.println(largest);
         }

@@ -154,9 +154,9 @@ public final class OneNode implements AutoCloseable {
         projection.ifPresent(Projection::start);
     }
 
-    private CompletableFuture<Result<Inputs.Fine>> sendCode(User reader, String email, String code) {
+    private CompletableFuture<Result<Inputs.Success>> sendCode(User reader, String email, String code) {
         emailCodes.put(email, code);
-        return CompletableFuture.completedFuture(Result.ok(new Inputs.Fine()));
+        return CompletableFuture.completedFuture(Result.ok(new Inputs.Success()));
     }
 
     private Projection projection(PostgresUrl url) {
@@ -197,9 +197,9 @@ public final class OneNode implements AutoCloseable {
 
     private static OneNode raised(OneNode node) {
         var raiser = new LevelRaiser(node.gateway, TreeMap::new);
-        raiser.look(); // the first poll only gathers what a raise requires
+        raiser.raiseIfPossible(); // the first poll only gathers what a raise requires
         await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(() -> {
-            raiser.look();
+            raiser.raiseIfPossible();
             return node.machine.level() == Level.NEWEST;
         });
         return node;

@@ -340,8 +340,8 @@ final class SimulatedNode {
     }
 
     /** What it says of its clock; a node that is down says nothing. */
-    Optional<Peers.ClockTold> clockTold() {
-        return life.map(now -> now.node().clockTold());
+    Optional<Peers.ClockReport> clockReport() {
+        return life.map(now -> now.node().clockReport());
     }
 
     void transfer(NodeId to) {

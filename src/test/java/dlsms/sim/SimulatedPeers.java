@@ -106,8 +106,8 @@ final class SimulatedPeers implements Peers {
     }
 
     @Override
-    public CompletableFuture<Optional<ClockTold>> readClock(NodeId peer) {
-        var answer = new CompletableFuture<Optional<ClockTold>>();
+    public CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
+        var answer = new CompletableFuture<Optional<ClockReport>>();
         if (world.defect().clocksAreSecret()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
@@ -117,7 +117,7 @@ final class SimulatedPeers implements Peers {
                 .carryOnce(
                         new Link(parts.self(), peer),
                         parts.clock().micros(),
-                        () -> there.clockTold()
+                        () -> there.clockReport()
                                 .ifPresent(told -> world.network()
                                         .carryOnce(
                                                 back,

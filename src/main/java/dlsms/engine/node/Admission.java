@@ -154,7 +154,7 @@ final class Admission {
     }
 
     /** Adjusts the limit if the current interval is over. Called periodically on the main loop's thread. */
-    void look() {
+    void adjustIfDue() {
         long passedNanos = clock.nanos() - beganNanos;
         if (passedNanos < settings.interval().toNanos()) {
             return;

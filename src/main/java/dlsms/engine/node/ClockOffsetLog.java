@@ -23,7 +23,7 @@ final class ClockOffsetLog {
     }
 
     /** @param clocks describes the clocks of all nodes, for the log message */
-    void look(ClusterClock.Status now, Supplier<String> clocks) {
+    void logIfNeeded(ClusterClock.Status now, Supplier<String> clocks) {
         boolean isApart = now.agreed() == ClusterClock.Agreed.APART;
         if (isApart != apart) {
             apart = isApart;

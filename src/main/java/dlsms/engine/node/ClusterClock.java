@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /**
  * This node's clocks. The wall time is not the machine's own, but the time on which a majority of the clocks agree. A
  * follower reads the other clocks too, so that it knows the time when it becomes leader. Thread-safe, except for {@link
- * #look}.
+ * #tick}.
  */
 final class ClusterClock implements Clock {
 
@@ -101,15 +101,15 @@ final class ClusterClock implements Clock {
     }
 
     /** Returns this node's answer to a peer that reads its clock. */
-    Peers.ClockTold told() {
-        return new Peers.ClockTold(own.wallMicros(), agreed == Agreed.YES);
+    Peers.ClockReport report() {
+        return new Peers.ClockReport(own.wallMicros(), agreed == Agreed.YES);
     }
 
     /**
      * Polls the other clocks if due; called at each tick. Returns a leadership transfer if this node is the leader and
      * has no clock agreement, but another node has.
      */
-    Optional<Input> look(RaftStatus status) {
+    Optional<Input> tick(RaftStatus status) {
         boolean leads = status.role() == RaftStatus.RoleName.LEADER;
         boolean begins = leads && !led;
         led = leads;
@@ -119,7 +119,7 @@ final class ClusterClock implements Clock {
             others().forEach(this::ask);
         }
         agree();
-        offsetLog.look(status(), this::clocks);
+        offsetLog.logIfNeeded(status(), this::clocks);
         return successor(status);
     }
 
@@ -183,13 +183,13 @@ final class ClusterClock implements Clock {
         peers.readClock(peer).thenAccept(told -> heard(peer, asked, told));
     }
 
-    private synchronized void heard(NodeId peer, long askedMicros, Optional<Peers.ClockTold> told) {
+    private synchronized void heard(NodeId peer, long askedMicros, Optional<Peers.ClockReport> told) {
         PeerClock other = others.get(peer);
         if (other == null) {
             return; // the peer is no longer a voter
         }
         other.reportsNoTime = told.isEmpty();
-        other.agrees = told.filter(Peers.ClockTold::agrees).isPresent();
+        other.agrees = told.filter(Peers.ClockReport::agrees).isPresent();
         other.heardNanos = own.nanos();
         told.ifPresent(clock -> other.readings.add(Reading.of(askedMicros, micros(), clock.wallMicros())));
         agree();

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks whether a majority of the voters is reachable. The majority counts as lost if too few voters were connected,
  * and no leader was known, for {@link #PATIENCE} consecutive election timeouts. An election or a short network failure
- * therefore doesn't count. The main loop calls {@link #look}; any thread may call {@link #last}.
+ * therefore doesn't count. The main loop calls {@link #update}; any thread may call {@link #last}.
  */
 final class MajorityWatch {
 
@@ -35,7 +35,7 @@ final class MajorityWatch {
      * Updates the majority; called at each tick. Counts ticks rather than time, so that a pause of this process is
      * ignored.
      */
-    void look(RaftStatus status) {
+    void update(RaftStatus status) {
         Majority now = count(status, false);
         boolean without = status.leader().isEmpty() && now.answering() < now.needed();
         ticksWithout = without ? Math.min(ticksWithout + 1, patienceTicks) : 0;

@@ -291,8 +291,8 @@ public final class Node implements AutoCloseable {
     }
 
     /** Returns this node's answer to a peer that reads its clock. */
-    public Peers.ClockTold clockTold() {
-        return loop.time().told();
+    public Peers.ClockReport clockReport() {
+        return loop.time().report();
     }
 
     /**

@@ -120,13 +120,13 @@ final class NodeLoop {
             leaderNews.changed();
         }
         if (inbox.ticked()) {
-            time.look(status).ifPresent(inbox::addOwn);
+            time.tick(status).ifPresent(inbox::addOwn);
             proposals.expire();
             reads.expire();
             reads.askAgain();
-            proposals.admission().look();
-            reads.admission().look();
-            refusals.look();
+            proposals.admission().adjustIfDue();
+            reads.admission().adjustIfDue();
+            refusals.logIfDue();
             checkMajority();
         }
         if (inbox.ticked() || leaderChanged) {
@@ -136,7 +136,7 @@ final class NodeLoop {
 
     /** Refuses requests that can't be answered without a majority, if {@link MajorityWatch} reports it as lost. */
     private void checkMajority() {
-        majority.look(status);
+        majority.update(status);
         if (majority.last().lost()) {
             proposals.withoutMajority(majority.last().sentence());
             reads.withoutMajority(majority.last().sentence());

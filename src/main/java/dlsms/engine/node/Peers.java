@@ -37,13 +37,13 @@ public interface Peers {
      *
      * @param agrees whether that node knows a time on which a majority of the clocks agree
      */
-    record ClockTold(long wallMicros, boolean agrees) {}
+    record ClockReport(long wallMicros, boolean agrees) {}
 
     /**
      * Reads another node's clock without blocking. The result is empty if that node's release doesn't report its clock.
      * If there is no answer, the future fails or never completes. Thread-safe.
      */
-    default CompletableFuture<Optional<ClockTold>> readClock(NodeId peer) {
+    default CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
         return CompletableFuture.completedFuture(Optional.empty());
     }
 

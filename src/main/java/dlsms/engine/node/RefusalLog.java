@@ -29,7 +29,7 @@ final class RefusalLog {
     }
 
     /** Logs the new refusals if a log line is due. Called periodically. */
-    void look() {
+    void logIfDue() {
         news().ifPresent(refused -> LOG.warn("event=refused node={} {}", node, refused));
     }
 

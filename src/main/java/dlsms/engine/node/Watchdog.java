@@ -33,7 +33,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(this::look, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::checkLoop, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns whether the current turn has exceeded the time limit for a write. Thread-safe. */
@@ -47,8 +47,8 @@ final class Watchdog implements AutoCloseable {
         thread.shutdownNow();
     }
 
-    private void look() {
-        loop.awake().look();
+    private void checkLoop() {
+        loop.awake().sample();
         NodeLoop.Turn now = loop.turnUnderWay();
         long tookNanos = loop.awake().nanos() - now.beganNanos();
         if (now != NodeLoop.Turn.NONE && tookNanos > hangsNanos) {

@@ -196,7 +196,7 @@ public final class MemberDiscovery implements AutoCloseable {
         @Override
         public void readClock(ReadClockRequest request, StreamObserver<ReadClockResponse> response) {
             response.onNext(
-                    WireMessages.clock(new Peers.ClockTold(Clock.system().wallMicros(), false)));
+                    WireMessages.clock(new Peers.ClockReport(Clock.system().wallMicros(), false)));
             response.onCompleted();
         }
     }

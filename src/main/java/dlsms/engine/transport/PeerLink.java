@@ -83,8 +83,8 @@ final class PeerLink {
     }
 
     /** Reads the peer's clock. The result is empty if the peer's release lacks this method. */
-    CompletableFuture<Optional<Peers.ClockTold>> readClock() {
-        var answer = new CompletableFuture<Optional<Peers.ClockTold>>();
+    CompletableFuture<Optional<Peers.ClockReport>> readClock() {
+        var answer = new CompletableFuture<Optional<Peers.ClockReport>>();
         if (channel.isReady()) {
             long millis = settings.limits().waits().vote().toMillis();
             stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
@@ -254,7 +254,7 @@ final class PeerLink {
         public void onCompleted() {}
     }
 
-    private record ClockAnswer(CompletableFuture<Optional<Peers.ClockTold>> answer)
+    private record ClockAnswer(CompletableFuture<Optional<Peers.ClockReport>> answer)
             implements StreamObserver<ReadClockResponse> {
 
         @Override

@@ -136,7 +136,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Optional<ClockTold>> readClock(NodeId peer) {
+    public CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
         return Optional.ofNullable(links.get(peer))
                 .map(link -> link.peer.readClock())
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException(peer + " is no member")));

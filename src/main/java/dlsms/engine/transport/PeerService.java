@@ -152,7 +152,7 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
 
     @Override
     public void readClock(ReadClockRequest request, StreamObserver<ReadClockResponse> response) {
-        response.onNext(WireMessages.clock(node.clockTold()));
+        response.onNext(WireMessages.clock(node.clockReport()));
         response.onCompleted();
     }
 

@@ -43,18 +43,18 @@ final class WireMessages {
 
     private WireMessages() {}
 
-    static ReadClockResponse clock(Peers.ClockTold told) {
+    static ReadClockResponse clock(Peers.ClockReport told) {
         return ReadClockResponse.newBuilder()
                 .setWallMicros(told.wallMicros())
                 .setAgrees(told.agrees())
                 .build();
     }
 
-    static Peers.ClockTold clock(ReadClockResponse wire) {
+    static Peers.ClockReport clock(ReadClockResponse wire) {
         if (wire.getWallMicros() < 0 || wire.getWallMicros() > WALL_MICROS_MAX) {
             throw new IllegalArgumentException("no clock says " + wire.getWallMicros());
         }
-        return new Peers.ClockTold(wire.getWallMicros(), wire.getAgrees());
+        return new Peers.ClockReport(wire.getWallMicros(), wire.getAgrees());
     }
 
     static VoteRequest vote(Message.RequestVote vote, String self) {

@@ -71,12 +71,12 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     @Override
     public void getSignInWays(GetSignInWaysRequest request, StreamObserver<SignInWays> to) {
-        PasswordUse passwords = logIns.ways().passwords();
-        List<String> universityPages = logIns.ways().universityPages();
+        PasswordUse passwords = logIns.signInMethods().passwords();
+        List<String> universityPages = logIns.signInMethods().universityPages();
         to.onNext(SignInWays.newBuilder()
                 .setUniversity(!universityPages.isEmpty())
                 .addAllUniversityPages(universityPages)
-                .setDirectory(logIns.ways().directory().isPresent())
+                .setDirectory(logIns.signInMethods().directory().isPresent())
                 .setPasswords(passwords != PasswordUse.NOBODY)
                 .setRegistration(passwords == PasswordUse.EVERYBODY)
                 .build());

@@ -56,7 +56,7 @@ public final class AccountEnds {
                 .isPresent();
         String range = UnusedAccounts.MONTHS_MIN + " to " + UnusedAccounts.MONTHS_MAX + ", or 0";
         return Inputs.check(require(isPossible, "unused_months", "unused_months is " + range))
-                .then(fine -> gateway.propose(
+                .then(valid -> gateway.propose(
                         call, new AccountCommand.SetUnusedMonths(months.orElseThrow()), SeatAnswer::outcome))
                 .thenCompose(done -> gateway.readAfter(call, done, (state, any) -> overview(state)));
     }
@@ -64,7 +64,7 @@ public final class AccountEnds {
     /** Returns the accounts that are scheduled to end, earliest first. */
     public CompletableFuture<Result<List<User>>> ending(Call call) {
         return gateway.read(call, state -> List.copyOf(state.users()))
-                .thenCompose(result -> result.then(users -> gateway.aside(() -> new Result.Ok<>(
+                .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
                         users.stream()
                                 .filter(user -> user.life().ends().isPresent())
                                 .sorted(Comparator.comparing(
@@ -81,10 +81,10 @@ public final class AccountEnds {
     public CompletableFuture<Result<Overview>> end(Call call, List<UserId> users, int days) {
         int left = days == 0 ? (int) AccountReview.WARNING.toDays() : days;
         return Inputs.check(listed(users), require(left >= 1 && left <= DAYS_MAX, "days", "days is 1 to " + DAYS_MAX))
-                .then(fine -> gateway.read(call, state -> cannotEnd(state, users)))
+                .then(valid -> gateway.read(call, state -> cannotEnd(state, users)))
                 .thenApply(result -> result.flatMap(problem -> Inputs.check(problem)))
                 .thenCompose(result ->
-                        result.then(fine -> write(call, users, piece -> new AccountCommand.EndAccounts(piece, left))));
+                        result.then(valid -> write(call, users, piece -> new AccountCommand.EndAccounts(piece, left))));
     }
 
     private static Optional<Failure> cannotEnd(SeatState state, List<UserId> users) {
@@ -99,7 +99,7 @@ public final class AccountEnds {
 
     /** Cancels the scheduled end of accounts. */
     public CompletableFuture<Result<Overview>> keep(Call call, List<UserId> users) {
-        return Inputs.check(listed(users)).then(fine -> write(call, users, AccountCommand.NoteUse::new));
+        return Inputs.check(listed(users)).then(valid -> write(call, users, AccountCommand.NoteUse::new));
     }
 
     /** Writes the accounts in batches, one after the other. Batches are idempotent, so they need no request id. */

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Writes the account activity that this node has seen to the log and, on the leader, scans for accounts whose review is
- * due. It also measures how full the cluster is. Only one thread may call {@link #look}.
+ * due. It also measures how full the cluster is. Only one thread may call {@link #startTasks}.
  */
 public final class AccountUpkeep {
 
@@ -44,7 +44,7 @@ public final class AccountUpkeep {
     }
 
     /** Starts each upkeep task that is not already running. Never blocks. */
-    public void look() {
+    public void startTasks() {
         if (noting.isDone()) {
             noting = noteUses(watch.takeUsed(SCANNED_MAX));
         }

@@ -136,7 +136,7 @@ public final class Accounts {
 
     public CompletableFuture<Result<User>> get(Call call, UserId id) {
         return Inputs.check(Inputs.mayAskFor(call, id))
-                .then(fine -> gateway.read(
+                .then(valid -> gateway.read(
                         call,
                         state -> gateway.machine().accounts().isRemoved(id)
                                 ? Optional.of(state.accounts().orErased(id))
@@ -153,7 +153,7 @@ public final class Accounts {
     public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId after, int max) {
         return gateway.read(call, state -> List.copyOf(state.users()))
                 .thenCompose(result -> result.then(users ->
-                        gateway.aside(() -> new Result.Ok<>(search.find(users, query, after, max), result.basis()))));
+                        gateway.runAsync(() -> new Result.Ok<>(search.find(users, query, after, max), result.basis()))));
     }
 
     /** Creates a staff account. */
@@ -182,7 +182,7 @@ public final class Accounts {
     }
 
     /** Validates a registration, before any expensive work is done. */
-    Result<Inputs.Fine> check(Call call, Registration registration) {
+    Result<Inputs.Success> check(Call call, Registration registration) {
         return Inputs.check(
                 Inputs.text(TextRule.REQUEST_ID, call.requestId()),
                 Inputs.required(TextRule.STUDENT_ID, registration.studentId()),
@@ -195,7 +195,7 @@ public final class Accounts {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
         return check(call, registration)
-                .then(fine -> hashed(call, registration, role))
+                .then(valid -> hashed(call, registration, role))
                 .thenCompose(result -> result.then(hash -> {
                     var command = new SeatCommand.Register(registration.studentId(), registration.name(), hash, role);
                     Call rest = call.within(deadline.left(clock));
@@ -209,7 +209,7 @@ public final class Accounts {
                         change.name().flatMap(name -> Inputs.required(TextRule.NAME, name)),
                         change.studentId().flatMap(id -> Inputs.required(TextRule.STUDENT_ID, id)),
                         Inputs.texts(change.texts()))
-                .then(fine -> gateway.change(call, new SeatCommand.ChangeUser(user, change), User.class));
+                .then(valid -> gateway.change(call, new SeatCommand.ChangeUser(user, change), User.class));
     }
 
     /** Erases an account, so that its user can no longer be identified. */
@@ -220,7 +220,7 @@ public final class Accounts {
     /** Signs a user out on all devices by invalidating the user's tokens. */
     public CompletableFuture<Result<User>> signOut(Call call, UserId user) {
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.change(call, new SeatCommand.SignOut(user), User.class));
+                .then(valid -> gateway.change(call, new SeatCommand.SignOut(user), User.class));
     }
 
     /**
@@ -276,7 +276,7 @@ public final class Accounts {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
         return Inputs.check(Inputs.mayAskFor(call, user), Inputs.required(TextRule.PASSWORD, password))
-                .then(fine -> hashed(Passwords.Lane.FIRST, password, salt(call, user)))
+                .then(valid -> hashed(Passwords.Lane.FIRST, password, salt(call, user)))
                 .thenCompose(result -> result.then(hash -> gateway.change(
                         call.within(deadline.left(clock)), new SeatCommand.SetPassword(user, hash), User.class)));
     }
@@ -293,7 +293,7 @@ public final class Accounts {
         }
         Optional<byte[]> salt = salt(call, user.map(User::id).orElse(new UserId(0)));
         return Inputs.check(Inputs.required(TextRule.PASSWORD, password))
-                .then(fine -> hashed(Passwords.Lane.ANYBODY, password, salt))
+                .then(valid -> hashed(Passwords.Lane.ANYBODY, password, salt))
                 .thenApply(result -> result.map(hash ->
                         user.filter(each -> each.passwordHash().equals(hash)).isPresent()));
     }

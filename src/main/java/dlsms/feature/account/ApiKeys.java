@@ -69,6 +69,6 @@ public final class ApiKeys {
                                 ? Optional.of(Failure.Invalid.of(
                                         Failure.Flaw.BAD_VALUE, "days", "days must be 1 to " + DAYS_MAX))
                                 : Optional.empty())
-                .then(fine -> accounts.put(call, OwnIds.PROGRAM + name, change));
+                .then(valid -> accounts.put(call, OwnIds.PROGRAM + name, change));
     }
 }

@@ -62,7 +62,7 @@ public final class LogIns {
     private record Authenticated(User user, boolean byUniversity) {}
 
     /** Returns the configured sign-in methods. */
-    public Access.SignIn ways() {
+    public Access.SignIn signInMethods() {
         return signIn;
     }
 
@@ -157,7 +157,7 @@ public final class LogIns {
                                 || !user.standing().branches().isEmpty();
                     case NOBODY -> false;
                 };
-        return may ? Result.ok(user) : Result.failed(new Failure.SwitchedOff(Failure.Way.PASSWORDS));
+        return may ? Result.ok(user) : Result.failed(new Failure.SwitchedOff(Failure.Feature.PASSWORDS));
     }
 
     public CompletableFuture<Result<LoggedIn>> logIn(Call call, CallOrigin from, String studentId, String password) {
@@ -191,7 +191,7 @@ public final class LogIns {
                     "only programs have an ID that begins with " + OwnIds.PROGRAM)));
         }
         if (signIn.passwords() != PasswordUse.EVERYBODY && !OwnIds.isScreen(registration.studentId())) {
-            return CompletableFuture.completedFuture(Result.failed(new Failure.SwitchedOff(Failure.Way.REGISTRATION)));
+            return CompletableFuture.completedFuture(Result.failed(new Failure.SwitchedOff(Failure.Feature.REGISTRATION)));
         }
         return accounts.check(call, registration).then(fine -> switch (attempts.register(from.address())) {
             case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refused(refused));

@@ -84,7 +84,7 @@ public final class AuditLog {
      */
     public CompletableFuture<PersonalRows> of(UserId user, int entriesMax, int rowsMax) {
         if (!projections.hasDatabase()) {
-            return gateway.aside(
+            return gateway.runAsync(
                     () -> new PersonalRows(false, outbox.of(user, gateway.appliedIndex(), entriesMax, rowsMax)));
         }
         return projections
@@ -98,7 +98,7 @@ public final class AuditLog {
 
     private CompletableFuture<Result<List<AuditEntry>>> entries(AuditQuery query, Predicate<Integer> erased) {
         if (!projections.hasDatabase()) {
-            return gateway.aside(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), erased)));
+            return gateway.runAsync(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), erased)));
         }
         // Hide erased people here, because PostgreSQL may not have received the erasure yet.
         return projections
@@ -118,7 +118,7 @@ public final class AuditLog {
             Optional<Instant> keptSince) {}
 
     private CompletableFuture<Result<Found>> named(Call call, List<AuditEntry> entries) {
-        return gateway.aside(() -> mentioned(entries))
+        return gateway.runAsync(() -> mentioned(entries))
                 .thenCompose(mentioned -> gateway.read(
                         call,
                         state -> new Found(

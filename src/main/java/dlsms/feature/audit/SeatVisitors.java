@@ -52,9 +52,9 @@ public final class SeatVisitors {
 
     public CompletableFuture<Result<Visitors>> of(Call call, SeatId seat, Slot period) {
         return Inputs.check(tooLong(period))
-                .then(fine -> gateway.read(call, state -> known(state, call.actor(), seat)))
+                .then(valid -> gateway.read(call, state -> known(state, call.actor(), seat)))
                 .thenApply(result -> result.flatMap(known -> known))
-                .thenCompose(result -> result.then(known -> gateway.aside(() -> search(known, period))
+                .thenCompose(result -> result.then(known -> gateway.runAsync(() -> search(known, period))
                         .thenCompose(
                                 search -> gateway.read(call.here(result.index()), state -> visitors(state, search)))));
     }

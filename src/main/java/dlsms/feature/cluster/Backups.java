@@ -41,7 +41,7 @@ public final class Backups implements AutoCloseable {
 
     /** Opens a backup, which the caller must close. Fails with Busy if {@link #UNDER_WAY_MAX} backups are open. */
     public CompletableFuture<Result<Source>> open() {
-        return gateway.aside(this::opened);
+        return gateway.runAsync(this::opened);
     }
 
     /** Aborts all open backups, so that the storage can be closed. */

@@ -40,7 +40,7 @@ public final class ExpiryScheduler implements AutoCloseable {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(this::look, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::expireIfDue, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class ExpiryScheduler implements AutoCloseable {
         thread.shutdownNow();
     }
 
-    void look() {
+    void expireIfDue() {
         if (gateway.node().leads() && due().isPresent() && inFlight.compareAndSet(false, true)) {
             gateway.read(Call.bySystem("", COMMAND_TIMEOUT), state -> true)
                     .thenCompose(confirmed -> confirmed.then(yes -> propose()))

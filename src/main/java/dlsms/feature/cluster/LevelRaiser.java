@@ -62,7 +62,7 @@ public final class LevelRaiser implements AutoCloseable {
         Thread.startVirtualThread(() -> {
             while (isAwaited) {
                 try {
-                    look();
+                    raiseIfPossible();
                 } catch (RuntimeException e) {
                     LOG.warn("event=look-failed", e);
                 }
@@ -90,7 +90,7 @@ public final class LevelRaiser implements AutoCloseable {
     }
 
     /** Raises the level if that is possible now. Must be called periodically. */
-    public synchronized void look() {
+    public synchronized void raiseIfPossible() {
         logIfChanged(gateway.machine().level());
         SortedMap<String, StateReport> reports = others.get();
         Level known = knownToAll(reports);

@@ -47,7 +47,7 @@ public final class Operations {
     public CompletableFuture<Result<Executed>> submit(Call call, String text, String sourceId) {
         String operation = text.isEmpty() ? NOTHING : text;
         return Inputs.check(Inputs.text(TextRule.OPERATION, operation), Inputs.text(TextRule.SOURCE_ID, sourceId))
-                .then(fine -> gateway.propose(call, new SeatCommand.Operation(operation, sourceId), this::executed));
+                .then(valid -> gateway.propose(call, new SeatCommand.Operation(operation, sourceId), this::executed));
     }
 
     private Executed executed(SeatAnswer answer) {

@@ -52,10 +52,10 @@ public final class Projections {
      *
      * @param adopt whether to rebuild even if the database holds another cluster's rows
      */
-    public CompletableFuture<Result<Inputs.Fine>> rebuild(boolean adopt) {
+    public CompletableFuture<Result<Inputs.Success>> rebuild(boolean adopt) {
         return with(known -> {
             known.rebuild(adopt);
-            return new Inputs.Fine();
+            return new Inputs.Success();
         });
     }
 
@@ -91,7 +91,7 @@ public final class Projections {
         return projection
                 .map(Result::ok)
                 .orElseGet(() -> Result.failed(new Failure.NotNow("this node was started without --postgres")))
-                .then(known -> gateway.aside(() -> catchingErrors(() -> work.apply(known))));
+                .then(known -> gateway.runAsync(() -> catchingErrors(() -> work.apply(known))));
     }
 
     // Runs the work, and reports a PostgreSQL error as a temporary failure rather than as a fault of the node.

@@ -33,7 +33,7 @@ public final class Retentions {
     /** @param days 1 to {@link #DAYS_MAX}, or 0 to keep history for ever */
     public CompletableFuture<Result<Integer>> set(Call call, int days) {
         return Inputs.check(days("days", days))
-                .then(fine -> gateway.propose(
+                .then(valid -> gateway.propose(
                         call,
                         new SeatCommand.SetRetention(days),
                         Outcome.RetentionSet.class,
@@ -52,7 +52,7 @@ public final class Retentions {
      */
     public CompletableFuture<Result<Integer>> keepNames(Call call, int days) {
         return Inputs.check(days("keep_names_days", days))
-                .then(fine -> gateway.propose(
+                .then(valid -> gateway.propose(
                         call,
                         new NamesCommand.KeepNames(days),
                         Outcome.RetentionSet.class,

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 
 /**
  * Adds sample booking rules, labels and floor plans to the sample data, as soon as a new cluster's level allows them. A
- * cluster that got its sample data before an upgrade gets none. Only one thread may call {@link #look}.
+ * cluster that got its sample data before an upgrade gets none. Only one thread may call {@link #proposeMissing}.
  */
 public final class SampleRules {
 
@@ -59,7 +59,7 @@ public final class SampleRules {
     }
 
     /** Proposes the missing sample rules, if this node leads. Must be called periodically. */
-    public void look() {
+    public void proposeMissing() {
         if (done || !gateway.node().leads() || gateway.machine().level() == Level.ZERO) {
             return;
         }

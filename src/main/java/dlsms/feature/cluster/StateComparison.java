@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares this node's state with the other nodes' reports. The node must stop if a majority has a different state, or
- * if the cluster's level is too high for this release. Only one thread may call {@link #look}.
+ * if the cluster's level is too high for this release. Only one thread may call {@link #compareStates}.
  */
 public final class StateComparison {
 
@@ -40,7 +40,7 @@ public final class StateComparison {
     }
 
     /** Compares the states once. Must be called periodically. */
-    public void look() {
+    public void compareStates() {
         SortedMap<String, StateReport> reports = others.get();
         reports.values().stream()
                 .map(StateReport::level)

@@ -54,8 +54,8 @@ public final class HoursImports {
     public CompletableFuture<Result<ImportReport>> take(Call call, byte[] file, String encoding, How how) {
         SheetReader reader = HoursTable.READER.with(how.columns());
         return Inputs.check(unknown(how.columns().values(), reader.names()))
-                .flatMap(fine -> Imports.encoding(encoding))
-                .then(known -> gateway.aside(() -> reader.read(file, known))
+                .flatMap(valid -> Imports.encoding(encoding))
+                .then(known -> gateway.runAsync(() -> reader.read(file, known))
                         .thenCompose(read -> take(call, read, how)
                                 .thenApply(result ->
                                         result.map(report -> report.with(ImportReport.Columns.of(read, reader))))));
@@ -186,7 +186,7 @@ public final class HoursImports {
      */
     public CompletableFuture<Result<byte[]>> export(Call call, boolean excel) {
         return gateway.read(call, state -> List.copyOf(state.calendars().all()))
-                .thenCompose(result -> result.then(all -> gateway.aside(
+                .thenCompose(result -> result.then(all -> gateway.runAsync(
                         () -> new Result.Ok<>(SheetWriter.file(HoursTable.rows(all), excel), result.basis()))));
     }
 }

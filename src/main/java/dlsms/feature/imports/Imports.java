@@ -65,7 +65,7 @@ public final class Imports {
 
     private CompletableFuture<Result<ImportReport>> read(Call call, Upload upload, boolean validateOnly) {
         return encoding(upload.encoding())
-                .then(encoding -> gateway.aside(() -> read(upload.kind().table, upload.file(), encoding))
+                .then(encoding -> gateway.runAsync(() -> read(upload.kind().table, upload.file(), encoding))
                         .thenCompose(read -> take(call, upload.kind().table, read, validateOnly)));
     }
 
@@ -97,7 +97,7 @@ public final class Imports {
             case SheetFile.Table found ->
                 gateway.read(call, SeatState::calendars)
                         .thenCompose(result ->
-                                result.then(calendars -> gateway.aside(() -> ImportPreview.of(table, found, calendars))
+                                result.then(calendars -> gateway.runAsync(() -> ImportPreview.of(table, found, calendars))
                                         .thenCompose(preview -> dryRun(call, preview))))
                         .thenCompose(previewed -> previewed.then(preview -> validateOnly || !preview.isRight()
                                 ? CompletableFuture.completedFuture(new Result.Ok<>(preview.report(), previewed.basis()))
@@ -110,7 +110,7 @@ public final class Imports {
             Call call, ImportPreview<W, R> preview) {
         return gateway.read(call, preview.table()::all)
                 .thenCompose(known -> known.then(all -> decide(call, preview, List.of())
-                        .thenCompose(result -> result.then(decisions -> gateway.aside(() -> new Result.Ok<>(
+                        .thenCompose(result -> result.then(decisions -> gateway.runAsync(() -> new Result.Ok<>(
                                 preview.with(
                                         all,
                                         decisions,
@@ -148,7 +148,7 @@ public final class Imports {
             Call call, ImportPreview<W, R> preview) {
         String request = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
         byte[] secret = gateway.machine().cluster().map(Cluster::tokenSecret).orElseThrow();
-        return gateway.aside(() -> preview.prepare(new OneTimeCodes(secret), request))
+        return gateway.runAsync(() -> preview.prepare(new OneTimeCodes(secret), request))
                 .thenCompose(prepared -> write(call, request, preview.table(), pieces(prepared.rows()))
                         .thenApply(result -> result.map(done -> preview.report().done(prepared.codes()))));
     }
@@ -183,7 +183,7 @@ public final class Imports {
             Call call, ImportTable<W, R> table, boolean excel) {
         return gateway.read(call, state -> new ExportData<>(table.all(state), state.calendars()))
                 .thenCompose(result -> result.then(
-                        known -> gateway.aside(() -> new Result.Ok<>(file(table, known, excel), result.basis()))));
+                        known -> gateway.runAsync(() -> new Result.Ok<>(file(table, known, excel), result.basis()))));
     }
 
     private static <W, R extends StateRecord> byte[] file(ImportTable<W, R> table, ExportData<R> known, boolean excel) {

@@ -33,7 +33,7 @@ public final class MissingPeople {
         return Imports.encoding(encoding)
                 .then(charset -> gateway.read(call, TABLE::all)
                         .thenCompose(result -> result.then(
-                                known -> gateway.aside(() -> missing(Imports.read(TABLE, file, charset), known)))));
+                                known -> gateway.runAsync(() -> missing(Imports.read(TABLE, file, charset), known)))));
     }
 
     private static Result<List<User>> missing(SheetFile file, List<User> known) {

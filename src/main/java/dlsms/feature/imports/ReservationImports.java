@@ -51,7 +51,7 @@ public final class ReservationImports {
      */
     public CompletableFuture<Result<ImportReport>> take(Call call, byte[] file, String encoding, boolean validateOnly) {
         return Imports.encoding(encoding)
-                .then(known -> gateway.aside(() -> ReservationColumns.READER.read(file, known))
+                .then(known -> gateway.runAsync(() -> ReservationColumns.READER.read(file, known))
                         .thenCompose(read -> switch (read) {
                             case SheetFile.Unreadable(String why, List<String> titles) -> unreadable(why);
                             case SheetFile.Table table ->
@@ -68,7 +68,7 @@ public final class ReservationImports {
     private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile.Table table, boolean validateOnly) {
         Instant now = gateway.now();
         return gateway.read(call, ExistingData::of)
-                .thenCompose(result -> result.then(known -> gateway.aside(
+                .thenCompose(result -> result.then(known -> gateway.runAsync(
                                 () -> preview(table.without(ReservationTable::isNote), known, now))
                         .thenCompose(previewed -> validateOnly
                                         || previewed.report().counts().problems() > 0
@@ -190,7 +190,7 @@ public final class ReservationImports {
      */
     private CompletableFuture<Result<Integer>> write(Call call, NewReservations rows, int compared) {
         return gateway.read(call, state -> Newer.of(state, compared))
-                .thenCompose(result -> result.then(newer -> gateway.aside(() -> piece(rows, newer))
+                .thenCompose(result -> result.then(newer -> gateway.runAsync(() -> piece(rows, newer))
                         .thenCompose(next -> next.then(piece -> piece.rows().isEmpty()
                                 ? CompletableFuture.completedFuture(new Result.Ok<>(newer.last(), result.basis()))
                                 : propose(call, piece)

@@ -59,7 +59,7 @@ public final class Allocations {
     public CompletableFuture<Result<AllocationView>> announce(
             Call call, AllocationTerms terms, boolean cancelReservations) {
         return LoanInputs.check(terms)
-                .then(fine -> gateway.read(call, state -> state.places().namedBranch(terms.branch())))
+                .then(valid -> gateway.read(call, state -> state.places().namedBranch(terms.branch())))
                 .thenCompose(read -> read.flatMap(branch -> Result.of(branch, Refusal.BRANCH_UNKNOWN))
                         .then(branch ->
                                 change(call, new AllocationCommand.Announce(terms.in(branch), cancelReservations))));
@@ -111,7 +111,7 @@ public final class Allocations {
         byte[] bytes = new byte[Ticket.CODE_BYTES];
         random.nextBytes(bytes);
         return LoanInputs.check(wishes, anyOther)
-                .then(fine ->
+                .then(valid ->
                         write(call, new AllocationCommand.Apply(allocation, Ticket.code(bytes), wishes, anyOther)));
     }
 
@@ -137,7 +137,7 @@ public final class Allocations {
     public CompletableFuture<Result<List<ApplicationView>>> of(Call call, UserId user) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.read(
+                .then(valid -> gateway.read(
                         call,
                         state -> visible(state, call.actor(), user)
                                 .map(each -> ApplicationView.of(state, each, now))
@@ -189,7 +189,7 @@ public final class Allocations {
                         pasted.length() <= PASTED_CHARS_MAX,
                         "number",
                         "number is longer than " + PASTED_CHARS_MAX + " characters"))
-                .then(fine -> gateway.change(
+                .then(valid -> gateway.change(
                         call, new AllocationCommand.EnterNumber(allocation, pasted, substitute), Allocation.class))
                 .thenApply(result -> result.map(Allocations::logged))
                 .thenCompose(

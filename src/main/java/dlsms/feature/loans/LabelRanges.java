@@ -55,7 +55,7 @@ final class LabelRanges {
         return Inputs.check(labels.stream()
                         .flatMap(label -> Inputs.text(TextRule.LABEL, label).stream())
                         .findFirst())
-                .map(fine -> labels);
+                .map(valid -> labels);
     }
 
     /** Expands a range to its labels, padding the numbers with zeros to the width of the first number. */

@@ -86,7 +86,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
         Replies.send(
                 to,
                 incoming -> Convert.given(request.hasOutOfOrder(), "out_of_order")
-                        .then(fine -> loans.setOutOfOrder(
+                        .then(valid -> loans.setOutOfOrder(
                                 incoming.call("").because(request.getReason()),
                                 request.getPlaceId(),
                                 request.getOutOfOrder())),

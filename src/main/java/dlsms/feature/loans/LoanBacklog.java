@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Counts, once a minute, the loans and allocations that need action by staff. Only one thread may call {@link #look}.
+ * Counts, once a minute, the loans and allocations that need action by staff. Only one thread may call {@link
+ * #countIfDue}.
  */
 public final class LoanBacklog {
 
@@ -35,7 +36,7 @@ public final class LoanBacklog {
     }
 
     /** Counts the next batch of loans if a count is due. Never blocks. */
-    public void look() {
+    public void countIfDue() {
         Instant now = gateway.now();
         if (counting.isDone() && Duration.between(countedAt, now).abs().compareTo(BETWEEN_COUNTS) >= 0) {
             counting = gateway.read(Call.bySystem("", TIMEOUT).here(0), state -> count(state.loans(), now));

@@ -40,7 +40,7 @@ final class LoanInputs {
                 .or(() -> Inputs.between("extension_days", extensionDays, 0, LoanLimits.EXTENSION_DAYS_MAX));
     }
 
-    static Result<Inputs.Fine> check(AllocationTerms terms) {
+    static Result<Inputs.Success> check(AllocationTerms terms) {
         return Inputs.check(
                 Inputs.required(TextRule.TITLE, terms.title()),
                 TextRule.MESSAGE
@@ -102,7 +102,7 @@ final class LoanInputs {
                         field + ".time must be at least 24 hours after " + afterWhat));
     }
 
-    static Result<Inputs.Fine> check(List<Integer> wishes, boolean anyOther) {
+    static Result<Inputs.Success> check(List<Integer> wishes, boolean anyOther) {
         return Inputs.check(
                 limit("wishesMax", wishes.size(), LoanLimits.WISHES_MAX),
                 Inputs.unless(!wishes.isEmpty() || anyOther, "wishes", "an application needs a wish or any_other"),

@@ -99,7 +99,7 @@ public final class Loans {
                                         "labels",
                                         "lockers and carrels need labels, and seats have their own"),
                                 LoanInputs.limit("allocationPlacesMax", seats.size(), LoanLimits.ALLOCATION_PLACES_MAX))
-                        .map(fine -> new LoanCommand.AddLoanPlaces(where.branch(), where.area(), kind, labels, seats)))
+                        .map(valid -> new LoanCommand.AddLoanPlaces(where.branch(), where.area(), kind, labels, seats)))
                 .then(command -> gateway.propose(
                         call,
                         command,
@@ -157,7 +157,7 @@ public final class Loans {
                                 !leaksReason,
                                 "reason",
                                 "reason must be empty with cancel_reservations, because others would read it"))
-                .then(fine -> write(call, command));
+                .then(valid -> write(call, command));
     }
 
     public CompletableFuture<Result<LoanView>> handOver(Call call, int loan, String key, boolean isCode) {
@@ -165,7 +165,7 @@ public final class Loans {
                         Inputs.text(TextRule.KEY, key),
                         Inputs.unless(
                                 !isCode || key.isBlank(), "key", "key must be empty for a code, which is never stored"))
-                .then(fine -> write(call, new LoanCommand.HandOver(loan, TypedText.clean(key), isCode)));
+                .then(valid -> write(call, new LoanCommand.HandOver(loan, TypedText.clean(key), isCode)));
     }
 
     public CompletableFuture<Result<LoanView>> takeBack(Call call, int loan, boolean lost) {
@@ -214,7 +214,7 @@ public final class Loans {
     public CompletableFuture<Result<List<LoanView>>> of(Call call, UserId user) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.read(
+                .then(valid -> gateway.read(
                         call,
                         state -> state.loans()
                                 .loansOf(user)

@@ -56,7 +56,7 @@ public final class BounceReader implements AutoCloseable {
     private void run() {
         try (mailbox) {
             while (!isClosed) {
-                Thread.sleep(look());
+                Thread.sleep(pollMailbox());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -64,7 +64,7 @@ public final class BounceReader implements AutoCloseable {
     }
 
     /** Polls the mailbox once, if this node leads. Returns the delay before the next poll. */
-    Duration look() {
+    Duration pollMailbox() {
         try {
             if (gateway.node().leads() && gateway.machine().level().compareTo(Level.TWO) >= 0) {
                 mailbox.read(report -> counts.accept(handle(report)));

@@ -94,18 +94,18 @@ public final class Courier implements AutoCloseable {
 
     private void round() {
         long endNanos = System.nanoTime() + Duration.ofMillis(ROUND_MILLIS).toNanos();
-        look();
+        createAndSend();
         // Give the senders more messages as soon as they finish, until the round is over.
         while (leads() && dispatch.awaitsAttempt(endNanos)) {
-            attempt(dispatch::look);
+            attempt(dispatch::advance);
         }
         LockSupport.parkNanos(endNanos - System.nanoTime()); // a follower skips the loop above
     }
 
-    void look() {
+    void createAndSend() {
         if (leads()) {
             attempt(this::makeAll);
-            attempt(dispatch::look);
+            attempt(dispatch::advance);
         }
     }
 
@@ -127,7 +127,7 @@ public final class Courier implements AutoCloseable {
     private void makeAll() {
         Optional<Position> position = position();
         for (int part = 0; part < PARTS_MAX && position.filter(this::make).isPresent(); part++) {
-            dispatch.look(); // start sending before the whole backlog is read
+            dispatch.advance(); // start sending before the whole backlog is read
             position = position();
         }
         // Use the absolute difference, because remindedTo is in the future if the clock was set back.

@@ -89,7 +89,7 @@ public final class Dispatch implements AutoCloseable {
     }
 
     /** Stores the results of finished attempts, and starts the next attempts. */
-    void look() {
+    void advance() {
         settle();
         Instant now = gateway.now();
         List<Ready> due = read(state -> Stream.of(MessageChannel.values())

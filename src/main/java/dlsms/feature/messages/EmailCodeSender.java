@@ -13,5 +13,5 @@ public interface EmailCodeSender {
      *
      * @param reader the user in whose language the email is written
      */
-    CompletableFuture<Result<Inputs.Fine>> send(User reader, String email, String code);
+    CompletableFuture<Result<Inputs.Success>> send(User reader, String email, String code);
 }

@@ -105,7 +105,7 @@ public final class LinkedActions {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)))
                 .thenCompose(result -> result.then(found -> found.plan()
                         .map(plan -> CompletableFuture.completedFuture(result.map(same -> plan)))
-                        .orElseGet(() -> gateway.aside(() -> result.map(same -> LinkPlan.ofPast(
+                        .orElseGet(() -> gateway.runAsync(() -> result.map(same -> LinkPlan.ofPast(
                                 found.link(),
                                 gateway.machine()
                                         .past(new ReservationId(found.link().target()))))))));

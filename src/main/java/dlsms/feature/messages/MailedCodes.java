@@ -23,11 +23,11 @@ public final class MailedCodes implements EmailCodeSender {
     }
 
     @Override
-    public CompletableFuture<Result<Inputs.Fine>> send(User reader, String email, String code) {
+    public CompletableFuture<Result<Inputs.Success>> send(User reader, String email, String code) {
         String language = reader.standing().profile().get(ProfileField.LANGUAGE);
         return CompletableFuture.supplyAsync(
                 () -> switch (mails.say(language, "code", Map.of("code", code), email)) {
-                    case Delivery.Sent sent -> Result.ok(new Inputs.Fine());
+                    case Delivery.Sent sent -> Result.ok(new Inputs.Success());
                     case Delivery.Later(String problem, Duration pause) ->
                         Result.failed(new Failure.Busy("mailServer", pause.toMillis()));
                     case Delivery.Never never ->

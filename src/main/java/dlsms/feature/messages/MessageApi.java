@@ -169,7 +169,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     private void forOwn(
             String account,
             StreamObserver<Empty> to,
-            BiFunction<Call, UserId, CompletableFuture<Result<Inputs.Fine>>> work) {
+            BiFunction<Call, UserId, CompletableFuture<Result<Inputs.Success>>> work) {
         Replies.send(
                 to,
                 incoming -> accounts.resolve(incoming.read(), account)

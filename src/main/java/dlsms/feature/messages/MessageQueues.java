@@ -69,7 +69,7 @@ public final class MessageQueues {
                     MessageQueue queue = state.messages();
                     return new Waiting(List.copyOf(queue.all()), queue.size(), queue.progress());
                 })
-                .thenCompose(result -> result.then(all -> gateway.aside(() -> Result.ok(all.shortened()))));
+                .thenCompose(result -> result.then(all -> gateway.runAsync(() -> Result.ok(all.shortened()))));
     }
 
     /** @param waiting the number of people who have not been notified yet and whose message is still queued */
@@ -80,7 +80,7 @@ public final class MessageQueues {
         Instant since = gateway.now().minus(ANNOUNCED_AGE_MAX);
         return gateway.read(call, state -> state.messages().progress().map(any -> Recent.of(state.messages(), since)))
                 .thenCompose(result ->
-                        result.then(recent -> gateway.aside(() -> Result.ok(recent.map(Recent::counted)))));
+                        result.then(recent -> gateway.runAsync(() -> Result.ok(recent.map(Recent::counted)))));
     }
 
     /** A copy of the queue, taken on the main loop so that another thread can do the counting. */
@@ -133,7 +133,7 @@ public final class MessageQueues {
                         sender.map(known -> known.problem(url))
                                 .orElse(Optional.of("the nodes' option --webhook-hosts names no host"))
                                 .flatMap(problem -> invalid("url", problem)))
-                .then(fine -> gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook));
+                .then(valid -> gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook));
     }
 
     private static Optional<Failure> invalid(String field, String problem) {
@@ -156,7 +156,7 @@ public final class MessageQueues {
     /** Sends a test message to a webhook. Returns the error, or an empty string if the receiver accepted it. */
     public CompletableFuture<Result<String>> test(Call call, String name) {
         return find(call, name)
-                .thenCompose(result -> result.then(webhook -> gateway.aside(() -> Result.ok(test(webhook)))));
+                .thenCompose(result -> result.then(webhook -> gateway.runAsync(() -> Result.ok(test(webhook)))));
     }
 
     private String test(Webhook webhook) {
@@ -173,7 +173,7 @@ public final class MessageQueues {
         return find(call, name)
                 .thenApply(result -> result.flatMap(MessageQueues::on))
                 .thenCompose(result -> result.then(
-                        webhook -> gateway.aside(() -> since(from)).thenCompose(found -> replay(call, name, found))));
+                        webhook -> gateway.runAsync(() -> since(from)).thenCompose(found -> replay(call, name, found))));
     }
 
     private static Result<Webhook> on(Webhook webhook) {

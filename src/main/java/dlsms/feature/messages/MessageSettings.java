@@ -58,7 +58,7 @@ public final class MessageSettings {
 
     private CompletableFuture<Result<User>> change(Call call, UserId user, SortedMap<ProfileField, String> texts) {
         return Inputs.check(Inputs.mayAskFor(call, user), Inputs.texts(texts))
-                .then(fine -> gateway.change(call, new SeatCommand.ChooseMessages(user, texts), User.class));
+                .then(valid -> gateway.change(call, new SeatCommand.ChooseMessages(user, texts), User.class));
     }
 
     /** Resumes sending emails to the user's address after a bounce. */
@@ -68,15 +68,15 @@ public final class MessageSettings {
     }
 
     /** Sends a confirmation code to an email address that the caller has entered. */
-    public CompletableFuture<Result<Inputs.Fine>> sendCode(Call call, UserId user, String email) {
+    public CompletableFuture<Result<Inputs.Success>> sendCode(Call call, UserId user, String email) {
         String address = TypedText.clean(email);
         return Inputs.check(
                         requireOwn(call, user),
                         Inputs.required(TextRule.EMAIL, email),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
-                        mails.isEmpty() ? Optional.of(new Failure.SwitchedOff(Failure.Way.MAIL)) : Optional.empty(),
+                        mails.isEmpty() ? Optional.of(new Failure.SwitchedOff(Failure.Feature.MAIL)) : Optional.empty(),
                         refused(EmailCodes.Limit.SENT, user))
-                .then(fine -> gateway.read(call, state -> state.user(user)))
+                .then(valid -> gateway.read(call, state -> state.user(user)))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))
                 .thenCompose(result -> result.then(reader -> {
                     codes.count(EmailCodes.Limit.SENT, user);
@@ -95,7 +95,7 @@ public final class MessageSettings {
                         requireOwn(call, user),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
                         address.isEmpty() ? Optional.empty() : wrong(user, address, code))
-                .then(fine -> change(call, user, new TreeMap<>(Map.of(ProfileField.EMAIL, address))));
+                .then(valid -> change(call, user, new TreeMap<>(Map.of(ProfileField.EMAIL, address))));
     }
 
     private Optional<Failure> wrong(UserId user, String address, String code) {

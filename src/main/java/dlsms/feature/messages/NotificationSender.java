@@ -18,5 +18,5 @@ public interface NotificationSender {
     Optional<Failure> problem(String endpoint, PushSubscription.Keys keys);
 
     /** Sends a test notification to all of a user's browsers. Fails if none of them can be reached. */
-    CompletableFuture<Result<Inputs.Fine>> test(User reader);
+    CompletableFuture<Result<Inputs.Success>> test(User reader);
 }

@@ -120,18 +120,18 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
     }
 
     @Override
-    public CompletableFuture<Result<Inputs.Fine>> test(User reader) {
+    public CompletableFuture<Result<Inputs.Success>> test(User reader) {
         List<CompletableFuture<Delivery>> attempts = reader.standing().subscriptions().stream()
-                .map(browser -> gateway.aside(() -> send(reader, browser, Notification.test(reader, gateway.now()))))
+                .map(browser -> gateway.runAsync(() -> send(reader, browser, Notification.test(reader, gateway.now()))))
                 .toList();
         return CompletableFuture.allOf(attempts.toArray(CompletableFuture[]::new))
                 .thenApply(done ->
                         result(attempts.stream().map(CompletableFuture::join).toList()));
     }
 
-    private static Result<Inputs.Fine> result(List<Delivery> deliveries) {
+    private static Result<Inputs.Success> result(List<Delivery> deliveries) {
         if (deliveries.stream().anyMatch(Delivery.Sent.class::isInstance)) {
-            return Result.ok(new Inputs.Fine());
+            return Result.ok(new Inputs.Success());
         }
         String problem = deliveries.isEmpty()
                 ? "this account has no browser that shows notifications"

@@ -40,7 +40,7 @@ public final class PushSubscriptions {
     }
 
     /** Subscribes a browser. Pages call this on every visit, so nothing is written if the subscription exists. */
-    public CompletableFuture<Result<Inputs.Fine>> add(
+    public CompletableFuture<Result<Inputs.Success>> add(
             Call call, UserId user, String endpoint, PushSubscription.Keys keys) {
         var command = new SeatCommand.Subscribe(user, endpoint, Optional.of(keys));
         return Inputs.check(
@@ -48,9 +48,9 @@ public final class PushSubscriptions {
                         requireEnabled(),
                         Inputs.required(TextRule.ENDPOINT, endpoint),
                         sender.flatMap(each -> each.problem(endpoint, keys)))
-                .then(fine -> user(call, user))
+                .then(valid -> user(call, user))
                 .thenCompose(result -> result.then(known -> isKnown(known, endpoint, keys)
-                        ? CompletableFuture.completedFuture(Result.ok(new Inputs.Fine()))
+                        ? CompletableFuture.completedFuture(Result.ok(new Inputs.Success()))
                         : change(call, command)));
     }
 
@@ -60,20 +60,20 @@ public final class PushSubscriptions {
                         each -> each.endpoint().equals(endpoint) && each.keys().equals(keys));
     }
 
-    public CompletableFuture<Result<Inputs.Fine>> remove(Call call, UserId user, String endpoint) {
+    public CompletableFuture<Result<Inputs.Success>> remove(Call call, UserId user, String endpoint) {
         return Inputs.check(requireOwn(call, user), Inputs.required(TextRule.ENDPOINT, endpoint))
-                .then(fine -> change(call, new SeatCommand.Subscribe(user, endpoint, Optional.empty())));
+                .then(valid -> change(call, new SeatCommand.Subscribe(user, endpoint, Optional.empty())));
     }
 
-    private CompletableFuture<Result<Inputs.Fine>> change(Call call, SeatCommand.Subscribe command) {
+    private CompletableFuture<Result<Inputs.Success>> change(Call call, SeatCommand.Subscribe command) {
         return gateway.change(call, command, User.class)
-                .thenApply(result -> result.flatMap(user -> Result.ok(new Inputs.Fine())));
+                .thenApply(result -> result.flatMap(user -> Result.ok(new Inputs.Success())));
     }
 
     /** Sends a test notification to the caller's browsers. */
-    public CompletableFuture<Result<Inputs.Fine>> test(Call call, UserId user) {
+    public CompletableFuture<Result<Inputs.Success>> test(Call call, UserId user) {
         return Inputs.check(requireOwn(call, user), requireEnabled(), checkTestRate(user))
-                .then(fine -> user(call, user))
+                .then(valid -> user(call, user))
                 .thenCompose(result -> result.then(reader -> {
                     tests.spend(user);
                     return sender.orElseThrow().test(reader);
@@ -86,7 +86,7 @@ public final class PushSubscriptions {
     }
 
     private Optional<Failure> requireEnabled() {
-        return sender.isPresent() ? Optional.empty() : Optional.of(new Failure.SwitchedOff(Failure.Way.NOTIFICATIONS));
+        return sender.isPresent() ? Optional.empty() : Optional.of(new Failure.SwitchedOff(Failure.Feature.NOTIFICATIONS));
     }
 
     private Optional<Failure> checkTestRate(UserId user) {

@@ -54,11 +54,11 @@ public final class NoticeList {
     public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user, int max) {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 // Return no notices for an erased account, because their reasons may identify the person.
-                .then(fine -> gateway.read(
+                .then(valid -> gateway.read(
                         call,
                         state -> Optional.of(gateway.appliedIndex())
                                 .filter(any -> !state.accounts().orErased(user).isErased())))
-                .thenCompose(result -> result.then(applied -> gateway.aside(() -> new Result.Ok<>(
+                .thenCompose(result -> result.then(applied -> gateway.runAsync(() -> new Result.Ok<>(
                         applied.stream()
                                 .flatMap(index -> newest(user, index, max).stream())
                                 .filter(notice -> !namesRemovedHost(notice))

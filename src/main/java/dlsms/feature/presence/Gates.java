@@ -79,7 +79,7 @@ public final class Gates {
                 .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
                         .flatMap(found -> Inputs.check(
                                         Inputs.required(TextRule.CARD, report.card()), ahead(found, report))
-                                .map(fine -> found))
+                                .map(valid -> found))
                         .then(found -> found.user()
                                 .map(user -> pass(call, found, user, report))
                                 .orElseGet(() -> done(Effect.CARD_UNKNOWN))));
@@ -119,7 +119,7 @@ public final class Gates {
         if (!newest.stream().allMatch(passage::isNewerThan)) {
             return done(Effect.OUTDATED);
         }
-        return gateway.aside(() -> Proofs.recent(gateway, user.id(), found.live(), report.time()).stream()
+        return gateway.runAsync(() -> Proofs.recent(gateway, user.id(), found.live(), report.time()).stream()
                         .filter(each -> found.seats().seat(each.seat()).stream()
                                 .anyMatch(there -> found.gate().place().has(there.seat())))
                         .map(Reservation::id)

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Waives the check-in code in areas whose screens are off, so that nobody loses a seat because of a broken screen. Acts
- * only on the leader. Confined to the thread that calls {@link #look}.
+ * only on the leader. Confined to the thread that calls {@link #checkScreens}.
  */
 public final class ScreenWatch {
 
@@ -47,7 +47,7 @@ public final class ScreenWatch {
     private record Areas(Set<Scope> withCode, Set<Scope> suspended) {}
 
     /** Acts on the result of the previous read of the state, and starts the next read when due. Never blocks. */
-    public void look() {
+    public void checkScreens() {
         PresenceWatch presence = gateway.machine().presence();
         Instant now = gateway.now();
         if (!gateway.node().leads() || !presence.isNeeded() && presence.suspendedAreas() == 0) {

@@ -124,7 +124,7 @@ public final class Screens {
         }
         if (wasOff || !isKnown) {
             Call noting = Call.bySystem("", NOTED_EVERY).by(Gates.actor(screen));
-            gateway.aside(() -> gateway.propose(noting, new PresenceCommand.SeeScreen(place), SeatAnswer::outcome));
+            gateway.runAsync(() -> gateway.propose(noting, new PresenceCommand.SeeScreen(place), SeatAnswer::outcome));
         }
     }
 
@@ -145,7 +145,7 @@ public final class Screens {
         return Proofs.valid(codes.checkTicket(ticket, call.from(), gateway.now()))
                 .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
                         .thenCompose(read ->
-                                read.then(live -> gateway.aside(() -> Proofs.recent(gateway, user, live, scan.time()))
+                                read.then(live -> gateway.runAsync(() -> Proofs.recent(gateway, user, live, scan.time()))
                                         .thenCompose(recent -> arrive(call, scan, recent)))))
                 .thenCompose(there -> gateway.readAfter(
                         call,

@@ -19,10 +19,10 @@ final class DataCategoryMessages {
     private static final String WITH_ACCOUNT = "as long as the account";
 
     private final Installation.Servers servers;
-    private final Holdings held;
+    private final PersonalDataInventory held;
     private final List<DataCategory> all = new ArrayList<>();
 
-    DataCategoryMessages(Installation.Servers servers, Holdings held) {
+    DataCategoryMessages(Installation.Servers servers, PersonalDataInventory held) {
         this.servers = servers;
         this.held = held;
     }
@@ -88,7 +88,7 @@ final class DataCategoryMessages {
         };
     }
 
-    private static String accountsKept(Keeping keeping) {
+    private static String accountsKept(RetentionPeriods keeping) {
         return keeping.unusedMonths() == 0
                 ? "until staff erase or end the account"
                 : "until the account has not been used for " + count(keeping.unusedMonths(), "month")
@@ -116,7 +116,7 @@ final class DataCategoryMessages {
                 "until the entry is removed or replaced" + orOld("the wait is over"));
     }
 
-    private static String reservationsKept(Keeping keeping) {
+    private static String reservationsKept(RetentionPeriods keeping) {
         int names = keeping.namesDays();
         int retention = keeping.retentionDays();
         if (names > 0 && (retention == 0 || names <= retention)) {

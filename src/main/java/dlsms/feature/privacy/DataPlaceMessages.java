@@ -14,9 +14,9 @@ final class DataPlaceMessages {
 
     private final Installation installation;
     private final Installation.Servers servers;
-    private final Holdings held;
+    private final PersonalDataInventory held;
 
-    DataPlaceMessages(Installation installation, Holdings held) {
+    DataPlaceMessages(Installation installation, PersonalDataInventory held) {
         this.installation = installation;
         this.servers = installation.servers();
         this.held = held;

@@ -51,7 +51,7 @@ final class PersonalDataMessages {
         return data.build();
     }
 
-    static KeepingPeriods keeping(Keeping keeping) {
+    static KeepingPeriods keeping(RetentionPeriods keeping) {
         return KeepingPeriods.newBuilder()
                 .setRetentionDays(keeping.retentionDays())
                 .setKeepNamesDays(keeping.namesDays())

@@ -37,7 +37,7 @@ public final class PersonalFiles {
 
     public CompletableFuture<Result<File>> of(Call call, UserId user) {
         Semaphore permits = call.actor().staff() ? forStaff : forPeople;
-        return StoredData.permitted(call, user).then(fine -> {
+        return StoredData.permitted(call, user).then(valid -> {
             if (!permits.tryAcquire()) {
                 return CompletableFuture.completedFuture(
                         Result.failed(new Failure.Busy("personalFilesMax", RETRY_MILLIS)));

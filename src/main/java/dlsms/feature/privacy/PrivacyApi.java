@@ -37,7 +37,7 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
                 to,
                 incoming -> accounts.resolve(incoming.read(), request.getUser())
                         .thenCompose(result -> result.then(user -> files.of(incoming.read(), user)))
-                        .thenCompose(result -> aside(result, file -> PersonalDataMessages.of(file, gateway.now()))),
+                        .thenCompose(result -> buildAsync(result, file -> PersonalDataMessages.of(file, gateway.now()))),
                 data -> data);
     }
 
@@ -45,14 +45,14 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
     public void getPrivacyRecord(GetPrivacyRecordRequest request, StreamObserver<PrivacyRecord> to) {
         Replies.send(
                 to,
-                incoming -> Holdings.read(gateway, incoming.read())
+                incoming -> PersonalDataInventory.read(gateway, incoming.read())
                         .thenCompose(result ->
-                                aside(result, held -> new PrivacyRecordMessages(installation, held).at(gateway.now()))),
+                                buildAsync(result, held -> new PrivacyRecordMessages(installation, held).at(gateway.now()))),
                 record -> record);
     }
 
     /** Builds a response on another thread, because that takes too long for the I/O thread. */
-    private <T, R> CompletableFuture<Result<R>> aside(Result<T> result, Function<T, R> message) {
-        return gateway.aside(() -> result.map(message));
+    private <T, R> CompletableFuture<Result<R>> buildAsync(Result<T> result, Function<T, R> message) {
+        return gateway.runAsync(() -> result.map(message));
     }
 }

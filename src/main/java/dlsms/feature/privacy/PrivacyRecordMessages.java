@@ -13,9 +13,9 @@ import java.util.List;
 final class PrivacyRecordMessages {
 
     private final Installation installation;
-    private final Holdings held;
+    private final PersonalDataInventory held;
 
-    PrivacyRecordMessages(Installation installation, Holdings held) {
+    PrivacyRecordMessages(Installation installation, PersonalDataInventory held) {
         this.installation = installation;
         this.held = held;
     }

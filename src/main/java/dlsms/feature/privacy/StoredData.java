@@ -70,7 +70,7 @@ public final class StoredData {
             List<QueuedMessage> messages,
             List<Announcement> announcements,
             Lending lending,
-            Keeping keeping) {}
+            RetentionPeriods keeping) {}
 
     /**
      * A person's loans and applications, newest first.
@@ -90,7 +90,7 @@ public final class StoredData {
     private record Searched(List<Reservation> own, List<Reservation> invitations, boolean hasSeenAll) {}
 
     /** Checks that the caller may read the user's data. Branch staff may not, because the data covers all branches. */
-    public static Result<Inputs.Fine> permitted(Call call, UserId user) {
+    public static Result<Inputs.Success> permitted(Call call, UserId user) {
         return call.actor().mayActFor(user)
                 ? Inputs.check()
                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
@@ -103,9 +103,9 @@ public final class StoredData {
 
     public CompletableFuture<Result<Found>> of(Call call, UserId user) {
         return permitted(call, user)
-                .then(fine -> gateway.read(call, state -> live(state, user)))
+                .then(valid -> gateway.read(call, state -> live(state, user)))
                 .thenCompose(read -> read.flatMap(live -> Result.of(live, Refusal.ACCOUNT_UNKNOWN))
-                        .then(live -> gateway.aside(() -> search(user, live, searchedMax(call)))
+                        .then(live -> gateway.runAsync(() -> search(user, live, searchedMax(call)))
                                 .thenCompose(searched -> complete(call.here(read.index()), user, searched))));
     }
 
@@ -157,7 +157,7 @@ public final class StoredData {
                         .filter(step -> step.people().contains(user.id()))
                         .toList(),
                 lending,
-                Keeping.of(state));
+                RetentionPeriods.of(state));
     }
 
     private Lending lending(SeatState state, Call call, UserId user) {

@@ -114,7 +114,7 @@ public final class Reports {
         History history = gateway.machine().history();
         return gateway.read(call, state -> ReportInput.of(state, branch, history.version(), now))
                 .thenCompose(result -> result.flatMap(moment -> moment.period(days, now))
-                        .then(period -> gateway.aside(() -> report(period, now))
+                        .then(period -> gateway.runAsync(() -> report(period, now))
                                 .thenCompose(report -> repeats > 0
                                                 && history.version()
                                                         != period.moment().version()

@@ -51,7 +51,7 @@ public final class PersonalCalendars {
     /** Returns the address of a user's calendar feed. */
     public CompletableFuture<Result<String>> address(Call call, UserId id) {
         return Inputs.check(Inputs.mayAskFor(call, id))
-                .then(fine -> gateway.read(call, state -> state.user(id)))
+                .then(valid -> gateway.read(call, state -> state.user(id)))
                 .thenApply(result -> result.flatMap(PersonalCalendars::known)
                         .map(user -> addresses().of(user)));
     }

@@ -46,10 +46,10 @@ public final class ReservationList {
     public CompletableFuture<Result<List<Reservations.Detail>>> newest(
             Call call, String status, int limit, int offset) {
         return Inputs.check(range(limit, offset))
-                .flatMap(fine -> Reservations.status(status))
+                .flatMap(valid -> Reservations.status(status))
                 .then(statuses -> gateway.read(call, ListInput::of)
                         .thenCompose(result ->
-                                result.then(moment -> gateway.aside(() -> newest(moment, statuses, offset + limit))
+                                result.then(moment -> gateway.runAsync(() -> newest(moment, statuses, offset + limit))
                                         .thenCompose(found -> detailed(call.here(result.index()), found, offset)))));
     }
 
@@ -70,7 +70,7 @@ public final class ReservationList {
                                 .map(branch -> new BranchInput(branch, ListInput.of(state))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)))
                 .thenCompose(result ->
-                        result.then(there -> gateway.aside(() -> ofBranch(there.moment(), there.branch(), wanted))
+                        result.then(there -> gateway.runAsync(() -> ofBranch(there.moment(), there.branch(), wanted))
                                 .thenCompose(found -> detailed(call.here(result.index()), found, 0))));
     }
 

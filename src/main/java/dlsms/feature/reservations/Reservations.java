@@ -71,7 +71,7 @@ public final class Reservations {
     public CompletableFuture<Result<Reservation>> reserve(
             Call call, UserId user, SeatId seat, String start, String end) {
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .flatMap(fine -> Inputs.slot(start, end))
+                .flatMap(valid -> Inputs.slot(start, end))
                 .then(slot -> {
                     // Below level 2, late reservations are always allowed and the flag does not exist.
                     boolean late = slot.start().isBefore(gateway.now())
@@ -86,7 +86,7 @@ public final class Reservations {
 
     public CompletableFuture<Result<Reservation>> reserve(Call call, SeatCommand.Reserve command) {
         return Inputs.check(Inputs.mayAskFor(call, command.user()))
-                .then(fine -> gateway.propose(call, command, Outcome.Reserved.class, Outcome.Reserved::reservation));
+                .then(valid -> gateway.propose(call, command, Outcome.Reserved.class, Outcome.Reserved::reservation));
     }
 
     /** Validates a reservation without making it. The returned reservation has the number 0. */
@@ -125,7 +125,7 @@ public final class Reservations {
     public CompletableFuture<Result<Reservation>> sitDown(
             Call call, UserId user, SeatId seat, Instant end, String code) {
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> proofs.of(call, code, state -> Proofs.Target.of(state, seat, user, gateway.now())))
+                .then(valid -> proofs.of(call, code, state -> Proofs.Target.of(state, seat, user, gateway.now())))
                 .thenCompose(result -> result.then(proof -> gateway.propose(
                         call,
                         new SeatCommand.SitDown(user, seat, end, proof),
@@ -234,14 +234,14 @@ public final class Reservations {
      */
     public CompletableFuture<Result<List<Detail>>> ofUser(Call call, UserId user, String status, boolean upcomingOnly) {
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .flatMap(fine -> status(status))
+                .flatMap(valid -> status(status))
                 .then(wanted -> ofUser(call, user, new Wanted(wanted, upcomingOnly), BY_START.reversed()));
     }
 
     /** Returns a user's reservations in the order of {@link AgendaPlace} at {@code now}. */
     public CompletableFuture<Result<List<Detail>>> agenda(Call call, UserId user, Wanted wanted, Instant now) {
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> ofUser(call, user, wanted, Comparator.comparing(each -> AgendaPlace.of(each, now))));
+                .then(valid -> ofUser(call, user, wanted, Comparator.comparing(each -> AgendaPlace.of(each, now))));
     }
 
     /**
@@ -280,12 +280,12 @@ public final class Reservations {
     }
 
     private CompletableFuture<Result<Optional<Detail>>> past(Call call, ReservationId id) {
-        return gateway.aside(() -> gateway.machine().past(id))
+        return gateway.runAsync(() -> gateway.machine().past(id))
                 .thenCompose(found -> gateway.read(call, state -> found.map(past -> detail(state, past))));
     }
 
     private CompletableFuture<List<Reservation>> withPast(UserId user, Held held) {
-        return gateway.aside(() -> held.with(gateway.machine().pastOf(user, PAST_SHOWN_MAX)));
+        return gateway.runAsync(() -> held.with(gateway.machine().pastOf(user, PAST_SHOWN_MAX)));
     }
 
     /**
@@ -343,7 +343,7 @@ public final class Reservations {
         if (found.isEmpty()) {
             return Result.failed(new Failure.Rejected(Refusal.RESERVATION_UNKNOWN.rejected()));
         }
-        return Inputs.check(Inputs.mayAskFor(call, found.get().user().id())).map(fine -> found.get());
+        return Inputs.check(Inputs.mayAskFor(call, found.get().user().id())).map(valid -> found.get());
     }
 
     /** @param text the name of a status; empty for any status */

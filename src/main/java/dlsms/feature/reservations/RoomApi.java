@@ -58,7 +58,7 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         Replies.send(
                 to,
                 incoming -> Convert.given(request.hasAccept(), "accept")
-                        .then(fine -> accounts.resolve(incoming.read(), request.getUser()))
+                        .then(valid -> accounts.resolve(incoming.read(), request.getUser()))
                         .thenCompose(result -> result.then(guest -> rooms.answer(
                                         incoming.call(""), id, guest, request.getAccept())
                                 .thenCompose(written -> reservations.detailed(incoming.read(), written))
@@ -83,7 +83,7 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         Replies.send(
                 to,
                 incoming -> Convert.given(request.hasApprove(), "approve")
-                        .then(fine ->
+                        .then(valid ->
                                 rooms.decide(incoming.call("").because(request.getReason()), id, request.getApprove()))
                         .thenCompose(written -> reservations.detailed(incoming.read(), written)),
                 ReservationMessages::of);

@@ -61,7 +61,7 @@ public final class Rooms {
                 .filter(each -> !each.isEmpty())
                 .toList();
         return Inputs.check(validate(people, typed))
-                .then(fine -> typed.isEmpty()
+                .then(valid -> typed.isEmpty()
                         ? CompletableFuture.completedFuture(Result.ok(new PartyWish(people, List.of())))
                         : guests(call, host, typed).thenApply(result -> result.map(all -> new PartyWish(people, all))));
     }
@@ -108,7 +108,7 @@ public final class Rooms {
         return gateway.read(call, state -> state.reservation(id).map(Reservation::user))
                 .thenCompose(read -> read.flatMap(
                                 host -> Inputs.check(host.flatMap(each -> Inputs.mayAskFor(call, each)))
-                                        .map(fine -> host.orElse(call.actor().user())))
+                                        .map(valid -> host.orElse(call.actor().user())))
                         .then(host -> wish(call, host, people, named)))
                 .thenCompose(result -> result.then(
                         wish -> gateway.change(call, new PartyCommand.ChangeParty(id, wish), Reservation.class)));
@@ -117,7 +117,7 @@ public final class Rooms {
     /** Returns the open reservations to which a user is invited, ordered by start. */
     public CompletableFuture<Result<List<Reservations.Detail>>> invitations(Call call, UserId guest) {
         return Inputs.check(Inputs.mayAskFor(call, guest))
-                .then(fine -> gateway.read(
+                .then(valid -> gateway.read(
                         call,
                         state -> state.parties().invitationsOf(guest).stream()
                                 .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))

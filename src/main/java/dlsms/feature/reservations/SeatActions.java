@@ -74,7 +74,7 @@ public final class SeatActions {
     public CompletableFuture<Result<Actions>> at(Call call, UserId user, SeatId seat) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.read(call, state -> evaluate(state, call.from(), user, seat, now)))
+                .then(valid -> gateway.read(call, state -> evaluate(state, call.from(), user, seat, now)))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 

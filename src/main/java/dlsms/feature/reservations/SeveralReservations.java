@@ -37,7 +37,7 @@ public final class SeveralReservations {
                         Inputs.mayAskFor(call, user),
                         validate(wanted, weeks),
                         tooManyInvitations(wanted.size() * (long) weeks, party))
-                .then(fine -> gateway.read(call, state -> weekly(state, wanted, weeks)))
+                .then(valid -> gateway.read(call, state -> weekly(state, wanted, weeks)))
                 .thenCompose(result -> result.then(all -> gateway.propose(
                         call,
                         new SeatCommand.ReserveSeveral(user, all, party),

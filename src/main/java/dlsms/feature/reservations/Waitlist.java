@@ -62,13 +62,13 @@ public final class Waitlist {
                         Inputs.text(TextRule.BRANCH, wish.branch()),
                         Inputs.text(TextRule.AREA, wish.area()),
                         seatOrBranch(wish))
-                .flatMap(fine -> command(user, wish))
+                .flatMap(valid -> command(user, wish))
                 .then(command ->
                         gateway.propose(call, command, Outcome.WaitlistJoined.class, Outcome.WaitlistJoined::entry));
     }
 
     /** Checks that the branch exists and the time has not passed. The original system's API skips this check. */
-    public CompletableFuture<Result<Inputs.Fine>> possible(Call call, Wish wish) {
+    public CompletableFuture<Result<Inputs.Success>> possible(Call call, Wish wish) {
         return gateway.read(
                         call, state -> wish.branch().isEmpty() || state.places().hasBranch(wish.branch()))
                 .thenApply(result -> result.flatMap(known -> known
@@ -77,12 +77,12 @@ public final class Waitlist {
     }
 
     /** Checks that the desired time has not passed. If the wish has an end time, the rules check that instead. */
-    private Result<Inputs.Fine> requireNotOver(Wish wish, Optional<Instant> moment) {
+    private Result<Inputs.Success> requireNotOver(Wish wish, Optional<Instant> moment) {
         boolean isOver = wish.endTime().isEmpty()
                 && moment.filter(gateway.now()::isAfter).isPresent();
         return isOver
                 ? Result.failed(new Failure.Rejected(Refusal.ALREADY_OVER.rejected()))
-                : Result.ok(new Inputs.Fine());
+                : Result.ok(new Inputs.Success());
     }
 
     /**
@@ -133,7 +133,7 @@ public final class Waitlist {
     /** Returns a user's entries with their queue positions, newest first, including those already notified. */
     public CompletableFuture<Result<List<Waiting>>> placesOf(Call call, UserId user) {
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.read(
+                .then(valid -> gateway.read(
                         call,
                         state -> state.waitlistOf(user).stream()
                                 .sorted(NEWEST_FIRST)
@@ -144,7 +144,7 @@ public final class Waitlist {
     /** Returns a user's entries, newest first, including those already notified. */
     public CompletableFuture<Result<List<WaitlistEntry>>> ofUser(Call call, UserId user) {
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.read(
+                .then(valid -> gateway.read(
                         call,
                         state -> state.waitlistOf(user).stream()
                                 .sorted(NEWEST_FIRST)
@@ -164,7 +164,7 @@ public final class Waitlist {
      */
     public CompletableFuture<Result<Optional<Told>>> tell(Call call, SeatId seat, String message) {
         return Inputs.check(Inputs.text(TextRule.MESSAGE, message))
-                .then(fine ->
+                .then(valid ->
                         gateway.propose(call, new SeatCommand.Notify(seat, message), Outcome.class, Waitlist::told));
     }
 

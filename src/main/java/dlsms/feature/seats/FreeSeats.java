@@ -52,7 +52,7 @@ public final class FreeSeats {
                                     state.timetable(),
                                     state.calendars(),
                                     state.places().details()))
-                    .thenCompose(result -> gateway.aside(() -> result.map(moment -> count(moment, now))));
+                    .thenCompose(result -> gateway.runAsync(() -> result.map(moment -> count(moment, now))));
             latest = Optional.of(new Count(new Slot(now, now.plus(CACHE_TTL)), counted));
         }
         return latest.orElseThrow().branches();

@@ -218,7 +218,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private static Result<Seats.Filter> filter(ListSeatsRequest request) {
         List<String> features = request.getFeaturesList();
         return features(features)
-                .map(fine -> new Seats.Filter(
+                .map(valid -> new Seats.Filter(
                         request.getBranch().equals(ALL_BRANCHES) ? "" : request.getBranch(),
                         request.getArea(),
                         wanted(features, SeatMessages.POWER),
@@ -283,7 +283,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         Replies.send(
                 to,
                 incoming -> features(features)
-                        .then(fine -> seats.add(incoming.call(""), command, ChangeMessages.details(request))),
+                        .then(valid -> seats.add(incoming.call(""), command, ChangeMessages.details(request))),
                 SeatMessages::seat);
     }
 

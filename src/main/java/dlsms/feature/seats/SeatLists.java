@@ -107,7 +107,7 @@ final class SeatLists {
             return CompletableFuture.completedFuture(query.answer(moment.seats(), moment.views(), moment.version()));
         }
         pauses.computeIfAbsent(asked, this::pause);
-        return gateway.aside(() -> query.answer(moment.seats(), moment.views(), moment.version()));
+        return gateway.runAsync(() -> query.answer(moment.seats(), moment.views(), moment.version()));
     }
 
     private Pause pause(SeatQuery asked) {

@@ -80,7 +80,7 @@ public final class BookingSettings {
                         terms.days()
                                 .filter(days -> days.last().isBefore(days.first()))
                                 .map(days -> Inputs.bad("last_day", "last_day must not lie before first_day")))
-                .flatMap(fine -> Result.each(
+                .flatMap(valid -> Result.each(
                         List.copyOf(terms.texts().keySet()),
                         rule -> clean(rule, terms.texts().get(rule))
                                 .map(text -> texts.computeIfAbsent(rule, any -> text))))
@@ -95,7 +95,7 @@ public final class BookingSettings {
         String most = form == RuleText.PRESENCE ? "" : ", with at most " + RuleText.ITEMS_MAX + " items";
         return form.clean(typed)
                 .map(text -> Inputs.check(form == RuleText.NETWORKS ? wrongNetwork(text) : Optional.empty())
-                        .map(fine -> text))
+                        .map(valid -> text))
                 .orElseGet(() ->
                         Result.failed(Inputs.bad(rule.field(), rule.field() + " must be " + form.expected() + most)));
     }

@@ -66,9 +66,9 @@ public final class Holidays {
     /** Returns the possible holidays in a calendar file, without changing anything. */
     public CompletableFuture<Result<Found>> find(Call call, Scope scope, byte[] calendar) {
         return Inputs.check(Inputs.place(scope))
-                .then(fine -> gateway.read(call, state -> here(state, scope))
+                .then(valid -> gateway.read(call, state -> here(state, scope))
                         .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN))
-                                .then(here -> gateway.aside(() -> read(here, calendar)))));
+                                .then(here -> gateway.runAsync(() -> read(here, calendar)))));
     }
 
     /** @param opened the special days for which staff have set opening hours */

@@ -79,7 +79,7 @@ public final class OpeningSettings {
         return Inputs.check(
                         unknownZone(usual.zone(), table),
                         tooMany("week", usual.week().values()))
-                .then(fine -> set(
+                .then(valid -> set(
                         call,
                         new SeatCommand.SetOpeningHours(
                                 scope,
@@ -128,7 +128,7 @@ public final class OpeningSettings {
                         special.values().stream()
                                 .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
                                 .findFirst())
-                .then(fine -> gateway.change(call, command, OpeningHours.class));
+                .then(valid -> gateway.change(call, command, OpeningHours.class));
     }
 
     private static Optional<Failure> tooMany(String field, java.util.Collection<List<OpenSpan>> days) {

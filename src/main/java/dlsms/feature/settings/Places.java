@@ -66,7 +66,7 @@ public final class Places {
                         change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
                         validate(change.library()))
-                .then(fine -> gateway.change(call, new SeatCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
+                .then(valid -> gateway.change(call, new SeatCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
     }
 
     private static Optional<Failure> validate(Map<LibraryDetail, String> library) {
@@ -106,6 +106,6 @@ public final class Places {
                         change.floor().flatMap(text -> Inputs.text(TextRule.FLOOR, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
                         change.plan().flatMap(Places::validate))
-                .then(fine -> gateway.change(call, new SeatCommand.ChangePlace(scope, change), PlaceDetails.class));
+                .then(valid -> gateway.change(call, new SeatCommand.ChangePlace(scope, change), PlaceDetails.class));
     }
 }

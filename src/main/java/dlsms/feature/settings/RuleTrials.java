@@ -78,9 +78,9 @@ public final class RuleTrials {
     public CompletableFuture<Result<Trial>> run(Call call, List<SeatCommand.SetBookingRules> proposals, int days) {
         return Result.each(proposals, BookingSettings::checked)
                 .flatMap(checked ->
-                        Inputs.check(tooMany(checked), outOfRange(days)).map(fine -> checked))
+                        Inputs.check(tooMany(checked), outOfRange(days)).map(valid -> checked))
                 .then(checked -> gateway.read(call, TrialInput::of)
-                        .thenCompose(result -> result.then(moment -> gateway.aside(() -> run(moment, checked, days)))));
+                        .thenCompose(result -> result.then(moment -> gateway.runAsync(() -> run(moment, checked, days)))));
     }
 
     private static Optional<Failure> tooMany(List<SeatCommand.SetBookingRules> proposals) {

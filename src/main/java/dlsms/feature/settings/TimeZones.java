@@ -22,7 +22,7 @@ import java.util.Optional;
 /**
  * Builds tables of time zone offsets from this node's JDK, because the state machine has no time zone data of its own.
  * The leader renews the tables in use years before they end, or when it has newer data. Only one thread may call {@link
- * #look}.
+ * #renewIfDue}.
  */
 public final class TimeZones {
 
@@ -71,7 +71,7 @@ public final class TimeZones {
     }
 
     /** Renews outdated time zone tables, at most once an hour and only on the leader. Must be called periodically. */
-    public void look() {
+    public void renewIfDue() {
         if (!gateway.node().leads() || gateway.now().isBefore(next)) {
             return;
         }

@@ -31,20 +31,20 @@ public final class TokenKeyFingerprints {
     }
 
     /** Returns this node's fingerprints as the text to send to other nodes. */
-    public String told() {
+    public String encode() {
         return String.join(SEPARATOR, own());
     }
 
     /**
      * Records the fingerprints that another node has sent.
      *
-     * @param told the fingerprints as text, or empty to forget the node
+     * @param encoded the fingerprints as text, or empty to forget the node
      */
-    public void heard(String node, String told) {
-        if (told.isEmpty() || told.length() > TEXT_CHARS_MAX) {
+    public void recordPeer(String node, String encoded) {
+        if (encoded.isEmpty() || encoded.length() > TEXT_CHARS_MAX) {
             others.remove(node);
         } else {
-            others.put(node, Arrays.asList(told.split(SEPARATOR)));
+            others.put(node, Arrays.asList(encoded.split(SEPARATOR)));
         }
     }
 

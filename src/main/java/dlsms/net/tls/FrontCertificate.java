@@ -27,13 +27,13 @@ public final class FrontCertificate {
         this.file = file;
     }
 
-    /** Returns when the certificate expires, as of the last {@link #look}. Thread-safe. */
+    /** Returns when the certificate expires, as of the last {@link #reloadIfChanged}. Thread-safe. */
     public Optional<Instant> end() {
         return end;
     }
 
     /** Reads the file again if it has changed. Called periodically by one thread. */
-    public void look(Instant now) {
+    public void reloadIfChanged(Instant now) {
         String state = TlsFolder.state(file);
         if (!state.equals(seen)) {
             seen = state;

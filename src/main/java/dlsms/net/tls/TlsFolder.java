@@ -85,7 +85,7 @@ public final class TlsFolder {
     }
 
     /** Reads the files again if they have changed. Called periodically by one thread. */
-    public void look(Instant now) {
+    public void reloadIfChanged(Instant now) {
         List<String> state = state();
         if (!state.equals(seen)) {
             seen = state;

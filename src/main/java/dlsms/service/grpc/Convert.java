@@ -63,7 +63,7 @@ public final class Convert {
     }
 
     /** Checks that a boolean field is set, so that an omitted field is not taken as false. */
-    public static Result<Inputs.Fine> given(boolean isGiven, String field) {
+    public static Result<Inputs.Success> given(boolean isGiven, String field) {
         return isGiven ? Inputs.check() : badValue(field, field + " must be true or false");
     }
 

@@ -47,7 +47,7 @@ class AdmissionTest {
             each.run();
             most = Math.max(most, waiting.size());
             if (i % Rig.TICK.toMillis() == 0) {
-                admission.look();
+                admission.adjustIfDue();
             }
         }
     }

@@ -31,14 +31,14 @@ class AwakeTimeTest {
     private void passWithLooks(Duration time) {
         for (long looks = time.dividedBy(AwakeTime.LOOK_EVERY); looks > 0; looks--) {
             clock.pass(AwakeTime.LOOK_EVERY);
-            awake.look();
+            awake.sample();
         }
     }
 
     @Test
     void awakeTimeEqualsClockTimeWithoutPauses() {
         long before = awake.nanos();
-        awake.look();
+        awake.sample();
         passWithLooks(SECONDS);
 
         assertThat(awake.nanos() - before).isEqualTo(SECONDS.toNanos());
@@ -46,11 +46,11 @@ class AwakeTimeTest {
 
     @Test
     void processPauseIsNotCounted() {
-        awake.look();
+        awake.sample();
         long before = awake.nanos();
         clock.pass(SECONDS);
         assertThat(awake.nanos() - before).isEqualTo(AwakeTime.COUNTED_MAX.toNanos());
-        awake.look();
+        awake.sample();
         passWithLooks(SECONDS);
 
         assertThat(awake.nanos() - before)
@@ -59,7 +59,7 @@ class AwakeTimeTest {
 
     @Test
     void processPauseDuringAWriteDoesNotMarkTheDiskSick() {
-        awake.look();
+        awake.sample();
         disk.timed(() -> clock.pass(SECONDS));
 
         assertThat(disk.news()).isEmpty();
@@ -68,7 +68,7 @@ class AwakeTimeTest {
 
     @Test
     void hangingWriteMarksTheDiskSick() {
-        awake.look();
+        awake.sample();
         disk.timed(() -> passWithLooks(SECONDS));
 
         assertThat(disk.news()).isPresent();

@@ -25,7 +25,7 @@ class ClusterClockTest {
         rig.elected();
         assertThat(stampAhead()).isEqualTo(HOUR);
         assertThat(rig.node.view().clock().offMicros()).isEqualTo(-HOUR.toNanos() / 1_000);
-        assertThat(rig.node.clockTold()).isEqualTo(new Peers.ClockTold(rig.clock.wallMicros(), true));
+        assertThat(rig.node.clockReport()).isEqualTo(new Peers.ClockReport(rig.clock.wallMicros(), true));
     }
 
     @Test

@@ -250,11 +250,11 @@ final class Rig {
         }
 
         @Override
-        public CompletableFuture<Optional<ClockTold>> readClock(NodeId peer) {
+        public CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
             return clocksUnheard
                     ? new CompletableFuture<>()
                     : CompletableFuture.completedFuture(Optional.ofNullable(clocksAhead.get(peer))
-                            .map(ahead -> new ClockTold(clock.wallMicros() + ahead.toNanos() / 1_000, othersAgree)));
+                            .map(ahead -> new ClockReport(clock.wallMicros() + ahead.toNanos() / 1_000, othersAgree)));
         }
 
         @Override

@@ -146,7 +146,7 @@ class MemberDiscoveryTest {
             links.start(PeerEvents.UNHEARD);
             var told = await().ignoreExceptions()
                     .until(() -> links.readClock(id(1)).get(1, TimeUnit.SECONDS), clock -> true);
-            assertThat(told.map(Peers.ClockTold::agrees)).contains(false);
+            assertThat(told.map(Peers.ClockReport::agrees)).contains(false);
             assertThat(told.orElseThrow().wallMicros())
                     .isBetween(before, Clock.system().wallMicros());
         }

@@ -90,7 +90,7 @@ class DirectoryLogInTest {
     /** The allocation form uses this flag to decide whether accounts can be confirmed. */
     @Test
     void signInMethodsIncludeTheDirectory(@TempDir Path folder) throws Exception {
-        try (var node = WebNode.of(folder, 0, logIns.ways())) {
+        try (var node = WebNode.of(folder, 0, logIns.signInMethods())) {
             assertThat(node.send(node.request("/v1/sessions:ways")).body())
                     .contains("\"directory\":true", "\"university\":false");
         }

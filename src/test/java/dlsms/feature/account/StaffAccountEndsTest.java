@@ -80,7 +80,7 @@ class StaffAccountEndsTest {
     /** Runs account upkeep, as a node does once a second, until the expected number of accounts are about to end. */
     private static void awaitEnding(int expected) {
         await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(3)).until(() -> {
-            upkeep.look();
+            upkeep.startTasks();
             return node.one
                                     .gateway
                                     .read(BY_SYSTEM, state -> state.accounts().ending())

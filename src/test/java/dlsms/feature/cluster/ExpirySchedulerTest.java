@@ -68,7 +68,7 @@ class ExpirySchedulerTest {
     @Test
     void confirmedLeaderExpiresOverdueReservations() {
         createOverdueReservation();
-        sweeper.look();
+        sweeper.expireIfDue();
         await().until(() -> {
             confirm();
             return machine.state()
@@ -83,7 +83,7 @@ class ExpirySchedulerTest {
     void unconfirmedLeaderProposesNothing() {
         createOverdueReservation();
         long last = node.status().last().index();
-        sweeper.look();
+        sweeper.expireIfDue();
         for (int i = 0; i < 5; i++) {
             node.advance();
         }

@@ -60,14 +60,14 @@ class LevelRaiserTest {
     /** Polls often enough for a raise to happen. Any raise would be in the log before the last probe. */
     private void pollFourTimes() {
         for (int look = 0; look < 4; look++) {
-            raiser.look();
+            raiser.raiseIfPossible();
             operation("probe");
         }
     }
 
     private void awaitNewest() {
         await().until(() -> {
-            raiser.look();
+            raiser.raiseIfPossible();
             return level() == Level.NEWEST;
         });
     }

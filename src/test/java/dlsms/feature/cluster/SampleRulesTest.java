@@ -62,13 +62,13 @@ class SampleRulesTest {
     @Test
     void sampleRulesAreSetOnceTheSampleDataExists() {
         var rules = new SampleRules(node.gateway);
-        rules.look();
+        rules.proposeMissing();
         boolean none = read(state -> state.rules().all().isEmpty());
         assertThat(none).isTrue();
 
         does(new SeatCommand.Register(SampleData.FIRST_STUDENT_ID, "Alice", "hash", Role.STUDENT));
         await().until(() -> {
-            rules.look();
+            rules.proposeMissing();
             return read(state -> !state.rules().all().isEmpty()
                     && state.calendars().get(Scope.ALL).isPresent());
         });
@@ -85,7 +85,7 @@ class SampleRulesTest {
                 new TreeSet<>(),
                 false));
 
-        new TimeZones(node.gateway).look();
+        new TimeZones(node.gateway).renewIfDue();
         await().until(() -> !zone().equals(old));
         assertThat(zone())
                 .isEqualTo(TimeZones.table("europe/berlin", node.gateway.now()).orElseThrow());

@@ -53,7 +53,7 @@ class LoanBacklogTest {
 
     private static void assertCounts(LoanBacklog backlog, int numbers, int keys) {
         await().untilAsserted(() -> {
-            backlog.look();
+            backlog.countIfDue();
             assertThat(List.of(backlog.awaitingNumber(), backlog.overdueKeys())).containsExactly(numbers, keys);
         });
     }

@@ -71,9 +71,9 @@ class BounceReaderTest {
     }
 
     /** Polls the mailbox with a new reader, as a new leader would, so that no state carries over. */
-    private Duration look(String password) {
+    private Duration pollMailbox(String password) {
         try (var mailbox = mailbox(plain(), password)) {
-            return new BounceReader(node.gateway, mailbox, tokens, findings::add).look();
+            return new BounceReader(node.gateway, mailbox, tokens, findings::add).pollMailbox();
         }
     }
 
@@ -94,8 +94,8 @@ class BounceReaderTest {
     void bounceMarksTheAddressOnceAndOtherEmailsStayUnread() {
         deliver("From: ann@uni.example\nAuto-Submitted: auto-replied\nSubject: Out of office\n\nBack on Monday\n");
         deliver(report(tokens.of(ANN, ADDRESS), UNKNOWN));
-        look("secret");
-        look("secret");
+        pollMailbox("secret");
+        pollMailbox("secret");
         assertThat(findings).containsExactly(Finding.UNKNOWN_ADDRESS);
         assertThat(isMarked()).isTrue();
         assertThat(server.getReceivedMessages())
@@ -107,7 +107,7 @@ class BounceReaderTest {
     void fullMailboxAndDelayReportsDoNotMarkTheAddress() {
         deliver(report(tokens.of(ANN, ADDRESS), failed("5.2.2", "552 no room")));
         deliver(report(tokens.of(ANN, ADDRESS), "Action: delayed\nStatus: 4.4.1"));
-        look("secret");
+        pollMailbox("secret");
         assertThat(findings).containsExactly(Finding.OTHER_FAILURE, Finding.IGNORED);
         assertThat(isMarked()).isFalse();
     }
@@ -123,7 +123,7 @@ class BounceReaderTest {
                 new BounceTokens(() -> new byte[32], node.gateway::now).of(ANN, ADDRESS),
                 new BounceTokens(node.gateway::clusterSecret, () -> past).of(ANN, ADDRESS));
         wrong.forEach(token -> deliver(report(token, UNKNOWN)));
-        look("secret");
+        pollMailbox("secret");
         assertThat(findings).hasSameSizeAs(wrong).containsOnly(Finding.IGNORED);
         assertThat(isMarked()).isFalse();
     }
@@ -145,7 +145,7 @@ class BounceReaderTest {
 
     @Test
     void wrongMailboxSettingsProduceAHelpfulError() {
-        assertThat(look("wrong")).isEqualTo(MailFault.PASSWORD_PAUSE);
+        assertThat(pollMailbox("wrong")).isEqualTo(MailFault.PASSWORD_PAUSE);
         assertThat(mailbox(plain(), "wrong").test().orElseThrow()).contains("--mail-bounces-password-file");
         assertThat(mailbox(plain().replace("?tls=off", ""), "secret").test().orElseThrow())
                 .contains("STARTTLS required");

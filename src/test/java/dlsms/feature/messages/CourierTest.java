@@ -63,12 +63,12 @@ class CourierTest extends WithCourier {
         reserve(ANN, inHours(2));
         awaitLetters(PersonalNotice.Kind.RESERVED);
         await().untilAsserted(() -> {
-            courier.look();
+            courier.createAndSend();
             List<String> problems = read(
                     queue -> queue.all().stream().map(QueuedMessage::problem).toList());
             assertThat(problems).containsExactly("greylisted");
         });
-        courier.look();
+        courier.createAndSend();
         assertThat(mail.letters).hasSize(1);
         node.clock.forward(Duration.ofMinutes(6));
         awaitLetters(PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.RESERVED);
@@ -110,7 +110,7 @@ class CourierTest extends WithCourier {
     void newLeaderResendsAMessageWithTheSameId() {
         switchOn();
         reserve(ANN, inHours(2));
-        courier.look();
+        courier.createAndSend();
         await().until(() -> mail.letters.size() == 1);
         assertThat(waiting()).isEqualTo(1);
         courier.close();
@@ -168,7 +168,7 @@ class CourierTest extends WithCourier {
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(10))
                 .untilAsserted(() -> {
-                    courier.look();
+                    courier.createAndSend();
                     var found = queues.announced(Call.bySystem("", Dispatch.TIMEOUT))
                             .join();
                     assertThat(Dispatch.value(found).orElseThrow())
@@ -199,7 +199,7 @@ class CourierTest extends WithCourier {
 
     private void awaitPostponed(int messages, int attempts) {
         await().untilAsserted(() -> {
-            courier.look();
+            courier.createAndSend();
             List<QueuedMessage> all = read(queue -> List.copyOf(queue.all()));
             assertThat(all).hasSize(messages).allMatch(each -> each.attempts() == attempts);
         });
@@ -272,8 +272,8 @@ class CourierTest extends WithCourier {
         try (Courier other = courier()) {
             for (int hour = 2; hour < 7; hour++) {
                 reserve(ANN, inHours(hour));
-                var beside = CompletableFuture.runAsync(other::look);
-                courier.look();
+                var beside = CompletableFuture.runAsync(other::createAndSend);
+                courier.createAndSend();
                 beside.join();
             }
             awaitAllSent();

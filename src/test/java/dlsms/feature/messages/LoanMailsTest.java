@@ -89,7 +89,7 @@ class LoanMailsTest {
                 new MessageLinks(site, new ActionLinks(() -> new byte[32])),
                 (channel, delivery) -> {});
         courier = new Courier(node.one.gateway, node.one.personalNotices(), dispatch);
-        courier.look();
+        courier.createAndSend();
     }
 
     private WebhookSender startWebhook() throws IOException {
@@ -130,7 +130,7 @@ class LoanMailsTest {
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> {
-                    courier.look();
+                    courier.createAndSend();
                     return node.one.gateway.machine().messagesWaiting() == 0;
                 });
     }

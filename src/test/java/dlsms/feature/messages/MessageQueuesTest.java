@@ -69,7 +69,7 @@ class MessageQueuesTest {
                 (channel, delivery) -> {});
         courier = new Courier(node.gateway, node.personalNotices(), dispatch);
         queues = new MessageQueues(node.gateway, node.personalNotices(), Optional.of(sender));
-        courier.look(); // messages are created only for later events
+        courier.createAndSend(); // messages are created only for later events
     }
 
     @AfterEach
@@ -93,7 +93,7 @@ class MessageQueuesTest {
 
     private void awaitFailedAttempt() {
         await().until(() -> {
-            courier.look();
+            courier.createAndSend();
             return Dispatch.value(queues.waiting(CALL).join()).listed().stream()
                     .anyMatch(message -> message.attempts() == 1);
         });
@@ -101,7 +101,7 @@ class MessageQueuesTest {
 
     private void awaitIds(String... expected) {
         await().untilAsserted(() -> {
-            courier.look();
+            courier.createAndSend();
             assertThat(ids).containsExactly(expected);
         });
     }
@@ -112,7 +112,7 @@ class MessageQueuesTest {
         add("sms");
         reserve();
         await().until(() -> {
-            courier.look();
+            courier.createAndSend();
             return ids.size() == 1;
         });
         assertThat(Dispatch.value(queues.replay(CALL, "sms", before).join()))
@@ -126,7 +126,7 @@ class MessageQueuesTest {
         status = 410;
         reserve();
         await().untilAsserted(() -> {
-            courier.look();
+            courier.createAndSend();
             assertThat(Dispatch.value(queues.webhooks(CALL).join()))
                     .singleElement()
                     .satisfies(off -> assertThat(off.problem()).contains("410"));
@@ -148,14 +148,14 @@ class MessageQueuesTest {
         var command = new SeatCommand.Reserve(new UserId(4), new SeatId(6), new Slot(start, start.plusSeconds(3_600)));
         Dispatch.value(node.gateway.propose(CALL, command, answer -> true).join());
         await().until(() -> {
-            courier.look();
+            courier.createAndSend();
             return ids.size() == 2
                     && Dispatch.value(queues.waiting(CALL).join()).total() == 1;
         });
         status = 422;
         node.clock.forward(Duration.ofDays(3));
         await().until(() -> {
-            courier.look(); // the reservations are now no-shows, which creates more messages
+            courier.createAndSend(); // the reservations are now no-shows, which creates more messages
             return Dispatch.value(queues.waiting(CALL).join()).listed().stream()
                     .noneMatch(message -> message.id().equals(ids.getFirst()));
         });
@@ -180,7 +180,7 @@ class MessageQueuesTest {
         try (var log = new LogWatch()) {
             reserve();
             await().until(() -> {
-                courier.look();
+                courier.createAndSend();
                 return !ids.isEmpty();
             });
             assertThat(ids).singleElement().asString().endsWith("sms");

@@ -207,11 +207,11 @@ class PushSenderTest {
                 (user, notice) -> List.of(),
                 (channel, delivery) -> {});
         try (var courier = new Courier(node.gateway, node.personalNotices(), dispatch)) {
-            courier.look();
+            courier.createAndSend();
             Instant start = node.gateway.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(2));
             does(new SeatCommand.Reserve(ANN, SEAT, new Slot(start, start.plusSeconds(3_600))));
             await().untilAsserted(() -> {
-                courier.look();
+                courier.createAndSend();
                 assertThat(service.received)
                         .extracting(PushService.Received::path)
                         .containsExactlyInAnyOrder("/ann", "/tablet");

@@ -31,8 +31,8 @@ public final class SentNotifications implements NotificationSender {
     }
 
     @Override
-    public CompletableFuture<Result<Inputs.Fine>> test(User reader) {
+    public CompletableFuture<Result<Inputs.Success>> test(User reader) {
         reader.standing().subscriptions().forEach(each -> endpoints.add(each.endpoint()));
-        return CompletableFuture.completedFuture(Result.ok(new Inputs.Fine()));
+        return CompletableFuture.completedFuture(Result.ok(new Inputs.Success()));
     }
 }

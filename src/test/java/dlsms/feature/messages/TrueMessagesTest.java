@@ -113,7 +113,7 @@ class TrueMessagesTest extends WithCourier {
         reserve(ANN, inHours(2));
         node.clock.forward(Duration.ofDays(1));
         await().until(() -> {
-            courier.look();
+            courier.createAndSend();
             return read(MessageQueue::progress).isPresent();
         });
         await().until(() -> node.gateway.machine().nextDue().isEmpty());
@@ -129,12 +129,12 @@ class TrueMessagesTest extends WithCourier {
             int attempts = attempt;
             mail.failOnce(Duration.ofMinutes(2));
             await().until(() -> {
-                courier.look();
+                courier.createAndSend();
                 return read(queue -> queue.all().stream().anyMatch(each -> each.attempts() == attempts));
             });
             node.clock.forward(Duration.ofSeconds(121));
         }
-        courier.look();
+        courier.createAndSend();
         assertThat(mail.letters).as("none is tried while the server is away").hasSize(8);
         mail.staysAway = false;
         assertThat(kindsFor(ANN)).hasSize(9);

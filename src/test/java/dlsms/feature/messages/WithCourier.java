@@ -60,7 +60,7 @@ abstract class WithCourier {
 
     /** Enables messaging. Only later events create messages. */
     void switchOn() {
-        courier.look();
+        courier.createAndSend();
     }
 
     @AfterEach
@@ -101,7 +101,7 @@ abstract class WithCourier {
 
     void awaitLetters(PersonalNotice.Kind... kinds) {
         await().untilAsserted(() -> {
-            courier.look();
+            courier.createAndSend();
             assertThat(mail.letters)
                     .extracting(letter -> letter.notice().kind())
                     .containsExactly(kinds);
@@ -116,7 +116,7 @@ abstract class WithCourier {
 
     void awaitAllSent() {
         await().untilAsserted(() -> {
-            courier.look();
+            courier.createAndSend();
             assertThat(waiting()).isZero();
         });
     }

@@ -152,7 +152,7 @@ class PresenceOverHttpTest {
                 .atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
                 .until(() -> {
-                    watch.look();
+                    watch.checkScreens();
                     node.one.clock.forward(Duration.ofSeconds(3));
                     return isSuspended();
                 });

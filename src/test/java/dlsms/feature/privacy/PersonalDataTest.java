@@ -124,7 +124,7 @@ class PersonalDataTest {
                 List.of(full(QueuedMessage.class)),
                 List.of(full(Announcement.class)),
                 lending(user),
-                new Keeping(0, 0, 0));
+                new RetentionPeriods(0, 0, 0));
         var row = new PersonalAudit(NOW, "Cancelled", PersonalAudit.By.LIBRARY, "text", "reason");
         var audit = new AuditLog.PersonalRows(true, new PersonalAudit.Rows(List.of(row), true));
         data = PersonalDataMessages.of(new PersonalFiles.File(found, audit), NOW);

@@ -186,19 +186,19 @@ class TokensTest {
     void fingerprintsRevealNodesWithADifferentSecret() {
         Tokens here = tokensOf(List.of(secretOf(1)));
         assertThat(here.prints().own()).singleElement().asString().matches("[0-9a-f]{16}");
-        here.prints().heard("n2", tokensOf(List.of(secretOf(2))).prints().told());
-        here.prints().heard("n3", here.prints().told());
+        here.prints().recordPeer("n2", tokensOf(List.of(secretOf(2))).prints().encode());
+        here.prints().recordPeer("n3", here.prints().encode());
         assertThat(here.prints().differing()).containsExactly("n2");
 
-        here.prints().heard("n2", "");
+        here.prints().recordPeer("n2", "");
         assertThat(here.prints().differing()).isEmpty();
-        here.prints().heard("n2", "x".repeat(10_000));
+        here.prints().recordPeer("n2", "x".repeat(10_000));
         assertThat(here.prints().differing()).isEmpty();
-        assertThat(tokensOf(List.of()).prints().told()).isEmpty();
+        assertThat(tokensOf(List.of()).prints().encode()).isEmpty();
     }
 
     private static SortedSet<String> differing(Tokens here, Tokens there) {
-        here.prints().heard("n2", there.prints().told());
+        here.prints().recordPeer("n2", there.prints().encode());
         return here.prints().differing();
     }
 

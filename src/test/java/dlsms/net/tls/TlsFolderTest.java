@@ -72,11 +72,11 @@ class TlsFolderTest {
     void renewedKeysAreReloadedWithTheSameAuthority() throws IOException {
         var folder = new TlsFolder(node);
         var before = folder.now();
-        folder.look(NOW);
+        folder.reloadIfChanged(NOW);
         assertThat(folder.now()).isSameAs(before);
 
         Authority.in(own, NOW).issue("n1", List.of("10.0.0.1"), NOW.plus(Duration.ofDays(300)));
-        folder.look(NOW);
+        folder.reloadIfChanged(NOW);
         assertThat(folder.now().authorities()).isEqualTo(before.authorities());
         assertThat(folder.now().end()).isAfter(before.end());
     }
@@ -86,10 +86,10 @@ class TlsFolderTest {
         var folder = new TlsFolder(node);
         var before = folder.now();
         Files.writeString(node.resolve("node.crt"), "half a fi");
-        folder.look(NOW);
+        folder.reloadIfChanged(NOW);
         assertThat(folder.now()).isSameAs(before);
         Authority.in(own, NOW).issue("n1", List.of("10.0.0.1"), NOW);
-        folder.look(NOW);
+        folder.reloadIfChanged(NOW);
         assertThat(folder.now()).isNotEqualTo(before);
     }
 
@@ -122,7 +122,7 @@ class TlsFolderTest {
     @Test
     void nginxCertificateExpiryIsMonitored() throws Exception {
         var front = new FrontCertificate(node.resolve("front.crt"));
-        front.look(NOW);
+        front.reloadIfChanged(NOW);
         assertThat(front.end()).isEmpty();
         Instant end = NOW.plus(Duration.ofDays(10)).truncatedTo(ChronoUnit.SECONDS);
         writeForServersOnly("front", end);
@@ -131,15 +131,15 @@ class TlsFolderTest {
         var logger = (Logger) LoggerFactory.getLogger(FrontCertificate.class);
         logger.addAppender(log);
         try {
-            front.look(NOW);
-            front.look(NOW);
+            front.reloadIfChanged(NOW);
+            front.reloadIfChanged(NOW);
             assertThat(front.end()).contains(end);
             assertThat(log.list)
                     .singleElement()
                     .asString()
                     .contains("event=certificate-ends", "file=front.crt", "at=" + end);
             Files.writeString(node.resolve("front.crt"), "half a fi");
-            front.look(NOW);
+            front.reloadIfChanged(NOW);
             assertThat(front.end()).isEmpty();
             assertThat(log.list.getLast()).asString().contains("event=front-certificate-unreadable", "front.crt");
         } finally {

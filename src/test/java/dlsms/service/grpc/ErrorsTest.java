@@ -100,7 +100,7 @@ class ErrorsTest {
         for (Failure.Reason reason : Failure.Reason.values()) {
             failures.add(new Failure.Unavailable(reason, "why"));
         }
-        for (Failure.Way way : Failure.Way.values()) {
+        for (Failure.Feature way : Failure.Feature.values()) {
             failures.add(new Failure.SwitchedOff(way));
         }
         for (AccountFault fault : AccountFault.values()) {

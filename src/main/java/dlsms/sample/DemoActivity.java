@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * slow for a demo. So simulated users leave early, and others take over the rest of their time, which keeps the planned
  * occupancy. Not thread-safe.
  */
-final class Bustle {
+final class DemoActivity {
 
     /** How long the fast pace lasts after the start, when somebody is most likely watching. */
     private static final Duration BRISK_FOR = Duration.ofMinutes(20);
@@ -41,7 +41,7 @@ final class Bustle {
     private int turn;
     private int beats;
 
-    Bustle(Steps steps, Agenda agenda) {
+    DemoActivity(Steps steps, Agenda agenda) {
         this.steps = steps;
         this.agenda = agenda;
     }

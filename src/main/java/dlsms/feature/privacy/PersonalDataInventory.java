@@ -24,16 +24,16 @@ import java.util.function.Predicate;
  * @param nodes the names of all members
  * @param lends whether the library has places for loans
  */
-public record Holdings(
+public record PersonalDataInventory(
         PlaceDetails library,
         List<String> nodes,
-        Keeping keeping,
+        RetentionPeriods keeping,
         List<User> users,
         List<BookingRules> rules,
         List<Webhook> webhooks,
         boolean lends) {
 
-    public static CompletableFuture<Result<Holdings>> read(Gateway gateway, Call call) {
+    public static CompletableFuture<Result<PersonalDataInventory>> read(Gateway gateway, Call call) {
         return new Members(gateway)
                 .list()
                 .thenCompose(result -> result.then(view -> {
@@ -43,11 +43,11 @@ public record Holdings(
                 }));
     }
 
-    private static Holdings of(SeatState state, List<String> nodes) {
-        return new Holdings(
+    private static PersonalDataInventory of(SeatState state, List<String> nodes) {
+        return new PersonalDataInventory(
                 state.places().details().get(Scope.ALL).orElse(PlaceDetails.none(0, Scope.ALL)),
                 nodes,
-                Keeping.of(state),
+                RetentionPeriods.of(state),
                 List.copyOf(state.users()),
                 List.copyOf(state.rules().all()),
                 state.messages().webhooks(),

@@ -10,10 +10,10 @@ import dlsms.core.seat.state.UnusedAccounts;
  * @param namesDays the days from the end of a reservation until only anonymous totals remain
  * @param unusedMonths the months from the last use of an account until its end is announced
  */
-public record Keeping(int retentionDays, int namesDays, int unusedMonths) {
+public record RetentionPeriods(int retentionDays, int namesDays, int unusedMonths) {
 
-    public static Keeping of(SeatState state) {
-        return new Keeping(
+    public static RetentionPeriods of(SeatState state) {
+        return new RetentionPeriods(
                 state.retention().days(),
                 state.retention().names().days(),
                 UnusedAccounts.of(state).map(UnusedAccounts::months).orElse(0));
