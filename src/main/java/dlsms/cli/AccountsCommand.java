@@ -23,13 +23,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code accounts} command: ends accounts that are no longer needed, and shows how full the cluster is. */
-@Command(description = "Ends accounts that nobody needs any more.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Manages the expiry of accounts that are no longer needed.", synopsisSubcommandLabel = "COMMAND")
 final class AccountsCommand {
 
     private static final String NEVER = "never";
     private static final List<String> HEADER = List.of("USER", "STUDENT ID", "NAME", "GROUP", "MAIL", "ENDS");
 
-    @Command(name = "show", description = "Shows how full the cluster is, and when unused accounts end.")
+    @Command(name = "show", description = "Shows how much of the cluster's capacity is used, and when unused accounts expire.")
     int show(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             var request = GetAccountEndsRequest.getDefaultInstance();
@@ -39,11 +39,12 @@ final class AccountsCommand {
 
     @Command(
             name = "unused",
-            description = "Sets after how many months without use people are told that their account ends in 30 days.")
+            description = "Sets the months of inactivity after which users are notified that their"
+                    + " account expires in 30 days.")
     int unused(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "MONTHS|never", description = "3 to 120 months, counted from now on")
+            @Parameters(paramLabel = "MONTHS|never", description = "3 to 120 months, counted from now")
                     String text) {
         if (!text.matches(NEVER + "|[1-9][0-9]{0,2}")) {
             throw new FatalCondition(ExitCode.USAGE, "give 3 to 120 months or 'never', not '" + text + "'");
@@ -62,35 +63,36 @@ final class AccountsCommand {
                 names = "--end",
                 paramLabel = "COUNT",
                 defaultValue = "0",
-                description = "end the accounts, if the list still has this many; else it only shows them")
+                description = "end the accounts if the list still has exactly this many; without this"
+                        + " option they are only listed")
         private int count;
 
         @Option(
                 names = "--days",
                 paramLabel = "DAYS",
                 defaultValue = "30",
-                description = "until they end, 1 to 365 (${DEFAULT-VALUE})")
+                description = "days until the accounts end, 1 to 365 (${DEFAULT-VALUE})")
         private int days;
 
-        @Option(names = "--except-group", paramLabel = "GROUP", description = "its accounts stay; once for each group")
+        @Option(names = "--except-group", paramLabel = "GROUP", description = "keep the accounts of this group; can be repeated")
         private List<String> groups = List.of();
 
         @Option(
                 names = "--encoding",
                 paramLabel = "NAME",
                 defaultValue = "",
-                description = "of a CSV file, such as windows-1250; else it is found out")
+                description = "encoding of a CSV file, such as windows-1250; detected by default")
         private String encoding;
     }
 
     @Command(
             name = "missing",
-            description = "Shows the accounts that are missing from a table of people, or ends them.")
+            description = "Lists or ends the accounts that are missing from a spreadsheet of people.")
     int missing(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin Missing options,
-            @Parameters(paramLabel = "FILE", description = "all people of the university, as for 'user import'")
+            @Parameters(paramLabel = "FILE", description = "spreadsheet of all people at the university, as for 'user import'")
                     Path file) {
         var request = FindMissingUsersRequest.newBuilder()
                 .setFile(TableFiles.read(file))
@@ -116,7 +118,7 @@ final class AccountsCommand {
         }
     }
 
-    @Command(name = "ending", description = "Shows the accounts whose end is announced.")
+    @Command(name = "ending", description = "Lists the accounts that are scheduled to end.")
     int ending(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             UserList found = client.call(
@@ -128,11 +130,11 @@ final class AccountsCommand {
         }
     }
 
-    @Command(name = "keep", description = "Takes back the end of accounts.")
+    @Command(name = "keep", description = "Cancels the scheduled end of accounts.")
     int keep(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "STUDENT_ID", arity = "1..*", description = "whose accounts") List<String> ids) {
+            @Parameters(paramLabel = "STUDENT_ID", arity = "1..*", description = "the users whose accounts are kept") List<String> ids) {
         try (LibraryClient client = cluster.open()) {
             var request = KeepUsersRequest.newBuilder();
             for (String id : ids) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code backup} command: saves the state of a running cluster to a file. */
-@Command(description = "Writes the state of the first node that answers into a file, as it is at one moment.")
+@Command(description = "Writes a consistent backup of the state of the first node that responds.")
 final class BackupCommand implements Callable<Integer> {
 
     @Mixin
@@ -22,10 +22,10 @@ final class BackupCommand implements Callable<Integer> {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "FILE", arity = "1", description = "to be written; complete as soon as it is there")
+    @Parameters(paramLabel = "FILE", arity = "1", description = "the backup file; it appears only when it is complete")
     private Path file;
 
-    @Option(names = "--force", description = "replace a file that is there")
+    @Option(names = "--force", description = "overwrite an existing file")
     private boolean force;
 
     @Override

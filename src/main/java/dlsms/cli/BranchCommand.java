@@ -18,13 +18,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code branch} command: lists and changes branches and their areas. */
-@Command(description = "Branches and their areas.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Shows and changes branches and their areas.", synopsisSubcommandLabel = "COMMAND")
 final class BranchCommand {
 
     private static final List<String> HEADER = List.of("BRANCH", "NAME", "SEATS", "CONTACT");
     private static final List<String> AREAS = List.of("AREA", "NAME", "FLOOR", "SEATS", "CONTACT");
 
-    @Command(name = "list", description = "Shows all branches.")
+    @Command(name = "list", description = "Lists all branches.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             List<Branch> all = client.call(
@@ -43,11 +43,11 @@ final class BranchCommand {
                 branch.getContact().isEmpty() ? "-" : branch.getContact());
     }
 
-    @Command(name = "areas", description = "Shows the areas of a branch.")
+    @Command(name = "areas", description = "Lists the areas of a branch.")
     int areas(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "BRANCH", description = "as BRANCH in the list") String branch) {
+            @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'") String branch) {
         var request = ListAreasRequest.newBuilder().setBranch(branch).build();
         try (LibraryClient client = cluster.open()) {
             List<Area> all =
@@ -69,37 +69,38 @@ final class BranchCommand {
     /** The options that change the displayed details of a branch or area. */
     static final class Details {
 
-        @Option(names = "--area", paramLabel = "AREA", description = "change this area of it")
+        @Option(names = "--area", paramLabel = "AREA", description = "change this area of the branch")
         private String area;
 
-        @Option(names = "--name", paramLabel = "TEXT", description = "the new name; '' for the first one")
+        @Option(names = "--name", paramLabel = "TEXT", description = "the new name; '' restores the original name")
         private String name;
 
-        @Option(names = "--name-en", paramLabel = "TEXT", description = "the name in English; '' for the usual one")
+        @Option(names = "--name-en", paramLabel = "TEXT", description = "the English name; '' for the default name")
         private String english;
 
-        @Option(names = "--name-de", paramLabel = "TEXT", description = "the name in German; '' for the usual one")
+        @Option(names = "--name-de", paramLabel = "TEXT", description = "the German name; '' for the default name")
         private String german;
 
-        @Option(names = "--name-zh", paramLabel = "TEXT", description = "the name in Chinese; '' for the usual one")
+        @Option(names = "--name-zh", paramLabel = "TEXT", description = "the Chinese name; '' for the default name")
         private String chinese;
 
-        @Option(names = "--contact", paramLabel = "TEXT", description = "whom to ask there")
+        @Option(names = "--contact", paramLabel = "TEXT", description = "contact details")
         private String contact;
 
-        @Option(names = "--floor", paramLabel = "TEXT", description = "on which floor the area is")
+        @Option(names = "--floor", paramLabel = "TEXT", description = "the floor of the area")
         private String floor;
     }
 
     @Command(
             name = "change",
             description =
-                    "Changes what people see of a branch or an area. CommandList and links go on with the first name.")
+                    "Changes how a branch or an area is shown to users. Commands and links keep using the"
+                            + " original name.")
     int change(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin Details details,
-            @Parameters(paramLabel = "BRANCH", description = "as BRANCH in the list") String branch) {
+            @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'") String branch) {
         try (LibraryClient client = cluster.open()) {
             Message changed = details.area == null ? branch(client, details, branch) : area(client, details, branch);
             output.print(() -> "changed", () -> Json.of(changed));

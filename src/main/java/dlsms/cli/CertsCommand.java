@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 /** The {@code certs} command: creates the cluster's certificate authority and the keys of its nodes. */
 @Command(
         name = "certs",
-        description = "Makes a certificate authority for a cluster, and each node's keys: a folder for its --tls. The"
-                + " next time it renews the keys, and the authority stays.")
+        description = "Creates a certificate authority for a cluster, and a folder of keys for each"
+                + " node's --tls. Later runs renew the keys and keep the authority.")
 final class CertsCommand implements Callable<Integer> {
 
     /** The host names that local programs use to reach a node. */
@@ -29,22 +29,23 @@ final class CertsCommand implements Callable<Integer> {
             names = "--peers",
             paramLabel = "ID@HOST:PORT,...",
             required = true,
-            description = "the nodes, as in their own --peers")
+            description = "the nodes, as in their --peers option")
     private String peers = "";
 
     @Option(
             names = "--names",
             paramLabel = "HOST,...",
             defaultValue = "",
-            description = "more names and addresses by which callers reach the nodes, such as seats.example.org")
+            description = "additional host names and addresses under which clients reach the nodes,"
+                    + " such as seats.example.org")
     private String names = "";
 
     @Option(
             names = "--to",
             paramLabel = "DIR",
             defaultValue = "tls",
-            description = "where the authority is or will be; its ca.key is needed for new nodes only: keep it safe"
-                    + " (${DEFAULT-VALUE})")
+            description = "folder of the certificate authority; its ca.key is needed only for new"
+                    + " nodes: keep it safe (${DEFAULT-VALUE})")
     private Path folder;
 
     @Mixin

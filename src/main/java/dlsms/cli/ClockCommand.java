@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 
 /** The {@code clock} command: corrects the cluster's time. */
 @Command(
-        description = "Mends the cluster's time; status shows how far each machine's clock is off.",
+        description = "Corrects the cluster's time. 'status' shows the clock offset of each server.",
         subcommands = ClockCommand.SetBack.class)
 final class ClockCommand {
 
@@ -22,8 +22,9 @@ final class ClockCommand {
      */
     @Command(
             name = "set-back",
-            description = "Where a wrong clock has moved the state's time into the future, sets it back to what the"
-                    + " clocks of a majority say. What was released meanwhile stays released.")
+            description = "Resets the state's time to the time of a majority of the clocks, after a"
+                    + " wrong clock has moved it into the future. Seats that were released in the"
+                    + " meantime stay released.")
     static final class SetBack implements Callable<Integer> {
 
         @Mixin

@@ -21,8 +21,8 @@ final class ClusterOptions {
             names = "--nodes",
             paramLabel = "HOST:PORT,...",
             defaultValue = "${env:DLSMS_NODES}",
-            description = "public gRPC ports of the nodes to ask (DLSMS_NODES; else the local cluster's, else"
-                    + " 127.0.0.1:9090)")
+            description = "public gRPC addresses of the nodes to call (default: DLSMS_NODES, then the"
+                    + " local cluster, then 127.0.0.1:9090)")
     private String nodes = "";
 
     @Option(
@@ -30,14 +30,15 @@ final class ClusterOptions {
             paramLabel = "FILE",
             defaultValue = "${env:DLSMS_TOKEN_FILE}",
             description =
-                    "holds the token to show (DLSMS_TOKEN_FILE; else the newest operator-token of the nodes here)")
+                    "file with the access token (default: DLSMS_TOKEN_FILE, then the newest"
+                            + " operator-token of the local nodes)")
     private String tokenFile = "";
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "",
-            description = "data folder of a node on this machine, whose operator-token is shown")
+            description = "data folder of a local node whose operator-token is used")
     private String data = "";
 
     @Option(
@@ -45,14 +46,14 @@ final class ClusterOptions {
             paramLabel = "FILE",
             defaultValue = "${env:DLSMS_CA}",
             description =
-                    "encrypts the calls: the ca.crt of the authority that signs the nodes' certificates (DLSMS_CA;"
-                            + " on a node's own machine it is not needed)")
+                    "use TLS and trust this ca.crt, of the authority that signs the nodes' certificates"
+                            + " (DLSMS_CA; not needed on a node's own server)")
     private String authority = "";
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "how long to go on trying (10; for tables and reports 60)")
+            description = "how long to keep retrying (10; 60 for spreadsheets and reports)")
     private Integer timeoutSeconds;
 
     private final LocalNodes localNodes = LocalNodes.ofThisProcess();

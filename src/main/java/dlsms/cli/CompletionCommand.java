@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The {@code completion} command: prints a shell completion script. */
-@Command(description = "Prints a script with which a shell completes commands and options of dlsms.")
+@Command(description = "Prints a shell completion script for the commands and options of dlsms.")
 final class CompletionCommand implements Callable<Integer> {
 
     /** The supported shells. Both get the same script, which detects the shell that runs it. */

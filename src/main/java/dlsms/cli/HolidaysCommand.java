@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "holidays",
         description = {
-            "Closes the library on the holidays of a calendar file (.ics): on its events of whole days, without those"
-                    + " on which people work.",
-            "--list shows them first, and --date names those that are meant."
+            "Closes the library on the holidays in a calendar file (.ics). These are its all-day events,"
+                    + " except those that are working days.",
+            "Use --list to preview the days, and --date to select them."
         })
 final class HolidaysCommand implements Callable<Integer> {
 
@@ -37,16 +37,17 @@ final class HolidaysCommand implements Callable<Integer> {
     @Option(names = "--branch", paramLabel = "BRANCH", defaultValue = "", description = "only this branch")
     private String branch;
 
-    @Option(names = "--cancel-reservations", description = "cancel those of these days; else nothing is set")
+    @Option(names = "--cancel-reservations", description = "cancel the reservations on these days; without this option, such reservations"
+            + " prevent the change")
     private boolean cancel;
 
-    @Option(names = "--list", description = "only show the days, and on which of them it would be closed")
+    @Option(names = "--list", description = "only list the days, and show on which of them the library would close")
     private boolean list;
 
     @Option(names = "--date", paramLabel = "DATE", description = "close on this date of the calendar; can be repeated")
     private List<String> dates = List.of();
 
-    @Parameters(paramLabel = "FILE", description = "the calendar")
+    @Parameters(paramLabel = "FILE", description = "the calendar file")
     private Path file;
 
     @Override

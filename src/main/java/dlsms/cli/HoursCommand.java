@@ -33,12 +33,13 @@ import picocli.CommandLine.Parameters;
         subcommands = {SpecialDayCommand.class, HolidaysCommand.class})
 final class HoursCommand {
 
-    private static final String CANCEL = "cancel those of times that are closed then; else nothing is set";
+    private static final String CANCEL =
+            "cancel the reservations that fall into closed times; without this option, they prevent the change";
     private static final List<String> HEADER = List.of("BRANCH", "AREA", "TIME ZONE", "WEEK", "SPECIAL DAYS");
     private static final List<String> DAYS_HEADER = List.of("DATE", "OPEN", "REASON");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
 
-    @Command(name = "list", description = "Shows what was set: for all seats, for branches and for areas.")
+    @Command(name = "list", description = "Lists the opening hours of the library, its branches and its areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             List<OpeningHours> all = client.call(
@@ -53,7 +54,7 @@ final class HoursCommand {
     @Command(
             name = "import",
             description = {
-                "Sets opening hours and closures from a table. First it only says what would come of it.",
+                "Imports opening hours and closures from a spreadsheet. Shows only a preview unless --yes is given.",
                 "Columns: branch, area, day (Monday, Mo-Fr, a date or a period), opens, closes, reason."
             })
     int take(
@@ -67,13 +68,13 @@ final class HoursCommand {
                 TableFiles.request().setCancelReservations(cancel));
     }
 
-    @Command(name = "export", description = "Writes all opening hours into a new file, which can be imported again.")
+    @Command(name = "export", description = "Exports all opening hours to a new file that can be imported again.")
     int save(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportOpeningHoursMethod(), request));
     }
 
-    @Command(name = "days", description = "Shows when a branch is open, day by day, in its own time.")
+    @Command(name = "days", description = "Shows the opening hours of a branch day by day, in its local time.")
     int days(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -81,11 +82,11 @@ final class HoursCommand {
                             names = "--area",
                             paramLabel = "AREA",
                             defaultValue = "",
-                            description = "when this area of it is open")
+                            description = "show the opening hours of this area of the branch")
                     String area,
-            @Option(names = "--days", paramLabel = "N", defaultValue = "7", description = "how many, 1 to 62 (7)")
+            @Option(names = "--days", paramLabel = "N", defaultValue = "7", description = "number of days, 1 to 62 (7)")
                     int count,
-            @Parameters(paramLabel = "BRANCH", description = "its name") String branch) {
+            @Parameters(paramLabel = "BRANCH", description = "name of the branch") String branch) {
         try (LibraryClient client = cluster.open()) {
             var request = ListOpenDaysRequest.newBuilder()
                     .setBranch(branch)
@@ -103,12 +104,13 @@ final class HoursCommand {
     @Command(
             name = "set",
             description = {
-                "Sets time zone and week of one place at once, from a file with a JSON object. Its fields are those of"
-                        + " OpeningHours in the API, such as:",
+                "Sets the time zone and the weekly hours of one place from a file with a JSON object. Its"
+                        + " fields are those of OpeningHours in the API, for example:",
                 "  {\"branch\": \"Main Library\", \"time_zone\": \"Europe/Berlin\", \"week\":",
                 "   [{\"days\": [\"MONDAY\", \"TUESDAY\"], \"opens\": \"08:00\", \"closes\": \"22:00\"}]}",
-                "Without branch they are for all seats. What is left out is as in the wider place: without week it"
-                        + " is open day and night where no wider place has one. \"closed_all_week\": true closes it."
+                "Without branch, the hours apply to all seats. Omitted fields are inherited from the"
+                        + " enclosing place. If no enclosing place has a week either, the place is always open."
+                        + " \"closed_all_week\": true closes it."
             })
     int set(
             @Mixin ClusterOptions cluster,
@@ -118,9 +120,9 @@ final class HoursCommand {
                             names = "--reason",
                             paramLabel = "TEXT",
                             defaultValue = "",
-                            description = "why, for those who lose their reservation")
+                            description = "the reason shown to users who lose their reservation")
                     String reason,
-            @Parameters(paramLabel = "FILE", description = "the opening hours") Path file) {
+            @Parameters(paramLabel = "FILE", description = "JSON file with the opening hours") Path file) {
         var hours = OpeningHours.newBuilder();
         JsonFile.read(file, hours, "opening hours");
         hours.setCancelReservations(cancel || hours.getCancelReservations());

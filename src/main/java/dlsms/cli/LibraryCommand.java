@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code library} command: shows and changes the library's name, logo and links. */
-@Command(description = "Name, logo and links that all pages show.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Shows and changes the name, logo and links on all pages.", synopsisSubcommandLabel = "COMMAND")
 final class LibraryCommand {
 
     private static final List<String> HEADER = List.of("DETAIL", "VALUE");
@@ -35,7 +35,7 @@ final class LibraryCommand {
     /** The maximum length of a value in the table. Longer values are truncated. */
     private static final int SHOWN_MAX = 80;
 
-    @Command(name = "show", description = "Shows them.")
+    @Command(name = "show", description = "Shows the library's name, logo and links.")
     int show(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             print(
@@ -51,7 +51,7 @@ final class LibraryCommand {
         @Option(names = "--name", paramLabel = "TEXT", description = "the library's name")
         private String name;
 
-        @Option(names = "--contact", paramLabel = "TEXT", description = "whom to ask")
+        @Option(names = "--contact", paramLabel = "TEXT", description = "contact details")
         private String contact;
 
         @Option(names = "--colour", paramLabel = "#RRGGBB", description = "colour of the line at the top of each page")
@@ -60,16 +60,16 @@ final class LibraryCommand {
         @Option(
                 names = "--logo",
                 paramLabel = "FILE",
-                description = "picture of at most 75 kB: PNG, JPEG, WebP or SVG. '' for none")
+                description = "image of at most 75 kB: PNG, JPEG, WebP or SVG. '' for none")
         private String logo;
 
-        @Option(names = "--imprint", paramLabel = "URL", description = "address of the imprint")
+        @Option(names = "--imprint", paramLabel = "URL", description = "URL of the imprint")
         private String imprint;
 
-        @Option(names = "--privacy", paramLabel = "URL", description = "address of the privacy notice")
+        @Option(names = "--privacy", paramLabel = "URL", description = "URL of the privacy notice")
         private String privacy;
 
-        @Option(names = "--accessibility", paramLabel = "URL", description = "address of the accessibility statement")
+        @Option(names = "--accessibility", paramLabel = "URL", description = "URL of the accessibility statement")
         private String accessibility;
 
         private UpdateLibraryRequest request() {
@@ -85,7 +85,7 @@ final class LibraryCommand {
         }
     }
 
-    @Command(name = "change", description = "Changes what the options name. '' removes a detail.")
+    @Command(name = "change", description = "Changes the given details. '' removes a detail.")
     int change(@Mixin ClusterOptions cluster, @Mixin Output output, @Mixin Details details) {
         UpdateLibraryRequest request = details.request();
         try (LibraryClient client = cluster.open()) {

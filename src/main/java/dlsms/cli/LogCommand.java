@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code log} command: shows a node's Raft log and searches the audit log. */
-@Command(description = "Reads a node's log.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Reads a node's log and the audit log.", synopsisSubcommandLabel = "COMMAND")
 final class LogCommand {
 
     static final int LINES_MAX = 1_000;
@@ -27,7 +27,7 @@ final class LogCommand {
 
     private static final List<String> HEADER = List.of("INDEX", "TERM", "TIME", "HASH", "ENTRY");
 
-    @Command(name = "tail", description = "Shows the newest entries, oldest first, of the first node that answers.")
+    @Command(name = "tail", description = "Shows the latest log entries of the first node that responds, oldest first.")
     int tail(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -35,7 +35,7 @@ final class LogCommand {
                             names = "-n",
                             paramLabel = "COUNT",
                             defaultValue = "20",
-                            description = "how many, 1 to 1000 (${DEFAULT-VALUE})")
+                            description = "number of entries, 1 to 1000 (${DEFAULT-VALUE})")
                     int count) {
         if (count < 1 || count > LINES_MAX) {
             throw new FatalCondition(ExitCode.USAGE, "-n must be 1 to " + LINES_MAX + ", not " + count);
@@ -51,13 +51,13 @@ final class LogCommand {
         }
     }
 
-    @Command(name = "search", description = "Finds in PostgreSQL who has done what, the newest first.")
+    @Command(name = "search", description = "Searches the audit log in PostgreSQL and shows the newest entries first.")
     int search(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin PageReader pages,
             @Mixin AuditFilter filter,
-            @Option(names = "--save", paramLabel = "FILE", description = "write it into a new file: CSV or .xlsx")
+            @Option(names = "--save", paramLabel = "FILE", description = "save the result to a new CSV or .xlsx file")
                     Path file) {
         ListAuditEntriesRequest.Builder request = filter.request().setPageSize(pages.size());
         try (LibraryClient client = cluster.open()) {

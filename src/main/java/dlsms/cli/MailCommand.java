@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The {@code mail} command: tests the mail server settings. */
-@Command(description = "Looks after the mails to people.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Tests the email settings.", synopsisSubcommandLabel = "COMMAND")
 final class MailCommand {
 
     static final String NAME = "mail";
@@ -28,9 +28,10 @@ final class MailCommand {
     /** The {@code mail test} command: sends a test email. */
     @Command(
             name = "test",
-            description = "Sends a mail with a node's settings, and says what to do if the server refuses it; then the"
-                    + " exit code is 10. Takes the node's options, its environment, or the file of the package. Run it"
-                    + " as the node's user, who can read the password.")
+            description = "Sends a test email with a node's settings. If the mail server rejects it,"
+                    + " explains what to do and exits with code 10. Reads the node's options, its"
+                    + " environment or the package's configuration file. Run it as the node's user,"
+                    + " who can read the password.")
     static final class Test implements Callable<Integer> {
 
         @Spec
@@ -42,7 +43,7 @@ final class MailCommand {
         @Mixin
         private NodeVariables variables;
 
-        @Parameters(paramLabel = "ADDRESS", description = "who gets the mail, such as your own address")
+        @Parameters(paramLabel = "ADDRESS", description = "the recipient, such as your own address")
         private String address;
 
         @Override

@@ -14,7 +14,8 @@ import picocli.CommandLine.ScopeType;
 /** The main class of {@code bin/dlsms} and {@code bin/dlsms-node}. */
 @Command(
         name = Main.NAME,
-        description = "Keeps the seats of a university's libraries: runs a node, and asks and steers a cluster.",
+        description = "Manages seat reservations for a university library: runs a node, and queries and"
+                + " administers a cluster.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         version = Main.VERSION,

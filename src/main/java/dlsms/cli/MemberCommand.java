@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
 
 /** The {@code member} command: lists, adds, promotes and removes cluster members. */
 @Command(
-        description = "Shows and changes the members of the cluster, one at a time. Run it on the machine of a member:"
-                + " a new node's own machine has no token yet.",
+        description = "Shows the members of the cluster and changes them one at a time. Run it on the"
+                + " server of a member, because a new node's server has no token yet.",
         synopsisSubcommandLabel = "COMMAND")
 final class MemberCommand {
 
@@ -36,7 +36,7 @@ final class MemberCommand {
     @Spec
     private CommandSpec spec;
 
-    @Command(name = "list", description = "Shows the members, their roles and their disks.")
+    @Command(name = "list", description = "Lists the members with their roles and disks.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             ListMembersResponse answer = client.members();
@@ -44,7 +44,7 @@ final class MemberCommand {
         }
     }
 
-    @Command(name = "add", description = "Adds a node as a learner: it gets the log, and doesn't vote yet.")
+    @Command(name = "add", description = "Adds a node as a learner, which receives the log but doesn't vote yet.")
     int add(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -72,7 +72,7 @@ final class MemberCommand {
         err.flush();
     }
 
-    @Command(name = "promote", description = "Lets a learner that has caught up vote.")
+    @Command(name = "promote", description = "Promotes a learner that has caught up to a voting member.")
     int promote(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -80,7 +80,7 @@ final class MemberCommand {
                             names = "--wait",
                             paramLabel = "SECONDS",
                             defaultValue = "0",
-                            description = "how long to wait until it has caught up")
+                            description = "how long to wait for the learner to catch up")
                     int seconds,
             @Parameters(paramLabel = "ID", description = "the learner") String member) {
         var request = ChangeMemberRequest.newBuilder().setPromote(member).build();
@@ -99,7 +99,7 @@ final class MemberCommand {
         }
     }
 
-    @Command(name = "remove", description = "Takes a member out; where it leads, another one leads then.")
+    @Command(name = "remove", description = "Removes a member. If it is the leader, another member takes over.")
     int remove(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,

@@ -15,14 +15,14 @@ import picocli.CommandLine.Mixin;
 
 /** The {@code message} command: lists and retries the messages that are waiting to be sent. */
 @Command(
-        description = "Shows messages to people that wait to be sent, and sends them again. Times are UTC.",
+        description = "Lists and retries the messages that are waiting to be sent. Times are UTC.",
         synopsisSubcommandLabel = "COMMAND")
 final class MessageCommand {
 
     private static final List<String> HEADER =
             List.of("MESSAGE", "BY", "USER", "ABOUT", "FAILED", "NEXT ATTEMPT", "PROBLEM");
 
-    @Command(name = "list", description = "Shows up to 100 of them, those with failed attempts first.")
+    @Command(name = "list", description = "Lists up to 100 waiting messages, those with failed attempts first.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             ListWaitingMessagesResponse waiting = client.call(
@@ -50,7 +50,7 @@ final class MessageCommand {
 
     @Command(
             name = "retry",
-            description = "Sends those whose last attempt has failed again at once, instead of after a pause.")
+            description = "Retries all messages whose last attempt failed, without the usual delay.")
     int retry(@Mixin ClusterOptions cluster, @Mixin Output output) {
         int all = 0;
         try (LibraryClient client = cluster.open()) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The {@code node} command: runs one node until it is stopped. {@link NodeOption} defines its options. */
-@Command(description = "Runs one node. When it can be counted on, it prints one line that begins with READY.")
+@Command(description = "Runs one node. Prints a line that begins with READY when the node is ready.")
 final class NodeCommand implements Callable<Integer> {
 
     static final String NAME = "node";
@@ -35,9 +35,9 @@ final class NodeCommand implements Callable<Integer> {
                 .description(NodeCommand.class.getAnnotation(Command.class).description())
                 .footer(
                         "",
-                        "Each option is also an environment variable (--grpc-port: DLSMS_GRPC_PORT) and a key of",
-                        "the file (grpc-port).",
-                        "The command line counts before the environment, that before the file.");
+                        "Each option is also an environment variable (--grpc-port: DLSMS_GRPC_PORT) and a key in",
+                        "the configuration file (grpc-port).",
+                        "The command line overrides the environment, which overrides the file.");
         return new CommandLine(withOptions(spec));
     }
 

@@ -16,7 +16,7 @@ final class Output {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(names = "--json", description = "as JSON, for programs")
+    @Option(names = "--json", description = "print JSON")
     private boolean json;
 
     private final List<String> lines = new ArrayList<>();

@@ -13,7 +13,7 @@ final class PageReader {
     /** The largest page size of the API. */
     private static final int SIZE_MAX = 1_000;
 
-    @Option(names = "--limit", paramLabel = "COUNT", description = "show at most so many; without it, all")
+    @Option(names = "--limit", paramLabel = "COUNT", description = "maximum number of results; all by default")
     private int limit = Integer.MAX_VALUE;
 
     /** Returns the page size to request. */

@@ -25,8 +25,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         description = {
             "Prints the record for a data protection officer (Article 30 GDPR) in Markdown.",
-            "It says which personal data are stored, why, where, for how long, and who sees them. It is made from the"
-                    + " cluster's present settings."
+            "It lists which personal data is stored, why, where and for how long, and who can see it. It"
+                    + " is generated from the cluster's current settings."
         })
 final class PrivacyCommand implements Callable<Integer> {
 

@@ -19,10 +19,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code projection} command: checks and rebuilds the copy of the data in PostgreSQL. */
-@Command(description = "Looks after what the cluster puts into PostgreSQL.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Manages the copy of the cluster's data in PostgreSQL.", synopsisSubcommandLabel = "COMMAND")
 final class ProjectionCommand {
 
-    @Command(name = "status", description = "Shows how far PostgreSQL is; exit code 10 where a person is needed.")
+    @Command(name = "status", description = "Shows how up to date PostgreSQL is. Exits with code 10 if an operator must intervene.")
     int status(@Mixin ClusterOptions cluster, @Mixin Output output) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NODE", "STATE", "INDEX", "LAG", "SECONDS", "EPOCH", "DATABASE", "PROBLEM"));
@@ -74,11 +74,12 @@ final class ProjectionCommand {
 
     @Command(
             name = "rebuild",
-            description = "Has all rows written anew from the state, while readers see the old ones; returns at once.")
+            description = "Starts rewriting all rows from the state and returns at once. Readers see"
+                    + " the old rows in the meantime.")
     int rebuild(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Option(names = "--adopt", description = "also where the database holds another cluster's rows")
+            @Option(names = "--adopt", description = "rebuild even if the database contains the rows of another cluster")
                     boolean adopt) {
         try (LibraryClient client = cluster.open()) {
             client.call(
@@ -93,15 +94,15 @@ final class ProjectionCommand {
 
     @Command(
             name = "verify",
-            description = "Compares PostgreSQL row by row with the state of the first node that can; exit code 10 where"
-                    + " they differ.")
+            description = "Compares PostgreSQL row by row with the state of the first node that can do"
+                    + " so. Exits with code 10 if they differ.")
     int verify(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Option(
                             names = "--whole-history",
-                            description = "looks whether somebody has changed the audit log in all of it, not only in"
-                                    + " its newest million rows")
+                            description = "check the whole audit log for tampering, not only the newest"
+                                    + " million rows")
                     boolean wholeHistory) {
         var request = VerifyProjectionRequest.newBuilder()
                 .setWholeHistory(wholeHistory)

@@ -15,9 +15,10 @@ import picocli.CommandLine.Option;
  * The {@code rebuild} command: empties a node's data folder, so that the node receives all data from the cluster again.
  */
 @Command(
-        description = "Empties the data folder of a node that doesn't run; at its next start, with --peers, the cluster"
-                + " sends it everything. Asks the other nodes first, and refuses where they don't hold the library or"
-                + " can't go on without this node. Run it on the node's own machine.")
+        description = "Empties the data folder of a stopped node. At its next start with --peers, the"
+                + " node receives all data from the cluster. Checks the other nodes first, and"
+                + " refuses if they don't have the library's data or can't continue without this"
+                + " node. Run it on the node's own server.")
 final class RebuildCommand implements Callable<Integer> {
 
     @Mixin
@@ -29,16 +30,16 @@ final class RebuildCommand implements Callable<Integer> {
     @Option(
             names = "--peers",
             paramLabel = "ID@HOST:PORT,...",
-            description = "the other nodes, where the folder doesn't say where they are now")
+            description = "the other nodes, if the folder doesn't have their current addresses")
     private String peers;
 
-    @Option(names = "--tls", paramLabel = "DIR", description = "the node's keys, where the folder doesn't name them")
+    @Option(names = "--tls", paramLabel = "DIR", description = "folder with the node's keys, if the data folder doesn't name it")
     private Path tls;
 
-    @Option(names = "--force", description = "delete the data though the other nodes may not hold it or need this node")
+    @Option(names = "--force", description = "delete the data even if the other nodes may lack it or may need this node")
     private boolean force;
 
-    @Option(names = "--yes", description = "don't ask")
+    @Option(names = "--yes", description = "don't ask for confirmation")
     private boolean yes;
 
     @Override

@@ -11,8 +11,9 @@ import picocli.CommandLine.Option;
 
 /** The {@code recover} command: lets the surviving nodes continue after a majority has been permanently lost. */
 @Command(
-        description = "Lets the survivors of a cluster go on where most of its machines are gone for good. On each"
-                + " survivor, stopped: first without --survivors, which prints how far its log goes, then with it.")
+        description = "Lets the surviving nodes continue after a majority of the cluster is permanently"
+                + " lost. Stop each survivor and run this on it twice: first without --survivors,"
+                + " which prints the position of its log, then with --survivors.")
 final class RecoverCommand implements Callable<Integer> {
 
     @Mixin
@@ -24,10 +25,10 @@ final class RecoverCommand implements Callable<Integer> {
     @Option(
             names = "--survivors",
             paramLabel = "ID=TERM.INDEX,...",
-            description = "all survivors, as this command prints them; the same on each of them")
+            description = "all survivors, as this command prints them; use the same list on each survivor")
     private String survivors;
 
-    @Option(names = "--yes", description = "don't ask")
+    @Option(names = "--yes", description = "don't ask for confirmation")
     private boolean yes;
 
     @Override

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code report} command: shows the usage report of a branch. */
 @Command(
         name = "report",
-        description = "Shows how the seats of a branch were used, in the last four weeks or other days.")
+        description = "Shows the seat usage of a branch, by default for the last four weeks.")
 final class ReportCommand implements Callable<Integer> {
 
     private static final List<String> HEADER =
@@ -50,13 +50,13 @@ final class ReportCommand implements Callable<Integer> {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "BRANCH", description = "such as \"Main Library\"")
+    @Parameters(paramLabel = "BRANCH", description = "the branch, such as \"Main Library\"")
     private String branch;
 
     @Option(names = "--from", paramLabel = "DATE", defaultValue = "", description = "the first day")
     private String first;
 
-    @Option(names = "--until", paramLabel = "DATE", defaultValue = "", description = "the last day; else today")
+    @Option(names = "--until", paramLabel = "DATE", defaultValue = "", description = "the last day; today by default")
     private String last;
 
     @Option(
@@ -64,7 +64,8 @@ final class ReportCommand implements Callable<Integer> {
             paramLabel = "YEAR",
             defaultValue = "",
             description =
-                    "shows the yearly report by month: of a year such as 2026, or of twelve months from 2026-10 on")
+                    "show the annual report by month, for a year such as 2026 or for the twelve months"
+                            + " from a month such as 2026-10")
     private String year;
 
     @Override

@@ -30,20 +30,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code reservation} command: lists, creates and changes reservations. */
-@Command(description = "Makes, shows and changes reservations. Times are UTC.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Creates, shows and changes reservations. Times are UTC.", synopsisSubcommandLabel = "COMMAND")
 final class ReservationCommand {
 
-    private static final String REASON_HELP = "for the user and the audit log";
+    private static final String REASON_HELP = "the reason, for the user and the audit log";
     private static final List<String> HEADER =
             List.of("RESERVATION", "STATUS", "FROM", "TO", "SEAT", "BRANCH", "AREA", "USER", "STUDENT ID", "NAME");
 
-    @Command(name = "list", description = "Shows a user's reservations: first the next ones, then those that are over.")
+    @Command(name = "list", description = "Lists a user's reservations: upcoming ones first, then past ones.")
     int list(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin PageReader pages,
             @Parameters(paramLabel = "USER", description = WHO) String user,
-            @Option(names = "--upcoming", description = "only those that are not over") boolean upcoming) {
+            @Option(names = "--upcoming", description = "only reservations that have not ended") boolean upcoming) {
         var request = ListReservationsRequest.newBuilder()
                 .setUser(name(user))
                 .setUpcomingOnly(upcoming)
@@ -60,7 +60,7 @@ final class ReservationCommand {
     }
 
     /** The help text for arguments that identify a user. */
-    static final String WHO = "the student ID, or account:N where only the account's number is known";
+    static final String WHO = "the student ID, or account:N if only the account's number is known";
 
     private static final String ACCOUNT = "account:";
 
@@ -74,11 +74,11 @@ final class ReservationCommand {
                 : user.matches("me|student:.*") ? user : "student:" + user;
     }
 
-    @Command(name = "show", description = "Shows one reservation, also when it was made and when the user came.")
+    @Command(name = "show", description = "Shows one reservation, including the times of its creation and check-in.")
     int show(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "RESERVATION", description = "its number") int id) {
+            @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id) {
         var request = GetReservationRequest.newBuilder().setReservationId(id).build();
         return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getGetReservationMethod(), request));
     }
@@ -92,11 +92,11 @@ final class ReservationCommand {
         @Option(names = "--to", paramLabel = "TIME", required = true, converter = TimeText.class)
         private Timestamp to;
 
-        @Option(names = "--weeks", paramLabel = "N", description = "the same every week, N times in all")
+        @Option(names = "--weeks", paramLabel = "N", description = "repeat weekly, N times in total")
         private int weeks;
     }
 
-    @Command(name = "make", description = "Reserves a seat for somebody, or several: all of them or none.")
+    @Command(name = "make", description = "Reserves one or more seats for a user. Either all are reserved or none.")
     int make(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -136,11 +136,11 @@ final class ReservationCommand {
         }
     }
 
-    @Command(name = "extend", description = "Changes when a reservation ends, also to an earlier time.")
+    @Command(name = "extend", description = "Changes the end of a reservation to a later or earlier time.")
     int extend(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "RESERVATION", description = "its number") int id,
+            @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id,
             @Option(names = "--to", paramLabel = "TIME", required = true, converter = TimeText.class) Timestamp to) {
         var request = UpdateReservationRequest.newBuilder().setReservationId(id);
         request.getReservationBuilder().setEndTime(to);
@@ -150,20 +150,20 @@ final class ReservationCommand {
                 client -> client.call(ReservationServiceGrpc.getUpdateReservationMethod(), request.build()));
     }
 
-    @Command(name = "check-in", description = "Says that the user has come, or is back.")
+    @Command(name = "check-in", description = "Checks the user in, on arrival or after a break.")
     int checkIn(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "RESERVATION", description = "its number") int id) {
+            @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id) {
         var request = CheckInRequest.newBuilder().setReservationId(id).build();
         return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getCheckInMethod(), request));
     }
 
-    @Command(name = "end", description = "Says that a user who has come needs the seat no longer.")
+    @Command(name = "end", description = "Checks the user out and releases the seat.")
     int end(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "RESERVATION", description = "its number") int id) {
+            @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id) {
         var request = EndReservationRequest.newBuilder().setReservationId(id).build();
         return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getEndReservationMethod(), request));
     }
@@ -176,7 +176,7 @@ final class ReservationCommand {
 
     @Command(
             name = "sit",
-            description = "Somebody has sat down on a free seat: reserves it from now on, and checks in.")
+            description = "Reserves a free seat from now on and checks the user in.")
     int sit(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -190,20 +190,20 @@ final class ReservationCommand {
 
     @Command(
             name = "away",
-            description = "The user leaves for a while and keeps the seat. To check in is to come back.")
+            description = "Starts a break, during which the user keeps the seat. A check-in ends the break.")
     int away(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "RESERVATION", description = "its number") int id) {
+            @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id) {
         var request = StepAwayRequest.newBuilder().setReservationId(id).build();
         return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getStepAwayMethod(), request));
     }
 
-    @Command(name = "cancel", description = "Gives the seat back, also where the user has come already.")
+    @Command(name = "cancel", description = "Cancels a reservation, even after check-in.")
     int cancel(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "RESERVATION", description = "its number") int id,
+            @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id,
             @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason) {
         var request = CancelReservationRequest.newBuilder().setReservationId(id).setReason(reason);
         return callAndPrint(
@@ -212,11 +212,11 @@ final class ReservationCommand {
                 client -> client.call(ReservationServiceGrpc.getCancelReservationMethod(), request.build()));
     }
 
-    @Command(name = "move", description = "Gives the user another seat for the rest of the time.")
+    @Command(name = "move", description = "Moves a reservation to another seat for its remaining time.")
     int move(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "RESERVATION", description = "its number") int id,
+            @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id,
             @Parameters(paramLabel = "SEAT", description = "the new seat's number") int seat,
             @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason) {
         var request = MoveReservationRequest.newBuilder()
@@ -232,8 +232,8 @@ final class ReservationCommand {
     @Command(
             name = "import",
             description = {
-                "Adds the reservations of a table that are over, such as those of another system. Nobody is told."
-                        + " First it only says what would come of it.",
+                "Imports past reservations from a spreadsheet, for example from another system. Nobody is"
+                        + " notified. Shows only a preview unless --yes is given.",
                 "Columns: student_id, branch, area, label (or number), start, end, status (completed, no-show or"
                         + " cancelled); optionally date, created, checked_in. Times are the library's local times."
             })

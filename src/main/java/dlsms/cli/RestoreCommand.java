@@ -11,13 +11,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code restore} command: creates the first node of a new cluster from a backup. */
-@Command(description = "Makes a data folder of a backup: the first node of a new cluster, which others can join.")
+@Command(description = "Restores a backup into a data folder, as the first node of a new cluster that other nodes can join.")
 final class RestoreCommand implements Callable<Integer> {
 
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "FILE", arity = "1", description = "as backup wrote it")
+    @Parameters(paramLabel = "FILE", arity = "1", description = "a file written by 'backup'")
     private Path file;
 
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "the new node's data folder")
@@ -26,22 +26,22 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--id",
             paramLabel = "ID",
-            description = "the new node's name; without it, that of the one that made the backup")
+            description = "the new node's name; by default that of the node that made the backup")
     private String id;
 
     @Option(
             names = "--peer-address",
             paramLabel = "HOST:PORT",
-            description = "where its peer port will be, for others that join")
+            description = "address of the new node's peer port, for nodes that join later")
     private String peerAddress;
 
-    @Option(names = "--force", description = "delete data that is in the folder")
+    @Option(names = "--force", description = "delete existing data in the folder")
     private boolean force;
 
     @Option(
             names = "--erasures-from",
             paramLabel = "DIR",
-            description = "a stopped node's newer data folder: whoever is erased there is erased again")
+            description = "newer data folder of a stopped node; users who were erased there are erased again")
     private Path newer;
 
     @Override

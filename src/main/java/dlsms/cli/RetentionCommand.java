@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code retention} command: shows or sets how long past reservations and names are kept. */
-@Command(description = "Shows or sets how many days reservations and names are kept.")
+@Command(description = "Shows or sets the retention periods of reservations and names, in days.")
 final class RetentionCommand implements Callable<Integer> {
 
     static final int DAYS_MAX = 36_500;
@@ -33,14 +33,15 @@ final class RetentionCommand implements Callable<Integer> {
             paramLabel = "DAYS|forever",
             arity = "0..1",
             defaultValue = "",
-            description = "1 to 36500 days; without it, shows what is set")
+            description = "1 to 36500 days; if omitted, shows the current setting")
     private String wanted;
 
     @Option(
             names = "--keep-names",
             paramLabel = "DAYS|forever",
             defaultValue = "",
-            description = "after so many days only totals remain of who sat where, also in logs and in PostgreSQL")
+            description = "days after which only anonymous totals remain of who sat where, also in logs"
+                    + " and in PostgreSQL")
     private String keepNames;
 
     @Override

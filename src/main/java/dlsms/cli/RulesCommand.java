@@ -18,12 +18,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code rules} command: shows and sets the booking rules. */
-@Command(description = "Shows and sets the rules for booking.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Shows and sets the booking rules.", synopsisSubcommandLabel = "COMMAND")
 final class RulesCommand {
 
     private static final List<String> HEADER = List.of("BRANCH", "AREA", "GROUP", "DAYS", "RULES");
 
-    @Command(name = "list", description = "Shows what was set: for all seats, for branches and for areas.")
+    @Command(name = "list", description = "Lists the booking rules of the library, its branches and its areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             List<BookingRules> all = client.call(
@@ -38,18 +38,18 @@ final class RulesCommand {
     @Command(
             name = "set",
             description = {
-                "Sets all rules of one place at once, from a file with a JSON object. Its fields are those of"
-                        + " BookingRules in the API, such as:",
+                "Sets all booking rules of one place from a file with a JSON object. Its fields are those"
+                        + " of BookingRules in the API, for example:",
                 "  {\"branch\": \"Main Library\", \"minutes_max\": 240, \"ahead_hours_max\": 72}",
-                "Without branch they are for all seats. What is left out is as in the wider place. A list of such"
-                        + " objects sets several places and groups.",
-                "With first_day and last_day the rules apply only on these days, and replace only those that were set"
-                        + " for the same days. An object without any rule removes what was set."
+                "Without branch, the rules apply to all seats. Omitted fields are inherited from the"
+                        + " enclosing place. A list of such objects sets the rules of several places and groups.",
+                "With first_day and last_day, the rules apply only on those days and replace only rules"
+                        + " that were set for the same days. An object without any rule removes the existing rules."
             })
     int set(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "FILE", description = "the rules") Path file) {
+            @Parameters(paramLabel = "FILE", description = "JSON file with the rules") Path file) {
         List<BookingRules> rules = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
         try (LibraryClient client = cluster.open()) {
             List<BookingRules> set = rules.stream()
@@ -62,12 +62,12 @@ final class RulesCommand {
         }
     }
 
-    @Command(name = "try", description = "Says what such a file would have changed in the past weeks. Nothing is set.")
+    @Command(name = "try", description = "Shows what effect a rules file would have had in the past weeks. Changes nothing.")
     int tryOut(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Option(names = "--days", paramLabel = "N", description = "looks back so far, 1 to 100 (28)") int days,
-            @Parameters(paramLabel = "FILE", description = "the rules, as for set") Path file) {
+            @Option(names = "--days", paramLabel = "N", description = "number of past days to evaluate, 1 to 100 (28)") int days,
+            @Parameters(paramLabel = "FILE", description = "JSON file with the rules, as for 'rules set'") Path file) {
         List<BookingRules> places = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
         if (places.isEmpty()) {
             throw new FatalCondition(ExitCode.USAGE, file + " has no rules");

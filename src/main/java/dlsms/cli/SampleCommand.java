@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The {@code sample-library} command, which {@code bin/dlsms-cluster up} runs alongside the nodes. */
-@Command(hidden = true, description = "Fills nodes that have --sample-data with a living library, until it is stopped.")
+@Command(hidden = true, description = "Simulates a busy library on nodes that run with --sample-data, until it is stopped.")
 final class SampleCommand implements Callable<Integer> {
 
     static final String NAME = "sample-library";
@@ -38,7 +38,7 @@ final class SampleCommand implements Callable<Integer> {
             names = "--password-file",
             paramLabel = "FILE",
             required = true,
-            description = "has the librarian's password")
+            description = "file with the librarian's password")
     private Path passwordFile;
 
     @Spec

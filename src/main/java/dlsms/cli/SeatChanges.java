@@ -19,61 +19,62 @@ final class SeatChanges {
     private static final Set<String> FEATURES =
             new TreeSet<>(Set.of("power", "monitor", "window", "quiet", "accessible", "standing", "group_room"));
 
-    @Option(names = "--label", paramLabel = "TEXT", description = "as it stands on the desk")
+    @Option(names = "--label", paramLabel = "TEXT", description = "the label on the desk")
     private String label;
 
-    @Option(names = "--area", paramLabel = "NAME", description = "it stands in another area of its library now")
+    @Option(names = "--area", paramLabel = "NAME", description = "move the seat to another area of its branch")
     private String area;
 
-    @Option(names = "--with", paramLabel = "FEATURE", split = ",", description = "it has that, such as quiet,window")
+    @Option(names = "--with", paramLabel = "FEATURE", split = ",", description = "add features, such as quiet,window")
     private List<String> with = new ArrayList<>();
 
-    @Option(names = "--without", paramLabel = "FEATURE", split = ",", description = "it does not have that")
+    @Option(names = "--without", paramLabel = "FEATURE", split = ",", description = "remove features")
     private List<String> without = new ArrayList<>();
 
-    @Option(names = "--people", paramLabel = "N", description = "for how many people it is")
+    @Option(names = "--people", paramLabel = "N", description = "number of people that the seat is for")
     private Integer people;
 
-    @Option(names = "--note", paramLabel = "TEXT", description = "what people should know first; empty: nothing")
+    @Option(names = "--note", paramLabel = "TEXT", description = "a note that users see before they reserve; empty for none")
     private String note;
 
     @Option(
             names = "--position",
             paramLabel = "X,Y",
             split = ",",
-            description = "on the plan, from the left and the top, each 1 to 10000; 0,0: on none")
+            description = "position on the floor plan from the left and the top, each 1 to 10000; 0,0"
+                    + " removes it from the plan")
     private List<Integer> position = new ArrayList<>();
 
-    @Option(names = "--close", description = "nobody can reserve it from now on")
+    @Option(names = "--close", description = "close the seat, so that it can't be reserved")
     private boolean close;
 
-    @Option(names = "--open", description = "it can be reserved again")
+    @Option(names = "--open", description = "reopen the seat")
     private boolean open;
 
-    @Option(names = "--retire", description = "it is gone for good: only history shows it; --open brings it back")
+    @Option(names = "--retire", description = "retire the seat, so that it appears only in the history; --open restores it")
     private boolean retire;
 
     @Option(
             names = "--closed-from",
             paramLabel = "TIME",
             converter = TimeText.class,
-            description = "nobody can have it from then on; needs --closed-until")
+            description = "start of a temporary closure; requires --closed-until")
     private Timestamp from;
 
-    @Option(names = "--closed-until", paramLabel = "TIME", converter = TimeText.class, description = "until then")
+    @Option(names = "--closed-until", paramLabel = "TIME", converter = TimeText.class, description = "end of the temporary closure")
     private Timestamp until;
 
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
             defaultValue = "",
-            description = "why, for those who have reserved it")
+            description = "the reason shown to users who have reserved the seat")
     private String reason;
 
-    @Option(names = "--cancel-reservations", description = "cancel those that it has then; else it stays open")
+    @Option(names = "--cancel-reservations", description = "cancel the reservations during the closure; without this option, a seat that has any stays open")
     private boolean cancel;
 
-    @Option(names = "--move-reservations", description = "move them to seats alike, and cancel the rest")
+    @Option(names = "--move-reservations", description = "move the reservations to similar seats, and cancel those that can't be moved")
     private boolean move;
 
     UpdateSeatRequest of(int seat) {

@@ -12,10 +12,10 @@ final class SeatFilter {
 
     private static final String ALL_BRANCHES = "-";
 
-    @Option(names = "--branch", paramLabel = "NAME", description = "only seats of this library; without it, of all")
+    @Option(names = "--branch", paramLabel = "NAME", description = "only seats of this branch; all branches by default")
     private String branch = ALL_BRANCHES;
 
-    @Option(names = "--area", paramLabel = "NAME", description = "only seats of this part of a library")
+    @Option(names = "--area", paramLabel = "NAME", description = "only seats of this area")
     private String area = "";
 
     @Option(names = "--power", description = "only seats with a power socket")
@@ -24,23 +24,23 @@ final class SeatFilter {
     @Option(names = "--monitor", description = "only seats with a monitor")
     private boolean monitor;
 
-    @Option(names = "--with", paramLabel = "FEATURE", split = ",", description = "only seats with that: quiet,window")
+    @Option(names = "--with", paramLabel = "FEATURE", split = ",", description = "only seats with these features, such as quiet,window")
     private List<String> with = List.of();
 
-    @Option(names = "--free", description = "only seats that can be reserved, now or for the time that is given")
+    @Option(names = "--free", description = "only seats that can be reserved now, or for the given period")
     private boolean free;
 
-    @Option(names = "--retired", description = "only seats that are retired, instead of all others")
+    @Option(names = "--retired", description = "list the retired seats instead of the others")
     private boolean retired;
 
     @Option(
             names = "--from",
             paramLabel = "TIME",
             converter = TimeText.class,
-            description = "begin of the time for which a seat is wanted, such as 2025-10-11T14:00, in UTC")
+            description = "start of the requested period in UTC, such as 2025-10-11T14:00")
     private Timestamp from;
 
-    @Option(names = "--to", paramLabel = "TIME", converter = TimeText.class, description = "end of that time")
+    @Option(names = "--to", paramLabel = "TIME", converter = TimeText.class, description = "end of the requested period")
     private Timestamp to;
 
     ListSeatsRequest.Builder request() {

@@ -21,13 +21,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code seat} command: lists, adds, changes, imports and exports seats. */
-@Command(description = "Seats.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Shows, adds and changes seats.", synopsisSubcommandLabel = "COMMAND")
 final class SeatsCommand {
 
     private static final List<String> HEADER =
             List.of("SEAT", "LABEL", "BRANCH", "AREA", "FEATURES", "STATE", "AVAILABLE");
 
-    @Command(name = "list", description = "Shows seats, and whether they can be reserved. Times are UTC.")
+    @Command(name = "list", description = "Lists seats and shows whether they can be reserved. Times are UTC.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output, @Mixin SeatFilter filter, @Mixin PageReader pages) {
         ListSeatsRequest.Builder request = filter.request().setPageSize(pages.size());
         try (LibraryClient client = cluster.open()) {
@@ -63,8 +63,8 @@ final class SeatsCommand {
     @Command(
             name = "import",
             description = {
-                "Adds the seats of a table, and changes those that are there. First it only says what would"
-                        + " come of it.",
+                "Imports seats from a spreadsheet: adds new seats and updates existing ones. Shows only a"
+                        + " preview unless --yes is given.",
                 "Columns: branch, area, label, number, power, monitor, closed, people, window, quiet, accessible,"
                         + " standing, group_room, plan_x, plan_y, retired."
             })
@@ -75,7 +75,7 @@ final class SeatsCommand {
                 Optional.empty());
     }
 
-    @Command(name = "export", description = "Writes all seats into a new file, which can be imported again.")
+    @Command(name = "export", description = "Exports all seats to a new file that can be imported again.")
     int save(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportSeatsMethod(), request));
@@ -93,11 +93,11 @@ final class SeatsCommand {
         }
     }
 
-    @Command(name = "reservations", description = "Shows who has reserved a seat, from now on. Times are UTC.")
+    @Command(name = "reservations", description = "Lists the current and future reservations of a seat. Times are UTC.")
     int reservations(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "SEAT", description = "its number") int seat) {
+            @Parameters(paramLabel = "SEAT", description = "the seat's number") int seat) {
         var request = ListSeatReservationsRequest.newBuilder().setSeatId(seat).build();
         try (LibraryClient client = cluster.open()) {
             List<Reservation> reservations = client.call(
@@ -107,12 +107,12 @@ final class SeatsCommand {
         }
     }
 
-    @Command(name = "change", description = "Changes a seat. What is not given stays as it is. Times are UTC.")
+    @Command(name = "change", description = "Changes the given properties of a seat. Times are UTC.")
     int change(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin SeatChanges changes,
-            @Parameters(paramLabel = "SEAT", description = "its number") int seat) {
+            @Parameters(paramLabel = "SEAT", description = "the seat's number") int seat) {
         try (LibraryClient client = cluster.open()) {
             Seat changed = client.call(SeatServiceGrpc.getUpdateSeatMethod(), changes.of(seat));
             output.print(() -> TextTable.of(HEADER, List.of(changed), SeatsCommand::row), () -> Json.of(changed));
@@ -123,19 +123,19 @@ final class SeatsCommand {
     /** The options of {@code seat add}. */
     static final class SeatOptions {
 
-        @Option(names = "--branch", paramLabel = "NAME", required = true, description = "the library it stands in")
+        @Option(names = "--branch", paramLabel = "NAME", required = true, description = "the seat's branch")
         private String branch;
 
-        @Option(names = "--area", paramLabel = "NAME", required = true, description = "the part of that library")
+        @Option(names = "--area", paramLabel = "NAME", required = true, description = "the seat's area in that branch")
         private String area;
 
-        @Option(names = "--power", description = "it has a power socket")
+        @Option(names = "--power", description = "the seat has a power socket")
         private boolean power;
 
-        @Option(names = "--monitor", description = "it has a monitor")
+        @Option(names = "--monitor", description = "the seat has a monitor")
         private boolean monitor;
 
-        @Option(names = "--maintenance", description = "it can't be reserved yet")
+        @Option(names = "--maintenance", description = "the seat can't be reserved yet")
         private boolean maintenance;
 
         CreateSeatRequest request() {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 
 /** The {@code sign-in} command: tests the settings of the university's sign-in services. */
 @Command(
-        description = "Looks after the services of the university with which people sign in.",
+        description = "Tests the university's sign-in services.",
         synopsisSubcommandLabel = "COMMAND")
 final class SignInCommand {
 
@@ -34,9 +34,10 @@ final class SignInCommand {
     /** The {@code sign-in test} command. */
     @Command(
             name = "test",
-            description = "Asks the services whether a node's settings are right, and says what to do; exit code 10 if"
-                    + " people can't sign in. Takes the node's options, its environment, or the file of the package."
-                    + " Run it as the node's user, who can read the secrets.")
+            description = "Checks a node's settings against the sign-in services and explains how to"
+                    + " fix problems. Exits with code 10 if users can't sign in. Reads the node's"
+                    + " options, its environment or the package's configuration file. Run it as the"
+                    + " node's user, who can read the secrets.")
     static final class Test implements Callable<Integer> {
 
         @Spec

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "special",
         description = {
-            "Sets a day that is not like others of its weekday, such as:",
+            "Sets special opening hours or a closure for one day, for example:",
             "  special 2026-12-25 --reason \"Christmas Day\"",
             "  special 2026-12-31 08:00-12:00"
         })
@@ -34,28 +34,29 @@ final class SpecialDayCommand implements Callable<Integer> {
     @Option(names = "--branch", paramLabel = "BRANCH", defaultValue = "", description = "only for this branch")
     private String branch;
 
-    @Option(names = "--area", paramLabel = "AREA", defaultValue = "", description = "only for this area of it")
+    @Option(names = "--area", paramLabel = "AREA", defaultValue = "", description = "only for this area of the branch")
     private String area;
 
-    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "why, for people")
+    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "the reason shown to users")
     private String reason;
 
-    @Option(names = "--usual", description = "it is a day like others again")
+    @Option(names = "--usual", description = "restore the regular hours of that day")
     private boolean usual;
 
     @Option(
             names = "--cancel-reservations",
-            description = "cancel those that fall into closed times; else nothing is set where there are any")
+            description = "cancel the reservations that fall into closed times; without this option,"
+                    + " they prevent the change")
     private boolean cancel;
 
-    @Parameters(paramLabel = "DATE", index = "0", description = "such as 2026-12-25")
+    @Parameters(paramLabel = "DATE", index = "0", description = "the date, such as 2026-12-25")
     private String date;
 
     @Parameters(
             paramLabel = "TIMES",
             index = "1..*",
             arity = "0..*",
-            description = "when it is open, such as 08:00-12:00; none: it is closed")
+            description = "the opening hours, such as 08:00-12:00; if omitted, the day is closed")
     private List<String> times = List.of();
 
     @Override

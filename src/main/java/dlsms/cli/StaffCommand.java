@@ -15,20 +15,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code staff} command: adds staff accounts. */
-@Command(description = "Staff accounts.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Manages staff accounts.", synopsisSubcommandLabel = "COMMAND")
 final class StaffCommand {
 
-    @Command(name = "add", description = "Adds a staff account. Without --password-file it asks for the password.")
+    @Command(name = "add", description = "Adds a staff account. Prompts for the password unless --password-file is given.")
     int add(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "ID", description = "the id to log in with") String id,
-            @Option(names = "--name", paramLabel = "NAME", description = "the person's name; without it, the id")
+            @Parameters(paramLabel = "ID", description = "the ID used to sign in") String id,
+            @Option(names = "--name", paramLabel = "NAME", description = "the person's name; the ID by default")
                     String name,
             @Option(
                             names = "--password-file",
                             paramLabel = "FILE",
-                            description = "its first line is the password: a command line is for all to see")
+                            description = "file whose first line is the password, because other users"
+                                    + " can see a command line")
                     Path passwordFile) {
         var request = CreateUserRequest.newBuilder()
                 .setStudentId(id)

@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
 
 /** The {@code status} command: shows the status of each node. */
 @Command(
-        description = "Shows each node's role, term, log and leader; exit code 9 where no node answers, 15 where too"
-                + " few do for anything to be written.",
+        description = "Shows each node's role, term, log and leader. Exits with code 9 if no node"
+                + " responds, or 15 if too few respond to accept writes.",
         footer = StatusTable.HELP)
 final class StatusCommand implements Callable<Integer> {
 
@@ -40,7 +40,7 @@ final class StatusCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster;
 
-    @Option(names = "--hash", description = "also each node's hash of its state, and the index it is of")
+    @Option(names = "--hash", description = "also show the hash of each node's state, and the index at which it was computed")
     private boolean hash;
 
     @Mixin

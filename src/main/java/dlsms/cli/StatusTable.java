@@ -14,26 +14,26 @@ final class StatusTable {
     static final String HELP = """
 
             ROLE      leader, follower or candidate. learner, returning: receives the log
-                      and doesn't vote. outside: no member (removed, or not added yet)
+                      and doesn't vote. outside: not a member (removed or not yet added)
             TERM      Raft's term: increases with every election
-            BASE      last entry that was deleted from the log because the state
-                      contains it
+            BASE      last entry removed from the log by compaction
             LAST, COMMIT, APPLIED
-                      newest entry of the log; that a majority holds; in this node's state
+                      newest entry in the log, newest committed entry, and newest entry
+                      applied to this node's state
             LEADER    the leader that this node follows
             DISK      good. full: less than --disk-reserve is free, no writes are accepted.
                       sick: a write failed or took more than a second
-            CLOCK     good. A number: this machine's clock differs by so many seconds from
+            CLOCK     good. A number: this machine's clock differs by that many seconds from
                       the time of a majority. apart: no majority agrees. unheard: too few
-                      clocks have been heard yet
+                      nodes have reported their clocks yet
             POSTGRES  with --postgres: state of the projector; on the leader also how many
                       entries PostgreSQL lacks and how many seconds the oldest has waited
             LEVEL     level of the cluster; after a slash the highest level that this node
-                      knows, if that differs
+                      supports, if that differs
             PEERS' MATCH
                       on the leader: the index up to which each other node's log is known
-                      to be the same; (silent) if it doesn't answer
-            RELEASE   where nodes run from packages: which one, with its commit
+                      to match; (silent) if the node doesn't respond
+            RELEASE   for nodes installed from packages: the release and its commit
             STATE HASH, LOG HASH
                       with --hash. At the same index they are equal on all nodes
             """;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The {@code submit} command: tests the cluster by sending a text through the whole write path. */
-@Command(description = "Replicates a text as an entry of its own, and shows where it stands in the log.")
+@Command(description = "Replicates a text as a log entry and shows its position in the log.")
 final class SubmitCommand implements Callable<Integer> {
 
     @Mixin
@@ -19,7 +19,7 @@ final class SubmitCommand implements Callable<Integer> {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "TEXT", arity = "1", description = "what to replicate")
+    @Parameters(paramLabel = "TEXT", arity = "1", description = "the text to replicate")
     private String text;
 
     @Override

@@ -41,20 +41,20 @@ final class TableFiles {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "FILE", description = "CSV or Excel's .xlsx")
+    @Parameters(paramLabel = "FILE", description = "a CSV or Excel (.xlsx) file")
     private Path file;
 
     /** The options of the import commands. */
     static final class ImportOptions {
 
-        @Option(names = "--yes", description = "carry it out; else it only says what would come of it")
+        @Option(names = "--yes", description = "apply the import; without this option only a preview is shown")
         private boolean yes;
 
         @Option(
                 names = "--encoding",
                 paramLabel = "NAME",
                 defaultValue = "",
-                description = "of a CSV file, such as windows-1250; else it is found out")
+                description = "encoding of a CSV file, such as windows-1250; detected by default")
         private String encoding;
     }
 

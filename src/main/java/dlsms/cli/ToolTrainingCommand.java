@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
  * Runs typical commands once per build, so that the JVM records which classes {@code bin/dlsms} needs. {@link
  * TrainingCommand} starts this command while the training nodes are running.
  */
-@Command(hidden = true, description = "Asks a few nodes for this and that, for a build to look on.")
+@Command(hidden = true, description = "Runs typical commands against a few nodes, as a training run for the build.")
 final class ToolTrainingCommand implements Callable<Integer> {
 
     static final String NAME = "training-tool";
@@ -34,7 +34,7 @@ final class ToolTrainingCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "HOST:PORT,...", description = "the nodes")
     private String nodes = "";
 
-    @Parameters(index = "1", paramLabel = "FOLDER", description = "the data of one of them")
+    @Parameters(index = "1", paramLabel = "FOLDER", description = "the data folder of one of the nodes")
     private String data = "";
 
     @Override

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
  * <p>The run loads three nodes with a {@link TrainingRush}, lets a fourth node join, and restarts one node. {@code
  * bin/dlsms} is trained in a separate process.
  */
-@Command(hidden = true, description = "Runs a few nodes for a while, for a build to look on.")
+@Command(hidden = true, description = "Runs a few nodes for a while, as a training run for the build.")
 final class TrainingCommand implements Callable<Integer> {
 
     private static final int FOUNDERS = 3;
@@ -60,10 +60,10 @@ final class TrainingCommand implements Callable<Integer> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    @Parameters(index = "0", paramLabel = "FOLDER", description = "for the nodes' data; it is made")
+    @Parameters(index = "0", paramLabel = "FOLDER", description = "folder to create for the nodes' data")
     private Path folder;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "the archive for the tool")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "the archive for the command-line tool")
     private Path toolArchive;
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

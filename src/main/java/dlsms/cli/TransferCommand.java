@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code transfer} command: transfers leadership to another node. */
-@Command(description = "Hands leadership over and waits until the other node leads.")
+@Command(description = "Transfers leadership and waits until the other node is the leader.")
 final class TransferCommand implements Callable<Integer> {
 
     @Mixin
@@ -22,7 +22,7 @@ final class TransferCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "ID",
             defaultValue = "",
-            description = "the node that is to lead; without it, the most up-to-date other one")
+            description = "the new leader; by default the most up-to-date other node")
     private String to;
 
     @Override

@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 
 /** The {@code upgrade} command: shows the cluster's level and controls when an upgrade becomes final. */
 @Command(
-        description = "Shows the level of cluster and nodes, and keeps the cluster at its level or lets it rise.",
+        description = "Shows the levels of the cluster and its nodes, and holds the cluster's level or"
+                + " lets it rise.",
         synopsisSubcommandLabel = "COMMAND")
 final class UpgradeCommand {
 
@@ -54,7 +55,7 @@ final class UpgradeCommand {
         return newest > 0 && statuses.stream().anyMatch(status -> status.getLevel() == newest);
     }
 
-    @Command(name = "status", description = "Shows the cluster's level, and the highest that each node knows.")
+    @Command(name = "status", description = "Shows the cluster's level and the highest level that each node supports.")
     int status(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             print(output, askAll(client));
@@ -64,13 +65,14 @@ final class UpgradeCommand {
 
     @Command(
             name = "hold",
-            description = "Keeps the cluster at its level, so that each node can go back to the release before. To be"
-                    + " called when the first node is upgraded, before the last one is.")
+            description = "Keeps the cluster at its level, so that each node can be rolled back to the"
+                    + " previous release. Run it after upgrading the first node and before upgrading"
+                    + " the last.")
     int hold(@Mixin ClusterOptions cluster, @Mixin Output output) {
         return setHold(cluster, output, true);
     }
 
-    @Command(name = "release", description = "Lets the level rise once all nodes are upgraded: there is no way back.")
+    @Command(name = "release", description = "Lets the level rise once all nodes are upgraded. This can't be undone.")
     int release(@Mixin ClusterOptions cluster, @Mixin Output output) {
         return setHold(cluster, output, false);
     }

@@ -31,19 +31,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code user} command: finds, shows, changes, imports and exports accounts. */
-@Command(description = "Accounts of students and staff.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Manages the accounts of students and staff.", synopsisSubcommandLabel = "COMMAND")
 final class UserCommand {
 
-    private static final String REASON_HELP = "why, for the audit log";
+    private static final String REASON_HELP = "the reason, for the audit log";
     private static final List<String> HEADER =
             List.of("USER", "STUDENT ID", "NAME", "ROLE", "GROUP", "SINCE", "MAY RESERVE");
 
-    @Command(name = "find", description = "Shows the accounts with a text in their student ID, card number or name.")
+    @Command(name = "find", description = "Finds the accounts whose student ID, card number or name contains a text.")
     int find(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin PageReader pages,
-            @Parameters(paramLabel = "TEXT", description = "in upper or lower case") String text) {
+            @Parameters(paramLabel = "TEXT", description = "the text to find, in any letter case") String text) {
         var request = ListUsersRequest.newBuilder().setQuery(text).setPageSize(pages.size());
         try (LibraryClient client = cluster.open()) {
             List<User> users = pages.read(
@@ -60,55 +60,56 @@ final class UserCommand {
     /** The options of {@code user change}. */
     static final class Changes {
 
-        @Option(names = "--name", paramLabel = "NAME", description = "the name")
+        @Option(names = "--name", paramLabel = "NAME", description = "the user's name")
         private String name;
 
         @Option(
                 names = "--role",
                 paramLabel = "ROLE",
-                description = "student, operator (runs the servers only) or staff")
+                description = "student, operator (only administers the servers) or staff")
         private String role;
 
-        @Option(names = "--group", paramLabel = "GROUP", description = "has rules for booking of its own; '' for none")
+        @Option(names = "--group", paramLabel = "GROUP", description = "a group with its own booking rules; '' for none")
         private String group;
 
-        @Option(names = "--card", paramLabel = "NUMBER", description = "the library card; '' for none")
+        @Option(names = "--card", paramLabel = "NUMBER", description = "the library card number; '' for none")
         private String card;
 
-        @Option(names = "--email", paramLabel = "ADDRESS", description = "the mail address; '' for none")
+        @Option(names = "--email", paramLabel = "ADDRESS", description = "the email address; '' for none")
         private String email;
 
         @Option(
                 names = "--language",
                 paramLabel = "CODE",
-                description = "in which the library writes to the user, such as de; '' for unknown")
+                description = "language of the messages to the user, such as de; '' for unknown")
         private String language;
 
         @Option(
                 names = "--messages",
                 paramLabel = "CHOICES",
                 description =
-                        "how the user hears of what, such as 'offers:mail+phone reminders:none'; '' for the" + " usual")
+                        "channels for each kind of message, such as 'offers:mail+phone reminders:none';"
+                                + " '' for the defaults")
         private String messages;
 
-        @Option(names = "--blocked", paramLabel = "yes|no", description = "whether the user may not reserve seats")
+        @Option(names = "--blocked", paramLabel = "yes|no", description = "whether the user is blocked from reserving seats")
         private String blocked;
 
         @Option(
                 names = "--staff-of",
                 paramLabel = "BRANCH",
-                description = "has the rights of staff there; once for each branch, '' for none")
+                description = "a branch in which the user has staff rights; can be repeated, '' for none")
         private List<String> branches;
 
-        @Option(names = "--forgive", description = "no-shows no longer count")
+        @Option(names = "--forgive", description = "forgive the user's no-shows")
         private boolean forgive;
 
-        @Option(names = "--student-id", paramLabel = "ID", description = "another one, with which the user signs in")
+        @Option(names = "--student-id", paramLabel = "ID", description = "a new student ID, with which the user signs in")
         private String studentId;
 
         @Option(
                 names = "--unlink",
-                description = "the next person who signs in at the university with this ID gets the account")
+                description = "link the account to the next person who signs in at the university with this ID")
         private boolean unlink;
 
         @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
@@ -151,12 +152,12 @@ final class UserCommand {
         }
     }
 
-    @Command(name = "change", description = "Changes an account. What is not given stays as it is.")
+    @Command(name = "change", description = "Changes the given properties of an account.")
     int change(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin Changes changes,
-            @Parameters(paramLabel = "STUDENT_ID", description = "whose account") String studentId) {
+            @Parameters(paramLabel = "STUDENT_ID", description = "the user whose account is changed") String studentId) {
         try (LibraryClient client = cluster.open()) {
             User user = client.call(
                     AccountServiceGrpc.getUpdateUserMethod(), changes.of(ReservationCommand.name(studentId)));
@@ -167,8 +168,8 @@ final class UserCommand {
     @Command(
             name = "import",
             description = {
-                "Makes accounts for the people of a table, and changes those who have one. First it only says what"
-                        + " would come of it.",
+                "Imports people from a spreadsheet: creates new accounts and updates existing ones. Shows"
+                        + " only a preview unless --yes is given.",
                 "Columns: student_id, name (or first_name and last_name), group, card, blocked."
             })
     int take(
@@ -178,7 +179,7 @@ final class UserCommand {
                             names = "--codes",
                             paramLabel = "FILE",
                             required = true,
-                            description = "a new file for the codes with which new people set their password")
+                            description = "a new file for the codes with which new users set their password")
                     Path codes) {
         return table.importTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getImportUsersMethod(), request),
@@ -186,7 +187,7 @@ final class UserCommand {
                 Optional.of(codes));
     }
 
-    @Command(name = "export", description = "Writes all accounts into a new file, which can be imported again.")
+    @Command(name = "export", description = "Exports all accounts to a new file that can be imported again.")
     int save(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportUsersMethod(), request));
@@ -194,14 +195,14 @@ final class UserCommand {
 
     @Command(
             name = "erase",
-            description = "Erases what is known of a person. Reservations that are over stay in the reports, without a"
-                    + " name. This can't be undone.")
+            description = "Erases a user's personal data. Past reservations remain in the reports,"
+                    + " without a name. This can't be undone.")
     int erase(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Option(names = "--yes", description = "don't ask") boolean yes,
+            @Option(names = "--yes", description = "don't ask for confirmation") boolean yes,
             @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason,
-            @Parameters(paramLabel = "STUDENT_ID", description = "whom") String studentId) {
+            @Parameters(paramLabel = "STUDENT_ID", description = "the user to erase") String studentId) {
         if (!yes && !Confirmation.given(output, "Erase " + studentId + " for good? Type yes: ")) {
             return ExitCode.OK.number();
         }
@@ -216,19 +217,19 @@ final class UserCommand {
         }
     }
 
-    @Command(name = "data", description = "Writes all that is stored about a person into a new file, as JSON.")
+    @Command(name = "data", description = "Exports all data stored about a user to a new JSON file.")
     int data(
             @Mixin PersonalDataFile file,
             @Parameters(index = "0", paramLabel = "USER", description = ReservationCommand.WHO) String user,
-            @Parameters(index = "1", paramLabel = "FILE", description = "only its owner can read it") Path path) {
+            @Parameters(index = "1", paramLabel = "FILE", description = "the file to create, readable only by its owner") Path path) {
         return file.save(user, path);
     }
 
-    @Command(name = "code", description = "Makes a code with which somebody can set a new password.")
+    @Command(name = "code", description = "Creates a code with which a user can set a new password.")
     int code(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "STUDENT_ID", description = "for whom") String studentId) {
+            @Parameters(paramLabel = "STUDENT_ID", description = "the user who gets the code") String studentId) {
         var request = CreateCodeRequest.newBuilder().setUser(ReservationCommand.name(studentId));
         try (LibraryClient client = cluster.open()) {
             OneTimeCode code = client.call(AccountServiceGrpc.getCreateCodeMethod(), request.build());
@@ -240,10 +241,10 @@ final class UserCommand {
     /** The options that set the role of an API key. The default role is student. */
     static final class Rights {
 
-        @Option(names = "--staff", description = "it may do what staff may; else what a student may")
+        @Option(names = "--staff", description = "give the key staff rights; by default it has a student's rights")
         private boolean staff;
 
-        @Option(names = "--operator", description = "it may run the cluster, such as make backups")
+        @Option(names = "--operator", description = "give the key operator rights, for example to make backups")
         private boolean operator;
 
         User.Role role() {
@@ -254,8 +255,8 @@ final class UserCommand {
     @Command(
             name = "key",
             description = {
-                "Makes a key for a program: a token that is good for long. It is shown once.",
-                "'user sign-out api:NAME' ends all keys of the program."
+                "Creates an API key, a long-lived token for a program. The key is shown only once.",
+                "'user sign-out api:NAME' revokes all keys of the program."
             })
     int key(
             @Mixin ClusterOptions cluster,
@@ -265,9 +266,9 @@ final class UserCommand {
                             names = "--days",
                             paramLabel = "DAYS",
                             defaultValue = "365",
-                            description = "for which it is good (${DEFAULT-VALUE})")
+                            description = "days for which the key is valid (${DEFAULT-VALUE})")
                     int days,
-            @Parameters(paramLabel = "NAME", description = "the program's") String name) {
+            @Parameters(paramLabel = "NAME", description = "the program's name") String name) {
         var request = CreateApiKeyRequest.newBuilder()
                 .setName(name)
                 .setRole(rights.role())
@@ -282,7 +283,7 @@ final class UserCommand {
         }
     }
 
-    @Command(name = "notices", description = "Shows what somebody was told lately, the newest first.")
+    @Command(name = "notices", description = "Lists a user's recent notices, newest first.")
     int notices(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -308,7 +309,7 @@ final class UserCommand {
                 notice.getReason().isEmpty() ? "-" : notice.getReason());
     }
 
-    @Command(name = "sign-out", description = "Signs somebody out on all devices.")
+    @Command(name = "sign-out", description = "Signs a user out on all devices.")
     int signOut(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,

@@ -11,8 +11,8 @@ import picocli.CommandLine.Option;
 /** The {@code verify} command: checks the log and state of a stopped node for corruption. */
 @Command(
         description =
-                "Reads the whole log and state of a node that doesn't run, and changes nothing; exit code 10 where"
-                        + " something is damaged.")
+                "Verifies the whole log and state of a stopped node, without changing them. Exits with"
+                        + " code 10 if anything is damaged.")
 final class VerifyCommand implements Callable<Integer> {
 
     @Mixin

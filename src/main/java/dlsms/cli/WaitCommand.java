@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The {@code wait} command: waits until the nodes are ready. Intended for start scripts. */
-@Command(description = "Waits until all nodes are ready; exit code 9 where they don't in time.")
+@Command(description = "Waits until all nodes are ready. Exits with code 9 on timeout.")
 final class WaitCommand implements Callable<Integer> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

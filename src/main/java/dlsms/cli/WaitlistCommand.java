@@ -16,13 +16,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code waitlist} command: shows and changes waitlist entries. */
-@Command(description = "Shows and changes who waits for a seat. Times are UTC.", synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Shows and changes the waitlist. Times are UTC.", synopsisSubcommandLabel = "COMMAND")
 final class WaitlistCommand {
 
     private static final List<String> HEADER =
             List.of("ENTRY", "USER", "BRANCH", "SEAT", "FROM", "TO", "PLACE", "TOLD", "OFFERED", "UNTIL");
 
-    @Command(name = "list", description = "Shows what somebody waits for, the newest first.")
+    @Command(name = "list", description = "Lists a user's waitlist entries, newest first.")
     int list(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -43,7 +43,7 @@ final class WaitlistCommand {
         @Option(names = "--seat", paramLabel = "NUMBER", description = "only this seat")
         private int seat;
 
-        @Option(names = "--branch", paramLabel = "ID", description = "any seat of this library")
+        @Option(names = "--branch", paramLabel = "ID", description = "any seat of this branch")
         private String branch = "";
 
         @Option(names = "--area", paramLabel = "ID", description = "with --branch: any seat of this area")
@@ -53,14 +53,15 @@ final class WaitlistCommand {
                 names = "--from",
                 paramLabel = "TIME",
                 converter = TimeText.class,
-                description = "when the seat is wanted, such as 2025-10-11T14:00, in UTC; without it, at any time")
+                description = "start of the requested period in UTC, such as 2025-10-11T14:00; any time by default")
         private Timestamp from;
 
         @Option(
                 names = "--to",
                 paramLabel = "TIME",
                 converter = TimeText.class,
-                description = "until when: the user is told only of a seat that is free for all of that time")
+                description = "end of the requested period; the user is notified only of a seat that is"
+                        + " free for all of it")
         private Timestamp to;
 
         private CreateWaitlistEntryRequest of(String user) {
@@ -85,7 +86,7 @@ final class WaitlistCommand {
         }
     }
 
-    @Command(name = "join", description = "Lets somebody wait for a seat.")
+    @Command(name = "join", description = "Adds a user to the waitlist.")
     int join(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -96,11 +97,11 @@ final class WaitlistCommand {
         }
     }
 
-    @Command(name = "leave", description = "Somebody waits no longer.")
+    @Command(name = "leave", description = "Removes an entry from the waitlist.")
     int leave(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "ENTRY", description = "its number") int entry) {
+            @Parameters(paramLabel = "ENTRY", description = "the entry's number") int entry) {
         var request = DeleteWaitlistEntryRequest.newBuilder().setEntryId(entry).build();
         try (LibraryClient client = cluster.open()) {
             return print(output, client.call(WaitlistServiceGrpc.getDeleteWaitlistEntryMethod(), request));

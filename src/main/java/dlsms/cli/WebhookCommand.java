@@ -20,14 +20,14 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code webhook} command: manages the webhooks that send users' notices to other university systems. */
 @Command(
-        description = "Tells other systems of the university what happens to people's seats. Times are UTC.",
+        description = "Manages webhooks, which send seat events to other systems of the university. Times are UTC.",
         synopsisSubcommandLabel = "COMMAND")
 final class WebhookCommand {
 
     private static final List<String> HEADER = List.of("NAME", "ADDRESS", "SINCE", "STATE");
-    private static final String NAME = "its name";
+    private static final String NAME = "the webhook's name";
 
-    @Command(name = "list", description = "Shows all webhooks.")
+    @Command(name = "list", description = "Lists all webhooks.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             List<Webhook> webhooks = client.call(
@@ -49,13 +49,13 @@ final class WebhookCommand {
 
     @Command(
             name = "add",
-            description = "Adds a webhook and prints the key with which its receiver checks signatures. If there is one"
-                    + " with this name, it is replaced and switched on.")
+            description = "Adds a webhook and prints the key with which its receiver verifies"
+                    + " signatures. An existing webhook with this name is replaced and enabled.")
     int add(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "NAME", description = "up to 50 letters, digits and hyphens") String name,
-            @Parameters(paramLabel = "URL", description = "the address that gets the messages") String url) {
+            @Parameters(paramLabel = "URL", description = "the URL that receives the messages") String url) {
         var request =
                 CreateWebhookRequest.newBuilder().setName(name).setUrl(url).build();
         try (LibraryClient client = cluster.open()) {
@@ -65,7 +65,7 @@ final class WebhookCommand {
         }
     }
 
-    @Command(name = "remove", description = "Removes a webhook and the messages that wait for it.")
+    @Command(name = "remove", description = "Removes a webhook and its waiting messages.")
     int remove(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -80,8 +80,8 @@ final class WebhookCommand {
 
     @Command(
             name = "test",
-            description = "Sends a message of the type 'test' and says what became of it; exit code 10 if the receiver"
-                    + " did not accept it.")
+            description = "Sends a message of type 'test' and shows the result. Exits with code 10 if"
+                    + " the receiver did not accept it.")
     int test(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -97,7 +97,7 @@ final class WebhookCommand {
 
     @Command(
             name = "replay",
-            description = "Sends everything since a time once more. The messages have the same ids as the first time.")
+            description = "Resends all messages since a given time. They keep their original IDs.")
     int replay(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -107,7 +107,7 @@ final class WebhookCommand {
                             required = true,
                             paramLabel = "TIME",
                             converter = TimeText.class,
-                            description = "such as 2025-10-11T14:00, in UTC")
+                            description = "start time in UTC, such as 2025-10-11T14:00")
                     Timestamp from) {
         var request = ReplayWebhookRequest.newBuilder().setWebhook(name).setFromTime(from);
         try (LibraryClient client = cluster.open()) {

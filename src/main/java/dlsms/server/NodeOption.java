@@ -16,44 +16,45 @@ public enum NodeOption {
     PEERS(
             "ID@HOST:PORT,...",
             "",
-            "peer ports of all nodes of the cluster, at most 9, including this one. Needed only for the first start."
-                    + " Without it a new node is a cluster of one and has no peer port"),
+            "peer addresses of all nodes of the cluster, at most 9, including this one. Needed only for"
+                    + " the first start. Without it, a new node forms a single-node cluster and has no peer port"),
     DATA("DIR", "data/ID", "folder with the log and state of this node. A folder always belongs to the same node"),
-    BIND("HOST", "127.0.0.1", "address on which all ports listen, except those with an option of their own"),
+    BIND("HOST", "127.0.0.1", "address on which all ports listen, except those that have their own option"),
     PEER_BIND("HOST", "", "address on which the peer port listens. Only the other nodes should reach it"),
     HTTP_BIND("HOST", "", "address on which the HTTP port listens. Only monitoring and proxies should reach it"),
-    GRPC_PORT("PORT", "9090", "public gRPC port. 0 takes a free one"),
-    HTTP_PORT("PORT", "8080", "port of the pages, the HTTP API, /healthz, /readyz and /metrics. 0 takes a free one"),
+    GRPC_PORT("PORT", "9090", "public gRPC port. 0 picks a free port"),
+    HTTP_PORT("PORT", "8080", "port of the pages, the HTTP API, /healthz, /readyz and /metrics. 0 picks a free port"),
     TLS(
             "DIR",
             "",
-            "encrypts all connections with the keys in this folder: ca.crt, node.crt and node.key, as 'dlsms certs'"
-                    + " writes them, and optionally public.crt and public.key for callers. Plain HTTP then listens on"
-                    + " loopback only, unless --http-bind names another address"),
-    HTTPS_PORT("PORT", "8443", "with --tls: port of pages and API for browsers. 0 takes a free one"),
+            "encrypts all connections with the keys in this folder: ca.crt, node.crt and node.key, as"
+                    + " written by 'dlsms certs', and optionally public.crt and public.key for clients. Plain HTTP"
+                    + " then listens on loopback only, unless --http-bind names another address"),
+    HTTPS_PORT("PORT", "8443", "with --tls: port of the pages and the API for browsers. 0 picks a free port"),
     ALLOW_PLAIN_TEXT(
-            "", "false", "with --tls: also accepts unencrypted connections, for the time when a cluster moves to TLS"),
+            "", "false", "with --tls: also accepts unencrypted connections, while a cluster migrates to TLS"),
     DISK_RESERVE(
             "MIB",
             "64",
-            "when less disk space than this is free, the node accepts no writes until twice as much is free. 0 turns"
-                    + " this off"),
+            "minimum free disk space. Below it, the node refuses writes until twice as much is free. 0"
+                    + " disables the check"),
     LOG_ENTRIES_MAX(
             "COUNT",
             "200000",
-            "number of log entries to keep. The oldest entries that the state contains are deleted above it. Entries"
+            "number of log entries to keep. Above it, the oldest applied entries are deleted. Entries"
                     + " that an unreachable node may need are kept, up to twice this number"),
-    LOG_BYTES_MAX("MIB", "256", "the same limit by size. Whichever is reached first applies"),
-    SNAPSHOT_RATE("MIB", "16", "how much of a snapshot is sent to another node per second"),
+    LOG_BYTES_MAX("MIB", "256", "size of the log to keep. This limit or --log-entries-max applies, whichever is reached first"),
+    SNAPSHOT_RATE("MIB", "16", "maximum amount of snapshot data sent to another node per second"),
     SAMPLE_DATA("", "false", "adds sample users and seats once, if the cluster never had a seat or an account"),
     ALLOW_UNAUTHENTICATED(
-            "", "false", "treats callers without a token as staff. Use it only where no stranger can reach the node"),
+            "", "false", "treats callers without a token as staff. Use it only if no untrusted client"
+                    + " can reach the node"),
     TRUSTED_PROXIES(
             "ADDRESS,...",
             TrustedProxies.USUAL,
-            "addresses or networks of proxies. For calls from these, limits per address use the address in"
-                    + " x-forwarded-for, for all others that of the connection. Name only the proxies if other machines"
-                    + " of these networks call nodes directly; 'none' if there is no proxy"),
+            "addresses or networks of proxies. Per-address limits use x-forwarded-for for calls from"
+                    + " these, and the connection's address for all others. List only the proxies if other machines"
+                    + " in these networks call nodes directly; 'none' if there is no proxy"),
     CORS_ORIGINS(
             "ORIGIN,...",
             "",
@@ -61,161 +62,164 @@ public enum NodeOption {
     JWT_SECRET_FILE(
             "FILE",
             "",
-            "secrets for tokens, one per line with 32 bytes or more, the same on all nodes. The first signs, all (at"
-                    + " most 4) verify. By default the cluster generates a secret"),
-    FIRST_STAFF("ID", "", "student id of a staff account that is created if it doesn't exist. Needs the next option"),
+            "file with the token secrets, one per line, each at least 32 bytes, the same on all nodes."
+                    + " The first signs tokens, and all (at most 4) verify them. By default the cluster generates a"
+                    + " secret"),
+    FIRST_STAFF("ID", "", "student ID of a staff account that is created if it doesn't exist. Requires"
+            + " --first-staff-password-file"),
     FIRST_STAFF_PASSWORD_FILE("FILE", "", "file whose first line is the password of that account, 8 to 72 bytes"),
     SITE(
             "URL",
             "",
-            "address of the pages as browsers know it, such as https://seats.example.org, for links in messages and for"
-                    + " --cas, whose server must allow it as a service"),
-    OIDC("URL", "", "lets people sign in with the university's account: the issuer of its OpenID Connect service"),
-    OIDC_CLIENT("ID", "dlsms", "with --oidc: client id of the library at that service"),
+            "public URL of the pages, such as https://seats.example.org. Used for links in messages and"
+                    + " for --cas, whose server must allow it as a service"),
+    OIDC("URL", "", "enables sign-in with university accounts: the issuer URL of the university's OpenID"
+            + " Connect service"),
+    OIDC_CLIENT("ID", "dlsms", "with --oidc: the library's client ID at that service"),
     OIDC_SECRET_FILE("FILE", "", "with --oidc: file whose first line is the client's secret, if it has one"),
     OIDC_CLAIMS(
             "NAME=CLAIM,...",
             UniversityClaims.USUAL,
-            "with --oidc: claims with the student id and name. Also domain=DOMAIN to cut @DOMAIN off the student id,"
-                    + " group=CLAIM for the group with booking rules of its own, email=CLAIM for the mail address,"
-                    + " staff=CLAIM:VALUE for the library's staff, operator=CLAIM:VALUE for administrators of the"
-                    + " servers, and subject=CLAIM if another claim than sub identifies people for good. a.b is the"
-                    + " claim b inside a"),
+            "with --oidc: claims that contain the student ID and the name. Optional: domain=DOMAIN to"
+                    + " strip @DOMAIN from the student ID, group=CLAIM for the group with its own booking rules,"
+                    + " email=CLAIM for the email address, staff=CLAIM:VALUE for staff, operator=CLAIM:VALUE for"
+                    + " operators, and subject=CLAIM if a claim other than sub identifies users permanently. a.b is"
+                    + " the claim b inside a"),
     OIDC_SCOPES(
             "SCOPE ...",
             UniversityClient.USUAL_SCOPES,
-            "with --oidc: scopes to ask for. Many services send further claims only with scopes of their own"),
+            "with --oidc: scopes to request. Many services send additional claims only for specific scopes"),
     OIDC_CA(
             "FILE",
             "",
-            "with --oidc: certificate of the authority that signed the service's certificate, if Java doesn't know it"),
+            "with --oidc: CA certificate for the service, if Java doesn't trust its CA"),
     CAS(
             "URL",
             "",
-            "lets people sign in with the university's CAS server (protocol 3), such as https://cas.example.org/cas."
-                    + " Needs --site"),
+            "enables sign-in with the university's CAS server (protocol 3), such as"
+                    + " https://cas.example.org/cas. Requires --site"),
     CAS_ATTRIBUTES(
             "NAME=ATTRIBUTE,...",
             CasServer.USUAL_ATTRIBUTES,
-            "with --cas: attributes of people, in the form of --oidc-claims. 'user' is the name with which they signed"
-                    + " in"),
+            "with --cas: user attributes, in the format of --oidc-claims. 'user' is the name that the"
+                    + " user signed in with"),
     CAS_CA(
             "FILE",
             "",
-            "with --cas: certificate of the authority that signed the server's certificate, if Java doesn't know it"),
+            "with --cas: CA certificate for the CAS server, if Java doesn't trust its CA"),
     SSO_PROXY(
             "ADDRESS,...",
             "",
-            "lets people sign in through a web server that has confirmed them, for example with SAML or Kerberos, and"
-                    + " describes them in headers of requests for /sign-in/proxy: its addresses or networks. Needs the"
-                    + " next option"),
+            "enables sign-in through a web server at these addresses or networks. It authenticates users,"
+                    + " for example with SAML or Kerberos, and describes them in the headers of requests for"
+                    + " /sign-in/proxy. Requires --sso-secret-file"),
     SSO_SECRET_FILE(
             "FILE",
             "",
-            "with --sso-proxy: secret that the web server sends in the header X-SSO-Secret, 32 characters or more. Each"
-                    + " line of the file is accepted"),
+            "with --sso-proxy: file with the secret that the web server sends in the X-SSO-Secret header,"
+                    + " at least 32 characters. Each line is an accepted secret"),
     SSO_ATTRIBUTES(
             "NAME=HEADER,...",
             SignInProxy.USUAL_ATTRIBUTES,
-            "with --sso-proxy: headers that describe people, in the form of --oidc-claims. a|b is the header b for"
-                    + " people without a header a"),
+            "with --sso-proxy: headers that describe the user, in the format of --oidc-claims. a|b uses"
+                    + " the header b if a is missing"),
     SSO_SIGN_OUT(
             "URL",
             "",
-            "with --sso-proxy: where the web server signs people out, such as /Shibboleth.sso/Logout?return=. The page"
-                    + " that follows is appended"),
+            "with --sso-proxy: the web server's sign-out URL, such as /Shibboleth.sso/Logout?return=. The"
+                    + " address of the page to return to is appended"),
     LDAP(
             "URL",
             "",
-            "checks the passwords of people who have none here with the university's directory: ldaps://HOST/BASE,"
-                    + " several with blanks between them. Needs --ldap-login, or --ldap-search-login or --ldap-filter"),
+            "checks the passwords of users without a local password against the university's directory:"
+                    + " ldaps://HOST/BASE, or several separated by spaces. Requires --ldap-login,"
+                    + " --ldap-search-login or --ldap-filter"),
     LDAP_LOGIN(
             "NAME",
             "",
-            "name under which people sign in at the directory, with {} for what they type:"
+            "name with which users bind to the directory, with {} for the name that they enter:"
                     + " uid={},ou=people,dc=example,dc=org or {}@example.org"),
     LDAP_SEARCH_LOGIN(
             "NAME",
             "",
-            "instead of --ldap-login: account that may search the directory. The node finds a person's entry with it,"
-                    + " and then the person signs in as this entry"),
+            "instead of --ldap-login: an account that may search the directory. The node uses it to find"
+                    + " the user's entry, and then binds as that entry"),
     LDAP_SEARCH_PASSWORD_FILE("FILE", "", "file whose first line is the password of that account"),
     LDAP_FILTER(
             "FILTER",
             "(|(sAMAccountName={})(uid={}))",
-            "which entry belongs to somebody who typed {}. Without --ldap-search-login the search is anonymous. By"
-                    + " default the attribute of --ldap-id, if there is one"),
+            "search filter for the user's entry, with {} for the name entered. Without"
+                    + " --ldap-search-login the search is anonymous. By default it matches the attribute of"
+                    + " --ldap-id, if that is set"),
     LDAP_ID(
             "ATTRIBUTE",
             "",
-            "with --ldap: attribute with the student id. People must not be able to change it themselves. By default"
-                    + " sAMAccountName, or uid where there is none"),
-    LDAP_GROUP("ATTRIBUTE", "", "with --ldap: attribute with the group that has booking rules of its own"),
+            "with --ldap: attribute with the student ID. Users must not be able to change it themselves."
+                    + " By default sAMAccountName, or uid if that is missing"),
+    LDAP_GROUP("ATTRIBUTE", "", "with --ldap: attribute with the group that has its own booking rules"),
     LDAP_STAFF("DN", "", "with --ldap: group of the library's staff"),
-    LDAP_OPERATOR("DN", "", "with --ldap: group of the administrators of the servers"),
-    LDAP_NESTED_GROUPS("", "false", "members of groups in these groups count too. For Active Directory"),
-    LDAP_CA("FILE", "", "certificate of the authority that signed the directory's, if Java doesn't know it"),
-    LDAP_STARTTLS("", "false", "refuses an ldap:// directory without StartTLS; else StartTLS is used if it works"),
+    LDAP_OPERATOR("DN", "", "with --ldap: group of the operators, who administer the servers"),
+    LDAP_NESTED_GROUPS("", "false", "also counts the members of groups nested in these groups. For Active Directory"),
+    LDAP_CA("FILE", "", "CA certificate for the directory, if Java doesn't trust its CA"),
+    LDAP_STARTTLS("", "false", "requires StartTLS for an ldap:// directory. By default StartTLS is used if it works"),
     LDAP_WRONG_PASSWORDS(
             "COUNT/MINUTES",
             "4/30",
-            "number of wrong passwords for one account that reach the directory. Then it sees none for so many minutes."
-                    + " Stay below the number at which it locks accounts, and not below the time after which it"
-                    + " forgets them"),
+            "after COUNT wrong passwords for an account, no attempt is passed to the directory for"
+                    + " MINUTES. Keep COUNT below the directory's lockout threshold, and MINUTES at or above the"
+                    + " time after which it resets its counter"),
     PASSWORDS(
             "WHO",
             "",
-            "who signs in with a password that the library stores: everybody (and people can register), known (staff"
-                    + " create the accounts), staff, or nobody (which locks staff accounts with a password). By default"
-                    + " known with --oidc, --cas, --sso-proxy or --ldap, else everybody"),
+            "who may sign in with a password stored by the library: everybody (users can register), known"
+                    + " (staff create the accounts), staff, or nobody (which also locks out staff accounts with a"
+                    + " password). By default known with --oidc, --cas, --sso-proxy or --ldap, otherwise everybody"),
     WEBHOOK_HOSTS(
             "HOST,...",
             "",
-            "hosts that may be told what happens to people, such as sms.example.org. bin/dlsms webhook adds the"
-                    + " addresses there. By default none"),
+            "hosts that webhooks may call, such as sms.example.org. Add the webhooks with bin/dlsms"
+                    + " webhook. By default none"),
     WEBHOOK_CA(
             "FILE",
             "",
-            "with --webhook-hosts: certificate of the authority that signed the hosts' certificates, if Java doesn't"
-                    + " know it"),
+            "with --webhook-hosts: CA certificate for these hosts, if Java doesn't trust their CA"),
     MAIL_SERVER(
             "URL",
             "",
-            "tells people by mail what happens to their seats, through this server: smtp://USER@HOST:PORT with"
-                    + " STARTTLS, or smtps:// if the port expects TLS from the start. ?tls=off behind it allows plain"
-                    + " text. Needs --mail-from"),
+            "sends emails to users through this mail server: smtp://USER@HOST:PORT with STARTTLS, or"
+                    + " smtps:// for implicit TLS. Append ?tls=off to allow plain text. Requires --mail-from"),
     MAIL_PASSWORD_FILE("FILE", "", "file whose first line is the password of the mail server's user"),
     MAIL_FROM(
             "ADDRESS",
             "",
-            "with --mail-server: sender of the mails, such as seats@example.org or 'Library <seats@example.org>'"),
-    MAIL_REPLY_TO("ADDRESS", "", "with --mail-server: where people's answers go. By default to the sender"),
+            "with --mail-server: sender of the emails, such as seats@example.org or 'Library <seats@example.org>'"),
+    MAIL_REPLY_TO("ADDRESS", "", "with --mail-server: address for replies. By default the sender"),
     MAIL_BOUNCES(
             "URL",
             "",
-            "with --mail-server: mailbox of the sender, in which returned mails arrive: imaps://USER@HOST:PORT, or"
-                    + " imap:// with STARTTLS. Addresses that don't exist then get no more mails"),
+            "with --mail-server: the sender's mailbox, which receives bounces: imaps://USER@HOST:PORT, or"
+                    + " imap:// with STARTTLS. Addresses that don't exist then get no more emails"),
     MAIL_BOUNCES_PASSWORD_FILE("FILE", "", "file whose first line is the password of the user in --mail-bounces"),
     MAIL_CA(
             "FILE",
             "",
-            "with --mail-server: certificate of the authority that signed the server's certificate, if Java doesn't"
-                    + " know it"),
+            "with --mail-server: CA certificate for the mail server, if Java doesn't trust its CA"),
     MAIL_PER_HOUR(
             "COUNT",
             "20000",
-            "with --mail-server: how many mails this node sends in an hour at most. A tenth of them is kept for free"
-                    + " seats and reminders"),
+            "with --mail-server: maximum number of emails that this node sends per hour. A tenth is"
+                    + " reserved for offers of free seats and reminders"),
     PUSH_SERVICES(
             "HOST,...",
             PushServices.USUAL,
-            "with --site: push services of browsers, to which notifications for phones and computers go."
-                    + " '*.' stands for any part of a name. Nodes call no others. 'none' turns notifications off"),
+            "with --site: the browsers' push services that may receive push notifications. Nodes call no"
+                    + " others. '*.' matches any part of a name. 'none' disables push notifications"),
     POSTGRES(
             "URL",
             "",
-            "copies committed data to this PostgreSQL: postgresql://USER:PASSWORD@HOST:PORT/DATABASE, several hosts"
-                    + " with commas, or jdbc:postgresql://... The same on all nodes"),
+            "copies committed data to this PostgreSQL: postgresql://USER:PASSWORD@HOST:PORT/DATABASE,"
+                    + " with several hosts separated by commas, or jdbc:postgresql://... Use the same value on all"
+                    + " nodes"),
     POSTGRES_PASSWORD_FILE("FILE", "", "file whose first line is PostgreSQL's password, if the URL has none"),
     REDIS(
             "URL",
@@ -226,14 +230,14 @@ public enum NodeOption {
     REDIS_CA(
             "FILE",
             "",
-            "with rediss://: certificate of the authority that signed Redis' certificate, if Java doesn't know it"),
+            "with rediss://: CA certificate for Redis, if Java doesn't trust its CA"),
     FRONT_CERTIFICATE(
             "FILE",
             "",
-            "certificate that nginx or Apache shows to users. Metrics and log tell when it ends. With --tls it is"
-                    + " front.crt in that folder"),
-    BACKUPS("DIR", "", "folder of this machine's nightly backups. The metrics then show how the last one ended"),
-    CONFIG("FILE", "", "properties file with these options, without their dashes");
+            "certificate that nginx or Apache presents to users. The metrics and the log report when it"
+                    + " expires. With --tls, the default is front.crt in that folder"),
+    BACKUPS("DIR", "", "folder of this server's nightly backups. The metrics then show the result of the last backup"),
+    CONFIG("FILE", "", "properties file with these options, without the leading dashes");
 
     private final String placeholder;
     private final String defaultValue;
