@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class PageTextsTest {
 
     private static final Path PAGES = Path.of("src/main/resources/dlsms/pages");
+    private static final Pattern KEY = Pattern.compile("(?m)^ +'([\\w-]+\\.[\\w.-]+)':");
     private static final Pattern SAID = Pattern.compile("\\b(?:say|count)\\(\\s*'([^']+)'(?:, '([^']+)')?");
 
     @Test
@@ -28,6 +29,18 @@ class PageTextsTest {
         assertThat(said)
                 .hasSizeGreaterThan(100)
                 .allSatisfy(text -> assertThat(texts).contains("'" + text + "':"));
+    }
+
+    /** A page merges several text files, so a repeated key would replace another text. */
+    @Test
+    void noKeyIsDefinedInTwoTextFiles() throws IOException {
+        List<String> keys = new ArrayList<>();
+        try (Stream<Path> files = Files.list(PAGES.resolve("texts"))) {
+            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("en")).toList()) {
+                KEY.matcher(Files.readString(file)).results().forEach(found -> keys.add(found.group(1)));
+            }
+        }
+        assertThat(keys).hasSizeGreaterThan(1_000).doesNotHaveDuplicates();
     }
 
     private static List<String> said() throws IOException {

@@ -1,7 +1,7 @@
 /** @type {Record<keyof typeof import('./en-history-staff.js').texts, string>} */
 export const texts = {
-  'names.title': 'Name in jeder Sprache',
-  'names.how': 'Seiten und Mails nutzen die Sprache der Lesenden. Ist ein Feld leer, zeigen sie den Namen oben.',
+  'local-names.title': 'Name in jeder Sprache',
+  'local-names.how': 'Seiten und Mails nutzen die Sprache der Lesenden. Ist ein Feld leer, zeigen sie den Namen oben.',
 
   'log.person': 'Person',
   'log.last-day': 'Letzter Tag (optional)',

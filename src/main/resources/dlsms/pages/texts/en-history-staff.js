@@ -1,6 +1,6 @@
 export const texts = {
-  'names.title': 'Name in each language',
-  'names.how': 'Pages and mails use the reader’s language. Where a field is empty, they show the name above.',
+  'local-names.title': 'Name in each language',
+  'local-names.how': 'Pages and mails use the reader’s language. Where a field is empty, they show the name above.',
 
   'log.person': 'Person',
   'log.last-day': 'Last day (optional)',

@@ -1,7 +1,7 @@
 /** @type {Record<keyof typeof import('./en-history-staff.js').texts, string>} */
 export const texts = {
-  'names.title': '各语言的名称',
-  'names.how': '页面和邮件使用读者的语言。某一栏留空时，显示上面的名称。',
+  'local-names.title': '各语言的名称',
+  'local-names.how': '页面和邮件使用读者的语言。某一栏留空时，显示上面的名称。',
 
   'log.person': '人员',
   'log.last-day': '截止日期（可选）',

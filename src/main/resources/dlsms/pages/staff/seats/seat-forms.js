@@ -50,8 +50,8 @@ const usualName = (place) => place?.usual_name ?? place?.name;
 
 /** @param {{name_en?: string, name_de?: string, name_zh?: string}} [place] */
 const localNames = (place) => html`
-  <fieldset class="local-names"><legend>${say('names.title')}</legend>
-    <p class="small">${say('names.how')}</p>
+  <fieldset class="local-names"><legend>${say('local-names.title')}</legend>
+    <p class="small">${say('local-names.how')}</p>
     ${Object.entries(languages).map(([code, title]) => html`
       <label class="field" lang=${code}>${title}
         <input name="name_${code}" maxlength="100" autocomplete="off"
