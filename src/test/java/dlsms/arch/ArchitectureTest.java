@@ -27,7 +27,7 @@ class ArchitectureTest {
 
     private static final String BASE = "dlsms.";
 
-    /** Libraries by the names of their packages, the longest match first. Others are at home nowhere, but the JDK. */
+    /** Maps package prefixes to library names, longest prefix first. No other library is allowed, except the JDK. */
     private static final Map<String, String> LIBRARIES = new LinkedHashMap<>();
 
     static {
@@ -61,10 +61,10 @@ class ArchitectureTest {
         LIBRARIES.put("jakarta.activation.", "mail");
         LIBRARIES.put("org.eclipse.angus.", "mail");
         LIBRARIES.put("org.dhatim.fastexcel.", "fastexcel");
-        LIBRARIES.put("org.apache.commons.compress.", "fastexcel"); // which brings it
+        LIBRARIES.put("org.apache.commons.compress.", "fastexcel"); // a dependency of fastexcel
     }
 
-    /** Of the JDK, all that a pure package may name. Time as a value is fine; see {@link #CLOCKS_AND_DICE}. */
+    /** The JDK packages that pure packages may use. Time values are allowed; see {@link #NONDETERMINISTIC_CALLS}. */
     private static final Set<String> PURE = Set.of(
             "java.lang",
             "java.lang.invoke",
@@ -82,7 +82,7 @@ class ArchitectureTest {
             "java.math",
             "java.io");
 
-    /** These are the same everywhere, unlike others of their packages, which know a locale or chance. */
+    /** Deterministic classes from JDK packages whose other classes depend on the locale or on randomness. */
     private static final Set<String> PURE_CLASSES = Set.of(
             "java.text.Normalizer",
             "java.text.Normalizer$Form",
@@ -100,8 +100,8 @@ class ArchitectureTest {
             "java.lang.Runtime",
             "java.util.Timer");
 
-    /** Calls that bring in the machine's time or chance, or an order of iteration that differs from run to run. */
-    private static final Set<String> CLOCKS_AND_DICE = Set.of(
+    /** Methods that read the clock, use randomness or have an iteration order that differs between runs. */
+    private static final Set<String> NONDETERMINISTIC_CALLS = Set.of(
             "java.time.Instant.now",
             "java.time.LocalDateTime.now",
             "java.time.LocalDate.now",
@@ -123,14 +123,15 @@ class ArchitectureTest {
             Set.of("raft", "rules", "seat", "seat.command", "seat.state", "seat.value", "hours", "lot", "time", "hash");
 
     private final PackageTable table = PackageTable.read();
-    // Reading takes longer than all tests. The builders of generated messages are left out, because they import
-    // what their messages do. A static field would fill the heap of all later tests.
+    // The classes under test, imported once because that takes longer than all the tests. Builders of generated
+    // messages are skipped, because they import the same as their messages. The field is not static, so that later
+    // tests get the memory back.
     private final JavaClasses classes = new ClassFileImporter()
             .withImportOption(file -> !(file.contains("/dlsms/wire/") && file.contains("Builder")))
             .importPath("target/classes");
 
     @Test
-    void everyPackageStandsInTheTableAndEveryRowIsAPackage() {
+    void packageTableListsExactlyTheExistingPackages() {
         Set<String> found = new TreeSet<>();
         classes.stream().filter(this::ours).forEach(each -> found.add(home(each)));
 
@@ -138,7 +139,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void aPackageImportsOnlyWhatItsRowNames() {
+    void packagesImportOnlyWhatTheTableAllows() {
         assertThat(violations((from, to) -> ours(to)
                         && !home(to).equals(home(from))
                         && !table.importsOf(home(from)).contains(home(to))))
@@ -154,7 +155,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void aLibraryIsUsedOnlyWhereItIsAtHome() {
+    void librariesAreUsedOnlyInThePackagesThatTheTableAllows() {
         assertThat(violations((from, to) -> library(to)
                         .filter(library ->
                                 !table.rows().get(home(from)).libraries().contains(library))
@@ -163,7 +164,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyLibraryIsKnownByName() {
+    void everyLibraryHasAKnownName() {
         assertThat(violations((from, to) -> !ours(to)
                         && !home(from).equals("wire")
                         && library(to).isEmpty()
@@ -173,7 +174,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void purePackagesKnowNoClockNoDiceNoThreadAndNoOrderOfChance() {
+    void purePackagesUseNoClocksRandomnessThreadsOrUnorderedIteration() {
         assertThat(violations((from, to) -> pure(from)
                         && !ours(to)
                         && !PURE_CLASSES.contains(to.getName())
@@ -188,7 +189,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void noTwoPackagesNeedEachOther() {
+    void packagesHaveNoCyclicDependencies() {
         Map<String, Set<String>> imports = new HashMap<>();
         table.rows().forEach((name, row) -> imports.put(name, table.importsOf(name)));
         for (String name : imports.keySet()) {
@@ -220,7 +221,7 @@ class ArchitectureTest {
     }
 
     private boolean forbidden(JavaAccess<?> call) {
-        return CLOCKS_AND_DICE.contains(call.getTargetOwner().getName() + "." + call.getName());
+        return NONDETERMINISTIC_CALLS.contains(call.getTargetOwner().getName() + "." + call.getName());
     }
 
     private static JavaClass element(JavaClass target) {

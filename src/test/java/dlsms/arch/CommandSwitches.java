@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds switches over commands, or over their bodies in the log, in a source that is parsed but not compiled. */
+/** Finds switches over commands or their log representations in a parsed source file, without type information. */
 final class CommandSwitches extends TreeScanner<Void, Void> {
 
     /** The names of all types of commands, with and without their enclosing type. */

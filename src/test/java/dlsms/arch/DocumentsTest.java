@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** README and docs/ lead to pages, sections and classes that exist, and so do the sources that name a page. */
+/** Checks that the pages, sections and classes that README, docs/ and the sources refer to exist. */
 class DocumentsTest {
 
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#]*)(?:#([^)]*))?\\)");
@@ -31,7 +31,7 @@ class DocumentsTest {
     private static final List<String> SOURCES = List.of("src", "proto", "compose", "bin", "nginx.conf", "pom.xml");
 
     @Test
-    void everyLinkLeadsSomewhere() {
+    void everyLinkTargetExists() {
         var broken = new ArrayList<String>();
         for (Path page : pages()) {
             LINK.matcher(read(page))
@@ -95,7 +95,7 @@ class DocumentsTest {
                 .isEmpty();
     }
 
-    /** A class that was renamed no longer occurs in any source. */
+    /** Detects renamed classes, whose old name no longer occurs in any source file. */
     @Test
     void everyClassThatIsNamedExists() {
         var words = new HashSet<String>();

@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The package table of docs/contributing/architecture.md: the document is the rule. */
+/** The package table, parsed from docs/contributing/architecture.md, which is the source of truth. */
 record PackageTable(SortedMap<String, Row> rows) {
 
-    /** One package: what of ours it may import, and which libraries. */
+    /** The project packages and the libraries that one package may import. */
     record Row(Set<String> imports, Set<String> libraries) {}
 
     static PackageTable read() {
@@ -28,7 +28,7 @@ record PackageTable(SortedMap<String, Row> rows) {
                 rows.put(name, new Row(words(cells.get(3)), words(cells.get(4))));
             }
         }
-        // Whoever may import a package, such as seat, may also import its subpackages.
+        // Permission to import a package, such as seat, includes its subpackages.
         rows.forEach((name, row) -> rows.keySet().stream()
                 .filter(sub -> sub.contains(".") && row.imports().contains(parent(sub)))
                 .filter(sub -> !parent(name).equals(parent(sub)))

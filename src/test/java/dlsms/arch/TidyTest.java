@@ -32,7 +32,7 @@ class TidyTest {
 
     private static final int LINE_CHARS_MAX = 120;
 
-    /** Words that say that something is not done, or is not as it should be. */
+    /** Markers of unfinished or disabled code. */
     private static final List<String> LEFTOVERS =
             List.of("TO" + "DO", "FIX" + "ME", "XX" + "X:", "@Dis" + "abled", "Unsupported" + "OperationException");
 
@@ -75,7 +75,7 @@ class TidyTest {
     }
 
     @Test
-    void nothingIsLeftForLater() {
+    void sourcesContainNoMarkersOfUnfinishedWork() {
         var found = new ArrayList<String>();
         sources.forEach((file, text) -> text.lines()
                 .filter(line -> LEFTOVERS.stream().anyMatch(line::contains))
@@ -84,7 +84,7 @@ class TidyTest {
     }
 
     @Test
-    void everyPublicTypeWithBehaviourSaysWhatItIs() {
+    void everyPublicTypeWithBehaviourHasJavadoc() {
         var found = new ArrayList<String>();
         for (CompilationUnitTree unit : parsed) {
             for (Tree declared : unit.getTypeDecls()) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * {@code bin/chaos --measure}: what PostgreSQL and Redis cost the nodes, and how PostgreSQL keeps up. Each returns what
- * was wrong: failed reservations, gaps, rows written anew. One thread.
+ * Implements {@code bin/chaos --measure}: measures the overhead of PostgreSQL and Redis, and PostgreSQL's lag. Each
+ * measurement returns the problems that it found: failed reservations, gaps or rebuilds. Not thread-safe.
  */
 public final class Backing {
     private static final int NODES = 5;
@@ -23,10 +23,10 @@ public final class Backing {
     private final Settings settings;
 
     /**
-     * @param clients how many at a time
-     * @param window of each measurement
-     * @param rounds of {@link #beside}
-     * @param sendsRequestIds whether writes have a request id; without one, a change of the leader may fail them
+     * @param clients the number of concurrent clients
+     * @param window the duration of each measurement
+     * @param rounds the number of rounds of {@link #beside}
+     * @param sendsRequestIds whether writes have a request id; without one, a leader change may fail them
      */
     public record Settings(int clients, Duration warmup, Duration window, int rounds, boolean sendsRequestIds) {
         private long reservationsMax(int windows) {
@@ -39,7 +39,7 @@ public final class Backing {
         this.settings = settings;
     }
 
-    /** Two clusters at once, of which one has work at a time; which one begins changes from round to round. */
+    /** Compares a cluster with PostgreSQL and Redis to one without, loading them in turn and alternating the order. */
     public List<String> beside() {
         try (var stack = Stack.start("backed", NODES)) {
             return beside(stack);
@@ -88,7 +88,7 @@ public final class Backing {
         return measured.perSecond();
     }
 
-    // What PostgreSQL has not got yet is work that would fall into the other one's window.
+    // Measures a window and lets PostgreSQL catch up, so that its backlog does not slow the other cluster's window.
     private double backedWindow(Side side, Stack stack) {
         var measured = side.window(settings.clients(), settings.window());
         long behind = behind(stack);
@@ -102,7 +102,7 @@ public final class Backing {
         return rates.stream().mapToDouble(Double::doubleValue).average().orElse(0);
     }
 
-    /** How far PostgreSQL is behind while these clients reserve as fast as they can. */
+    /** Measures how far PostgreSQL lags while the clients reserve as fast as they can. */
     public List<String> lag() {
         try (var stack = Stack.start("lag", NODES)) {
             return lag(stack);
@@ -132,7 +132,7 @@ public final class Backing {
         return sound.wrong(side.failures());
     }
 
-    /** What has gathered in a window while PostgreSQL was stopped goes into it, with nothing else to do. */
+    /** Measures how fast an idle cluster projects the backlog that built up while PostgreSQL was stopped. */
     public List<String> rate() {
         try (var stack = Stack.start("rate", NODES)) {
             var sound = Soundness.from(stack);
@@ -160,7 +160,7 @@ public final class Backing {
         }
     }
 
-    /** PostgreSQL is stopped for a window under load, and started again under load. */
+    /** Stops PostgreSQL for one window and restarts it, both under load. */
     public List<String> outage() {
         try (var stack = Stack.start("outage", NODES)) {
             return outage(stack);
@@ -169,7 +169,7 @@ public final class Backing {
 
     List<String> outage(Stack stack) {
         var sound = Soundness.from(stack);
-        // Twice as long to catch up as it was away: beyond that there are no hours left to reserve.
+        // Allow twice the outage for catching up; after that, the load runs out of free slots.
         var side = side(stack.cluster(), 4);
         side.warmUp(settings.warmup());
         stack.awaitProjected();
@@ -191,7 +191,7 @@ public final class Backing {
         long first = stack.position();
         long goal = stack.applied();
         say("PostgreSQL answers again, %,d entries behind", goal - first);
-        // It has caught up where it has what there was a moment ago.
+        // PostgreSQL has caught up once it reaches the applied index of the previous poll.
         for (long position = first; position < goal; position = stack.position()) {
             goal = stack.applied();
             Measured measured = load.measure(CATCH_UP_STEP);
@@ -202,7 +202,7 @@ public final class Backing {
         say("caught up under load in %.1f s: %,d entries, %,.0f/s", took / SECOND, entries, entries * SECOND / took);
     }
 
-    // The position is the later look, so it may be ahead.
+    // Returns the lag in entries. The position is read after the applied index, so it may be ahead.
     private static long behind(Stack stack) {
         return Math.max(0, stack.applied() - stack.position());
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The measurements with PostgreSQL and Redis, for a second each: not how quick it is, but that all is right. */
+/** Runs each PostgreSQL and Redis measurement for a second, and checks correctness only. */
 @Tier.All
 class BackingIT {
     private static final Duration WINDOW = Duration.ofSeconds(1);
@@ -33,7 +33,7 @@ class BackingIT {
         stack.verifyAtLeader();
     }
 
-    /** What would be wrong is said. */
+    /** Asserts that the soundness check reports injected problems. */
     private static void assertFound(Stack stack) {
         var sound = Soundness.from(stack);
         var failures = new Failures();

@@ -3,7 +3,7 @@ package dlsms.backing;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Reservations that failed from the first one on, whether somebody measured at that moment or not. Any thread. */
+/** Counts all failed reservations, including those outside a measurement window. Thread-safe. */
 final class Failures {
     private final AtomicLong count = new AtomicLong();
     private final AtomicReference<String> last = new AtomicReference<>("none");

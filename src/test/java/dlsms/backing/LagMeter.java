@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** Looks some times a second how far PostgreSQL is behind the nodes. Its figures: one thread. */
+/** Samples how far PostgreSQL lags behind the nodes, several times a second. Read its figures from one thread. */
 final class LagMeter implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
     private static final int DIGITS = 3;
@@ -51,7 +51,7 @@ final class LagMeter implements AutoCloseable {
         }
     }
 
-    // What is missing came after the nodes were last seen with no more than PostgreSQL has: it is at most so old.
+    // Records a sample. The lag is at most the time since the nodes were last seen at or below PostgreSQL's position.
     private synchronized void saw(long applied, long position, long now) {
         appliedAt.put(applied, now);
         entries.recordValue(Math.max(0, applied - position));
@@ -63,7 +63,7 @@ final class LagMeter implements AutoCloseable {
         appliedAt.headMap(had.getKey(), false).clear();
     }
 
-    /** Since the last question. */
+    /** Returns the lag statistics since the previous call. */
     synchronized String figures() {
         var text = String.format(
                 Locale.ROOT,

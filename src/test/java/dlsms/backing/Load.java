@@ -16,12 +16,12 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
 /**
- * Clients that each reserve the next hour when the last answer is there; where many are live, they cancel the oldest
- * one for each that they reserve. They own no threads: answers drive them.
+ * Asynchronous closed-loop clients that each reserve the next slot when the previous answer arrives. Once many
+ * reservations are active, they cancel the oldest for each new one.
  */
 final class Load implements AutoCloseable {
     private static final int DIGITS = 3;
-    private static final int LIVE_MAX = 200_000; // a node takes 500,000
+    private static final int LIVE_MAX = 200_000; // a node's limit is 500,000
     private static final long LAST_ANSWERS_SECONDS_MAX = 60;
     private static final long PAUSE_AFTER_ERROR_MILLIS = 20;
 
@@ -32,7 +32,7 @@ final class Load implements AutoCloseable {
     private final Recorder failures = new Recorder(DIGITS);
     private volatile boolean stopping;
 
-    /** @param microseconds of each answered call */
+    /** @param microseconds the latencies of the answered calls */
     record Measured(Histogram microseconds, long failed, String lastFailure, Duration took) {
         double perSecond() {
             return microseconds.getTotalCount() * 1e9 / took.toNanos();
@@ -53,9 +53,9 @@ final class Load implements AutoCloseable {
     }
 
     /**
-     * What all loads of one cluster share.
+     * The state shared by all loads on one cluster.
      *
-     * @param live the reservations that they have made and not cancelled
+     * @param live the reservations that were made and not cancelled
      */
     record Target(
             List<NodeClient> nodes,
@@ -76,7 +76,7 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** Measures from now for that long; waits. */
+    /** Measures for the given duration, blocking until it has passed. */
     Measured measure(Duration duration) {
         latencies.getIntervalHistogram();
         failures.getIntervalHistogram();
@@ -129,12 +129,12 @@ final class Load implements AutoCloseable {
         }
         failures.recordValue(1);
         target.failures().add(error);
-        // A call that can't be sent fails at once: without the pause this would be a loop without end.
+        // Back off, because a call that can't be sent fails immediately and would cause a busy loop.
         CompletableFuture.delayedExecutor(PAUSE_AFTER_ERROR_MILLIS, TimeUnit.MILLISECONDS)
                 .execute(this::send);
     }
 
-    /** Waits for the last answers. */
+    /** Stops the clients and waits for the outstanding answers. */
     @Override
     public void close() {
         stopping = true;

@@ -10,7 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** One of the clusters that are compared, with seats of its own that nobody else reserves. One thread. */
+/** One of the compared clusters, with seats that only its load reserves. Not thread-safe. */
 final class Side {
     private static final int WARMUP_CLIENTS = 64;
     private static final int HOURS_PER_SEAT = 8_600;
@@ -23,7 +23,7 @@ final class Side {
         this.target = target;
     }
 
-    /** Adds as many seats as that many reservations need. Waits. */
+    /** Adds enough seats for {@code reservationsMax} reservations, and waits until they exist. */
     static Side of(RealCluster cluster, long reservationsMax, boolean sendsRequestIds) {
         var nodes = cluster.operators();
         int seats = (int) (reservationsMax / HOURS_PER_SEAT + 1);
@@ -50,12 +50,12 @@ final class Side {
         }
     }
 
-    /** Clients that reserve from now on. */
+    /** Starts clients that reserve until the load is closed. */
     Load loop(int clients) {
         return new Load(target, clients);
     }
 
-    /** Work for that long, measured once it has settled. */
+    /** Runs the load, lets it settle and measures it for the given duration. */
     Load.Measured window(int clients, Duration duration) {
         try (var loop = loop(clients)) {
             settle(duration);
@@ -63,12 +63,12 @@ final class Side {
         }
     }
 
-    /** In all that was loaded here. */
+    /** Returns the failures of all loads on this cluster. */
     Failures failures() {
         return target.failures();
     }
 
-    /** Before a window of that length. */
+    /** Sleeps to let the load settle before a measurement window of the given length. */
     static void settle(Duration window) {
         sleep(window.compareTo(SETTLE_MAX) < 0 ? window : SETTLE_MAX);
     }

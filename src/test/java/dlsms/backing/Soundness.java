@@ -4,11 +4,11 @@ import dlsms.process.Stack;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What must not happen while PostgreSQL is measured, however long anything took. One thread. */
+/** Checks for correctness problems during a PostgreSQL measurement, regardless of speed. Not thread-safe. */
 final class Soundness {
     private static final String GAPS = "SELECT count(*) FROM audit_log WHERE event = 'Gap'";
 
-    /** Rows of another epoch are rows written anew. */
+    /** A changed epoch means that the projection was rebuilt. */
     private static final String REBUILDS = "SELECT concat_ws(', then ', epoch, rebuilding) FROM projection";
 
     private final Stack stack;
@@ -19,13 +19,13 @@ final class Soundness {
         this.rebuilds = value(REBUILDS);
     }
 
-    /** From now on; PostgreSQL runs and is projected into. */
+    /** Records the baseline. PostgreSQL and the projection must be running. */
     static Soundness from(Stack stack) {
         stack.awaitProjected();
         return new Soundness(stack);
     }
 
-    /** A line for each thing that was wrong; waits until PostgreSQL has all. */
+    /** Waits until PostgreSQL has caught up, and returns one line for each problem. */
     List<String> wrong(Failures failures) {
         stack.awaitProjected();
         var wrong = new ArrayList<>(failed(failures));

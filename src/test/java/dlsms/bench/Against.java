@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The comparison of this checkout's nodes with those of another commit, or without options. For one thread. */
+/** The options for comparing this checkout's nodes with another commit's, or with default nodes. Not thread-safe. */
 final class Against {
     @Option(
             names = "--against",
@@ -38,7 +38,7 @@ final class Against {
                 .orElseThrow(() -> new IllegalArgumentException("--against: this clone has no commit " + name));
     }
 
-    /** Starts five nodes of that commit, and says what is compared. Builds it the first time. */
+    /** Starts the five nodes to compare with and prints what is compared. Builds the commit on first use. */
     Nodes start(Connections connections, List<String> nodeOptions) {
         if (commit.isEmpty()) {
             return Nodes.startPlain(connections);
@@ -48,7 +48,10 @@ final class Against {
         return Nodes.start(connections, plain ? List.of() : nodeOptions, version);
     }
 
-    /** @param both this checkout's nodes, then the others @param way as {@code --through} has it */
+    /**
+     * @param both this checkout's nodes, followed by the nodes to compare with
+     * @param way the value of {@code --through}
+     */
     static List<Duel.Lane> lanes(List<Nodes> both, String workload, String way, int connections) {
         var lanes = new ArrayList<Duel.Lane>();
         for (Nodes nodes : both) {

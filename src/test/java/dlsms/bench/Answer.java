@@ -9,24 +9,24 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What came of one call.
+ * The result of one call.
  *
  * @param status the name under which errors are counted
- * @param text what the other side said of an error; empty where all is well
- * @param retryMillis after which it may be asked again, where it said so; 0: it did not
+ * @param text the server's error message; empty on success
+ * @param retryMillis the retry delay that the server asked for; 0 if none
  */
 record Answer(Kind kind, String status, String text, long retryMillis) {
-    /** Where the other side says nothing of when to come again. */
+    /** The retry delay if the server does not specify one. */
     private static final long PAUSE_MILLIS = 20;
-    /** Of what it says, the part by which a caller comes later at most: those who were refused together part. */
+    /** The maximum jitter, as a fraction of the retry delay, so that refused clients don't all retry at once. */
     private static final double LATER_MAX = 0.5;
 
-    /** Added to the status of a refusal that does not say when to come again. */
+    /** The suffix for the status of a refusal without a retry delay. */
     static final String UNTOLD = " without RetryInfo";
 
     static final Answer DONE = new Answer(Kind.DONE, "OK", "");
 
-    /** Somebody else was first: as good an answer as any. */
+    /** Another client reserved the slot first. This counts as a valid answer. */
     static final Answer CONFLICT = new Answer(Kind.CONFLICT, "CONFLICT", "");
 
     Answer(Kind kind, String status, String text) {
@@ -36,7 +36,7 @@ record Answer(Kind kind, String status, String text, long retryMillis) {
     enum Kind {
         DONE,
         CONFLICT,
-        /** Not done because there was too much to do. */
+        /** Refused because the server is overloaded. */
         REFUSED,
         FAILED
     }
@@ -80,7 +80,7 @@ record Answer(Kind kind, String status, String text, long retryMillis) {
         return status.getDescription() == null ? "" : status.getDescription();
     }
 
-    /** How long a caller waits after an error: as long as it was told to, or up to half as much more. */
+    /** Returns how long to wait after an error: the server's retry delay plus up to 50% jitter. */
     long pauseMicros() {
         if (retryMillis == 0) {
             return TimeUnit.MILLISECONDS.toMicros(PAUSE_MILLIS);
@@ -89,7 +89,7 @@ record Answer(Kind kind, String status, String text, long retryMillis) {
         return (long) (TimeUnit.MILLISECONDS.toMicros(retryMillis) * (1 + later));
     }
 
-    /** Whether the caller knows now what it wanted to know. */
+    /** Returns whether this is a definite answer: a success or a conflict. */
     boolean decides() {
         return kind == Kind.DONE || kind == Kind.CONFLICT;
     }

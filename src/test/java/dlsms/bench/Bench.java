@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Measures the whole: clients in this process against five nodes, its own or others. */
+/** The end-to-end benchmark: runs clients in this process against five nodes that it starts or that already run. */
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
                 + "against five local nodes of its own.",
         footer = {HelpTexts.WORKLOADS, HelpTexts.COLUMNS})
 public final class Bench implements Callable<Integer> {
-    // A node that has just started interprets and compiles what it runs: its figures say nothing of the days after.
+    // The warm-up load. A freshly started JVM is still compiling, so its figures are not representative.
     private static final Step WARMUP = new Step.Clients(64);
 
     private static final String RUSH = "rush";
@@ -162,7 +162,7 @@ public final class Bench implements Callable<Integer> {
         checkCombinations();
     }
 
-    /** Whether it measures only its own nodes, directly, with one steady workload at a time. */
+    /** Returns whether this run measures only its own nodes, directly, with one steady workload at a time. */
     private boolean isPlain() {
         boolean alone = onlookers.text().isEmpty() && watchers.text().isEmpty();
         boolean own = nodes.isEmpty() && !against.isWanted() && niceness == 0;
@@ -207,7 +207,7 @@ public final class Bench implements Callable<Integer> {
                 : List.of("reserve", "read-linearizable");
     }
 
-    /** All workloads, one way. */
+    /** Runs all workloads through one route. */
     private final class Session {
         private final Runner runner;
         private final Nodes servers;
@@ -233,7 +233,7 @@ public final class Bench implements Callable<Integer> {
                 oneAfterAnother();
             }
             if (!nodes.isEmpty()) {
-                library.makeRoom(); // others use these nodes too
+                library.makeRoom(); // later sessions use these nodes too
             }
         }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** What can't be measured is said before anything is started. */
+/** Checks that invalid benchmark options are reported before anything is started. */
 class BenchOptionsTest {
     private static String refused(Object bench, String... arguments) {
         var text = new ByteArrayOutputStream();
@@ -44,26 +44,26 @@ class BenchOptionsTest {
         "--against, no-such-commit, this clone has no commit no-such-commit",
         "--seconds, many, --seconds"
     })
-    void bench(String option, String value, String answer) {
+    void invalidBenchOptionsAreRefused(String option, String value, String answer) {
         assertThat(refused(new Bench(), option + "=" + value)).contains(answer);
     }
 
     @ParameterizedTest
     @CsvSource({"--workload, rush, measures only", "--restarts, 1, be combined with", "--beside-lists, 5, nobody beside"
     })
-    void againstAnotherCommit(String option, String value, String answer) {
+    void invalidOptionsForComparingCommitsAreRefused(String option, String value, String answer) {
         assertThat(refused(new Bench(), "--against=HEAD", option + "=" + value)).contains(answer);
     }
 
     @ParameterizedTest
     @CsvSource({"--nice, 5", "--through, leader", "--beside-lists, 5", "--beside-watchers, 5", "--workload, rush"})
-    void restartsWithWhatTheyWouldUndo(String option, String value) {
+    void restartsAreRefusedWithOptionsThatARestartWouldUndo(String option, String value) {
         assertThat(refused(new Bench(), "--restarts=1", option + "=" + value)).contains("--restarts can't be combined");
     }
 
     @ParameterizedTest
     @CsvSource({"--peers, oracle, --peers are of", "--compare, prices, --compare is of", "--loops, 0, 1 or more"})
-    void peers(String option, String value, String answer) {
+    void invalidBenchPeersOptionsAreRefused(String option, String value, String answer) {
         assertThat(refused(new BenchPeers(), option + "=" + value)).contains(answer);
     }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Measures five nodes and the leading stores in turns, in one run on one machine, and says how they compare. */
+/** Compares five DL-SMS nodes with other data stores, by measuring them alternately on one machine. */
 @Command(
         name = "bench-peers",
         mixinStandardHelpOptions = true,
@@ -112,7 +112,7 @@ public final class BenchPeers implements Callable<Integer> {
         }
     }
 
-    /** Ours first: the others are compared with them. */
+    /** Returns the systems to measure. DL-SMS comes first, because it is the baseline. */
     private List<Duel.Lane> lanes(Connections connections) throws IOException, SQLException {
         var lanes = new ArrayList<Duel.Lane>();
         lanes.addAll(ours(connections));

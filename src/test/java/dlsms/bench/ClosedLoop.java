@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Clients that each send their next call when the last one is answered. They own no threads: answers drive them. */
+/** Asynchronous clients that each send their next call when the previous one is answered. */
 final class ClosedLoop implements Load {
     private static final long LAST_ANSWERS_SECONDS_MAX = 60;
 
@@ -20,7 +20,11 @@ final class ClosedLoop implements Load {
             Thread.ofPlatform().daemon().name("pauses").factory());
     private volatile boolean stopping;
 
-    /** The clients begin at once. @param callsMax of all clients together; they end by themselves after these */
+    /**
+     * Starts the clients.
+     *
+     * @param callsMax the total number of calls after which the clients stop
+     */
     ClosedLoop(Workload workload, int clients, long callsMax) {
         this.workload = workload;
         this.callsMax = callsMax;
@@ -83,7 +87,7 @@ final class ClosedLoop implements Load {
             workload.send(this);
         }
 
-        // A call that can't be sent fails at once: without the pause this would be a loop without end.
+        // Backs off after an error, because a call that fails immediately would cause a busy loop.
         @Override
         public void answered(Answer answer) {
             meter.count(answer, begun);

@@ -26,7 +26,7 @@ class ClosedLoopTest {
     }
 
     @Test
-    void eachCallIsMadeOnceAndConflictsAreAnswers() throws InterruptedException {
+    void eachCallIsSentOnceAndConflictsCountAsAnswers() throws InterruptedException {
         try (var thread = Executors.newSingleThreadExecutor();
                 var load = new ClosedLoop(new Answering(thread, new AtomicInteger(), 0), 8, 1_000)) {
             load.awaitAll(60);
@@ -39,7 +39,7 @@ class ClosedLoopTest {
     }
 
     @Test
-    void errorsAreCountedByStatusAndTheClientsGoOn() throws InterruptedException {
+    void errorsAreCountedByStatusAndDoNotStopTheClients() throws InterruptedException {
         try (var thread = Executors.newSingleThreadExecutor();
                 var load = new ClosedLoop(new Answering(thread, new AtomicInteger(), 5), 2, 100)) {
             load.awaitAll(60);
@@ -52,7 +52,7 @@ class ClosedLoopTest {
     }
 
     @Test
-    void aReadingHoldsWhatCameSinceTheLastOne() {
+    void meterReadingCoversOnlyCallsSinceThePreviousReading() {
         var meter = new Meter();
         meter.count(Answer.DONE, System.nanoTime());
         meter.read();
@@ -65,7 +65,7 @@ class ClosedLoopTest {
     }
 
     @Test
-    void aTakenSlotIsAConflictAndTooMuchToDoIsARefusal() {
+    void takenSlotCountsAsAConflictAndOverloadAsARefusal() {
         assertThat(Answer.of(Status.ALREADY_EXISTS)).isEqualTo(Answer.CONFLICT);
         assertThat(Answer.of(Status.OK)).isEqualTo(Answer.DONE);
         assertThat(Answer.of(Status.RESOURCE_EXHAUSTED).kind()).isEqualTo(Answer.Kind.REFUSED);

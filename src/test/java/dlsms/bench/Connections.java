@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Connections to servers, all on few threads, so that the generator costs the servers little. Any thread. */
+/** The gRPC connections to the servers. They share few threads, to leave the CPU to the servers. Thread-safe. */
 final class Connections implements AutoCloseable {
     private static final boolean EPOLL = Epoll.isAvailable();
 
@@ -29,12 +29,16 @@ final class Connections implements AutoCloseable {
     private final EventLoopGroup threads;
     private final TreeMap<String, List<ManagedChannel>> channels = new TreeMap<>();
 
-    /** @param loops threads */
+    /** @param loops the number of event loop threads */
     Connections(int loops) {
         this(loops, InsecureChannelCredentials.create());
     }
 
-    /** With TLS. @param authority the certificate of who signs those of the servers */
+    /**
+     * Creates TLS connections.
+     *
+     * @param authority the CA certificate that signed the servers' certificates
+     */
     Connections(int loops, Path authority) throws IOException {
         this(
                 loops,
@@ -49,14 +53,14 @@ final class Connections implements AutoCloseable {
                 new MultiThreadIoEventLoopGroup(loops, EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
-    /** Channels to all that are asked. Any thread. */
+    /** The channels to the servers that receive the load. Thread-safe. */
     record Route(List<Channel> channels, AtomicInteger turn) {
-        /** They take turns. */
+        /** Returns the next channel in round-robin order. */
         Channel next() {
             return of(turn.getAndIncrement());
         }
 
-        /** Who asks again asks the same. */
+        /** Returns the channel for a reply's client. A client always uses the same channel. */
         Channel of(Reply reply) {
             return of(reply.client().orElseGet(turn::getAndIncrement));
         }
@@ -67,10 +71,10 @@ final class Connections implements AutoCloseable {
     }
 
     /**
-     * To each of these in turn.
+     * Returns a round-robin route over the addresses.
      *
-     * @param addresses HOST:PORT
-     * @param atLeast connections of the route; where there are fewer addresses, each has several
+     * @param addresses HOST:PORT pairs
+     * @param atLeast the minimum number of connections; an address gets several if necessary
      */
     synchronized Route route(List<String> addresses, int atLeast) {
         int each = Math.ceilDiv(atLeast, addresses.size());
@@ -83,7 +87,7 @@ final class Connections implements AutoCloseable {
         return new Route(List.copyOf(all), new AtomicInteger());
     }
 
-    /** A connection to that address which no route has. */
+    /** Returns a separate connection to the address, which no route uses. */
     synchronized Channel aside(String address) {
         return channels.computeIfAbsent("aside " + address, ignored -> List.of(connect(address)))
                 .getFirst();

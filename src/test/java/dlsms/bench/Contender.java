@@ -2,19 +2,19 @@ package dlsms.bench;
 
 import java.util.List;
 
-/** Something that is measured: servers that run. For one thread. */
+/** A running system under measurement. Not thread-safe. */
 interface Contender extends AutoCloseable {
     String name();
 
-    /** Of each of its servers, in the same order each time. Waits. */
+    /** Samples the resource usage of each server, always in the same order. Blocks. */
     List<Sample> samples();
 
-    /** Whether its servers compile their code while they run, so that they need a long warm-up. */
+    /** Returns whether the servers use a JIT compiler and thus need a long warm-up. */
     default boolean compiles() {
         return false;
     }
 
-    /** Ends what it started. */
+    /** Stops the servers that this contender started. */
     @Override
     void close();
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A server of others that runs, with what it prints in a file. Ended when this JVM ends, at the latest. */
+/** A third-party server process whose output goes to a file. It is killed when this JVM exits. */
 final class Daemon implements AutoCloseable {
     private static final int LINES_SHOWN = 30;
     private static final int ENDS_WITHIN_SECONDS = 30;
@@ -38,7 +38,7 @@ final class Daemon implements AutoCloseable {
         return process.pid();
     }
 
-    /** @throws IllegalStateException with what it last printed where it has ended */
+    /** @throws IllegalStateException if the process has exited; the message includes its last output */
     void checkRuns() {
         if (!process.isAlive()) {
             throw new IllegalStateException("it ended with " + process.exitValue() + ":\n" + tail());
@@ -59,7 +59,7 @@ final class Daemon implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    /** Kill -9 of it and of what it has started; waits for its end. */
+    /** Kills the process and its descendants with SIGKILL, and waits for it to exit. */
     @Override
     public void close() {
         destroy();

@@ -6,20 +6,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Lanes that are measured in turns, so that whatever else the machine does falls on all of them. For one thread. */
+/** Measures several systems alternately, so that background load affects them equally. Not thread-safe. */
 final class Duel {
     private final Runner runner;
     private final Report report;
     private final List<Object> ratios = new ArrayList<>();
 
-    /** @param kind of what is compared with what @param way which servers are asked */
+    /**
+     * @param kind the kind of comparison that this lane belongs to
+     * @param way which servers receive the calls
+     */
     record Lane(String kind, Contender contender, Workload workload, String way) {
         Series.Subject subject() {
             return new Series.Subject(contender.name(), workload.name(), way);
         }
     }
 
-    /** Ours to theirs, the median over the pairs of windows. NaN: not known. */
+    /** The ratios of our figures to the other system's, as medians over pairs of windows. NaN means unknown. */
     record Ratios(double throughput, double p50, double p99, double cpu) {
         static Ratios of(List<Window> ours, List<Window> theirs) {
             return new Ratios(
@@ -53,7 +56,7 @@ final class Duel {
         this.report = report;
     }
 
-    /** @param lanes the first is ours, with which the others are compared */
+    /** @param lanes the systems to measure; the first is DL-SMS, the baseline */
     void run(List<Lane> lanes, Step warmUp, List<Step> steps) throws InterruptedException {
         var steady = new ArrayList<Boolean>();
         for (var lane : lanes) {

@@ -21,16 +21,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Five members of etcd on loopback, with their own defaults. For one thread, but for its workloads. */
+/** A five-member etcd cluster on loopback with default settings. Only its workloads are thread-safe. */
 final class Etcd implements Contender {
     private static final int SIZE = 5;
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
     private static final int DEADLINE_SECONDS = 5;
 
-    // Its default would refuse writes after 2 GiB.
+    // A larger storage quota, because by default etcd refuses writes beyond 2 GiB.
     private static final String QUOTA_BYTES = Long.toString(8L << 30);
 
-    // As many bytes as the request for a reservation has.
+    // A value as large as a reservation request.
     private static final String VALUE = "x".repeat(64);
     private static final int KEYS_READ = 1000;
 
@@ -53,7 +53,11 @@ final class Etcd implements Contender {
         this.members = members;
     }
 
-    /** @param program etcd. Waits until one of them leads. */
+    /**
+     * Starts the cluster and waits for a leader.
+     *
+     * @param program the etcd executable
+     */
     static Etcd start(Connections connections, String program) {
         var folder = RealCluster.newFolder("etcd");
         var plans = IntStream.rangeClosed(1, SIZE)
@@ -118,7 +122,7 @@ final class Etcd implements Contender {
         }
     }
 
-    /** @param through all or leader */
+    /** @param through "all" or "leader" */
     Route route(String through, int atLeast) {
         var asked = through.equals("all")
                 ? members
@@ -126,20 +130,20 @@ final class Etcd implements Contender {
         return connections.route(asked.stream().map(Member::address).toList(), atLeast);
     }
 
-    /** A new key each time, written whether it is there or not. */
+    /** Returns a workload that puts a new key unconditionally with each call. */
     Workload put(Route route) {
         return new Keys("put", route, prefix);
     }
 
-    /** A new key each time, if it is not there. */
+    /** Returns a workload that creates a new key, if absent, with each call. */
     Workload create(Route route) {
         return new Keys("create-if-absent", route, prefix);
     }
 
-    /** One of a thousand keys, linearizable. Writes these first. Waits. */
+    /** Writes a thousand keys, and returns a workload of linearizable reads of them. */
     Workload read(Route route) {
         for (int i = 0; i < KEYS_READ; i++) {
-            var options = CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS); // of each
+            var options = CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS); // per call
             ClientCalls.blockingUnaryCall(route.next(), EtcdWire.PUT, options, EtcdWire.put(prefix + "/" + i, VALUE));
         }
         return new Keys("read", route, prefix);
@@ -216,7 +220,7 @@ final class Etcd implements Contender {
                 .toList();
     }
 
-    /** Ends them and removes their data. */
+    /** Stops the servers and deletes their data. */
     @Override
     public void close() {
         members.forEach(each -> each.process().close());

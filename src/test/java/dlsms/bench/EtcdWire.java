@@ -11,8 +11,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * As much of etcd's version 3 interface as is measured: three calls on keys, and who leads. Requests and answers are
- * bytes in protobuf's format; the numbers are those of etcd's fields.
+ * The part of etcd's v3 API that the benchmark needs: three key-value calls and the status. Messages are raw protobuf
+ * bytes, and the numbers are etcd's field numbers.
  */
 final class EtcdWire {
     static final MethodDescriptor<byte[], byte[]> PUT = method("etcdserverpb.KV/Put");
@@ -38,7 +38,7 @@ final class EtcdWire {
 
     private EtcdWire() {}
 
-    /** Writes one field after the other. */
+    /** Writes the fields of a protobuf message. */
     private interface Fields {
         void write(CodedOutputStream out) throws IOException;
     }
@@ -66,7 +66,11 @@ final class EtcdWire {
         });
     }
 
-    /** Of one key. @param serializable from the asked member's own state, which may be old; else linearizable */
+    /**
+     * Encodes a read of one key.
+     *
+     * @param serializable whether to read the member's possibly stale local state instead of a linearizable one
+     */
     static byte[] range(String key, boolean serializable) {
         return message(out -> {
             out.writeByteArray(KEY, text(key));
@@ -76,7 +80,7 @@ final class EtcdWire {
         });
     }
 
-    /** Puts it where there is none: if the key's revision of creation equals 0, then put. */
+    /** Encodes a transaction that puts the key only if it is absent, that is, if its create revision is 0. */
     static byte[] create(String key, String value) {
         var compare = message(out -> {
             out.writeEnum(COMPARE_TARGET, TARGET_CREATE);
@@ -90,23 +94,23 @@ final class EtcdWire {
         });
     }
 
-    /** Of the answer to {@link #create}. */
+    /** Returns whether the answer to {@link #create} reports success. */
     static boolean created(byte[] answer) {
         return number(answer, TXN_SUCCEEDED) != 0;
     }
 
-    /** Of the answer to {@link #range}: how many keys there are. */
+    /** Returns the number of keys in the answer to {@link #range}. */
     static long count(byte[] answer) {
         return number(answer, RANGE_COUNT);
     }
 
-    /** Of the answer of a member to {@link #STATUS}. */
+    /** Returns whether the member that answered {@link #STATUS} is the leader. */
     static boolean leads(byte[] answer) {
         long leader = number(answer, STATUS_LEADER);
         return leader != 0 && leader == number(part(answer, HEADER), HEADER_MEMBER);
     }
 
-    // As protobuf has it, a field that is not there is 0.
+    // Returns a numeric field, or 0 if it is absent, as protobuf specifies.
     private static long number(byte[] message, int field) {
         var in = CodedInputStream.newInstance(message);
         try {

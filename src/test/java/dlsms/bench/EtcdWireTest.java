@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** Against bytes that were worked out by hand from protobuf's format. */
+/** Compares the etcd encoding with bytes derived independently from the protobuf wire format. */
 class EtcdWireTest {
     private static String hex(byte[] message) {
         return HexFormat.of().formatHex(message);
@@ -16,7 +16,7 @@ class EtcdWireTest {
     }
 
     @Test
-    void requestsAreWhatEtcdReads() {
+    void requestsAreEncodedInEtcdsFormat() {
         assertThat(hex(EtcdWire.put("k", "vw"))).isEqualTo("0a016b" + "12027677");
         assertThat(hex(EtcdWire.range("k", false))).isEqualTo("0a016b");
         assertThat(hex(EtcdWire.range("k", true))).isEqualTo("0a016b" + "3801");
@@ -25,7 +25,7 @@ class EtcdWireTest {
     }
 
     @Test
-    void answersAreReadWhateverStandsBesides() {
+    void unknownFieldsInAnswersAreSkipped() {
         assertThat(EtcdWire.created(bytes("0a021001 1001 1a00"))).isTrue();
         assertThat(EtcdWire.created(bytes("0a021001 1a00"))).isFalse();
         assertThat(EtcdWire.count(bytes("0a021001 12030a016b 2001"))).isEqualTo(1);

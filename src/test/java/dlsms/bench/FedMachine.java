@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
-/** The real state machine and log in a data folder. Its caller stamps the entries, in place of a leader. */
+/** The real state machine and log in a data folder, without Raft. The caller supplies the entries' timestamps. */
 final class FedMachine implements AutoCloseable {
 
     static final NodeId SELF = new NodeId("n1");
@@ -39,7 +39,7 @@ final class FedMachine implements AutoCloseable {
     private final Path folder;
     private final List<LogEntry> unlogged = new ArrayList<>();
 
-    /** It maps a stamp to the last entry that was logged by then. */
+    /** Maps a timestamp to the index of the last entry logged by then. */
     private final TreeMap<Long, Long> loggedByStamp = new TreeMap<>();
 
     private Optional<Opened> opened = Optional.empty();
@@ -114,7 +114,7 @@ final class FedMachine implements AutoCloseable {
         return entry;
     }
 
-    /** Appends many entries with one sync, and deletes by count and by age as a node's main loop does. */
+    /** Appends the pending entries with one sync, and compacts the log by count and by age as a node does. */
     void writeLog() {
         if (unlogged.isEmpty()) {
             return;
@@ -130,7 +130,7 @@ final class FedMachine implements AutoCloseable {
         baseIndex = log.compact(Math.max(byAge, byCount)).index();
     }
 
-    /** Closes the folder and lets go of the state. {@link #open} continues with it. */
+    /** Closes the database and releases the state. {@link #open} reopens it. */
     @Override
     public void close() {
         opened.ifPresent(parts -> {

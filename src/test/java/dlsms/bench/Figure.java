@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** What is said of a window, in the order of the table's columns. */
+/** The statistics reported for a measurement window, in column order. */
 enum Figure {
     PER_SECOND("per_second", "per s", 0, Window::perSecond),
     P50("p50_ms", "p50 ms", 2, window -> window.millis(50)),
@@ -51,22 +51,22 @@ enum Figure {
         this.value = value;
     }
 
-    /** In JSON. */
+    /** Returns the figure's JSON key. */
     String key() {
         return key;
     }
 
-    /** NaN: not known. */
+    /** Returns the figure for a window, or NaN if it is unknown. */
     double of(Window window) {
         return value.applyAsDouble(window);
     }
 
-    /** Of the windows where it is known; NaN: of none. */
+    /** Returns the median over the windows for which the figure is known, or NaN if there are none. */
     double median(List<Window> windows) {
         return median(windows.stream().mapToDouble(this::of).toArray());
     }
 
-    /** Of those that are numbers; the mean of the two in the middle where their number is even. */
+    /** Returns the median, ignoring NaN. For an even count, it is the mean of the two middle values. */
     static double median(double... values) {
         var known = java.util.Arrays.stream(values)
                 .filter(value -> !Double.isNaN(value))
@@ -79,7 +79,7 @@ enum Figure {
         return known.length % 2 == 1 ? known[middle] : (known[middle - 1] + known[middle]) / 2;
     }
 
-    /** The headings of all, one below which {@link #cell} fits. */
+    /** Returns the headings of all columns, aligned with {@link #cell}. */
     static String headings() {
         var line = new StringBuilder();
         for (var each : values()) {

@@ -16,7 +16,7 @@ class FiguresTest {
     private static final Usage NOTHING = new Usage(
             Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, new TreeMap<>());
 
-    /** 1,000 calls in 2 s, which took 1 to 1,000 ms. */
+    /** Returns a two-second window of 1,000 calls with latencies from 1 to 1,000 ms. */
     private static Window window(Usage usage) {
         var histogram = new Histogram(3);
         IntStream.rangeClosed(1, 1_000).forEach(i -> histogram.recordValue(i * 1_000L));
@@ -38,7 +38,7 @@ class FiguresTest {
     }
 
     @Test
-    void percentilesAreThoseOfTheCalls() {
+    void percentilesAreComputedFromTheCallLatencies() {
         var window = window(NOTHING);
 
         assertThat(Figure.PER_SECOND.of(window)).isEqualTo(500);
@@ -54,7 +54,7 @@ class FiguresTest {
     }
 
     @Test
-    void whatServersUsedIsToldPerCall() {
+    void serverResourceUsageIsReportedPerCall() {
         var usage = Usage.between(
                 List.of(sample("a", true, 1), sample("b", false, 1)),
                 List.of(sample("a", true, 1.3), sample("b", false, 1.1)));
@@ -71,7 +71,7 @@ class FiguresTest {
     }
 
     @Test
-    void whatKindsOfThreadsUsedIsToldPerCallToo() {
+    void cpuTimeOfThreadGroupsIsReportedPerCall() {
         var usage = Usage.between(
                 List.of(sample("a", true, 1), sample("b", false, 1)),
                 List.of(sample("a", true, 1.2), sample("b", false, 1)));
@@ -86,7 +86,7 @@ class FiguresTest {
     }
 
     @Test
-    void whereTheLeaderChangedItsShareIsNotKnown() {
+    void leadersShareIsUnknownIfTheLeaderChanged() {
         var usage = Usage.between(
                 List.of(sample("a", true, 1), sample("b", false, 1)),
                 List.of(sample("a", false, 2), sample("b", true, 2)));
@@ -96,21 +96,21 @@ class FiguresTest {
     }
 
     @Test
-    void aServerThatCountsFromZeroAgainGivesNoFigure() {
+    void figureIsUnknownIfAServersCounterWasReset() {
         var usage = Usage.between(List.of(sample("a", true, 5)), List.of(sample("a", true, 1)));
 
         assertThat(usage.cpuSeconds()).isNaN();
     }
 
     @Test
-    void theMedianIsOfWhatIsKnown() {
+    void medianIgnoresUnknownValues() {
         assertThat(Figure.median(3, 1, 2)).isEqualTo(2);
         assertThat(Figure.median(4, Double.NaN, 1, 2, 3)).isEqualTo(2.5);
         assertThat(Figure.median(Double.NaN)).isNaN();
     }
 
     @Test
-    void whatWasNotMeasuredIsNullInJsonAndADashInTheTable() {
+    void unknownFigureIsNullInJsonAndADashInTheTable() {
         var series = new Series(
                 new Series.Subject("dlsms", "re\"serve", "all"), new Step.Clients(64), true, List.of(window(NOTHING)));
         Map<String, Object> json = new Yaml().load(Json.write(series.json()));
@@ -124,7 +124,7 @@ class FiguresTest {
     }
 
     @Test
-    void jsonIsWhatOthersRead() {
+    void jsonWriterProducesValidJson() {
         var text = Json.write(Map.of("a", List.of(1, 2.5, true, "x\ny\\", Double.POSITIVE_INFINITY)));
         Map<String, List<Object>> read = new Yaml().load(text);
 

@@ -9,8 +9,8 @@ final class Json {
     private Json() {}
 
     /**
-     * @param value a map with text keys, a list, a text, a number or a boolean
-     * @return with line ends after the outer parts; NaN and infinities, which JSON has not, are null
+     * @param value a map with string keys, a list, a string, a number or a boolean
+     * @return the JSON text, with line breaks at the outer levels; NaN and infinities become null
      */
     static String write(Object value) {
         return write(value, 0);
@@ -34,12 +34,12 @@ final class Json {
         };
     }
 
-    // More digits than were measured only make it hard to read.
+    // Rounds to four decimals, because further digits are noise.
     private static double round(double number) {
         return Math.abs(number) > 1e12 ? number : Math.round(number * 1e4) / 1e4;
     }
 
-    // The innermost parts stand in one line.
+    // Joins the elements of an object or array. Deeply nested ones go on a single line.
     private static java.util.stream.Collector<CharSequence, ?, String> block(String open, String close, int depth) {
         return depth > 2
                 ? Collectors.joining(", ", open, close)

@@ -42,14 +42,14 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * Seats and users of the bench's own, so that it reserves what nobody else does, also on a cluster that is in use. Any
- * thread, but for what waits.
+ * The benchmark's own seats and users, so that it can also run on a cluster that is in use. Thread-safe, except for the
+ * blocking methods.
  */
 public final class Library implements Rush.Desk {
     private static final int USERS = 8;
     private static final int SEATS_PER_AREA = 25;
 
-    // A node keeps live reservations in memory, 500,000 at most; so many are left to what is measured next.
+    // The most reservations to leave active. A node holds at most 500,000, and later measurements need room.
     private static final int KEPT_MAX = 150_000;
     private static final int CANCELS_AT_A_TIME = 256;
 
@@ -88,7 +88,7 @@ public final class Library implements Rush.Desk {
         }
     }
 
-    /** Registers its users and adds its first seats. Waits. */
+    /** Registers the users and adds the first seats. Blocks. */
     Library(Nodes nodes, Route route) {
         this.route = route;
         this.calls = Calls.of(nodes);
@@ -108,7 +108,11 @@ public final class Library implements Rush.Desk {
         return AuthServiceGrpc.newBlockingStub(waiting).register(request);
     }
 
-    /** Waits: makes their accounts the first time. @param ruled whether rules and opening hours are set for them */
+    /**
+     * Returns a student workload, creating the accounts on first use. Blocks.
+     *
+     * @param ruled whether booking rules and opening hours apply to the students
+     */
     Students students(String name, Slots slots, boolean ruled) {
         while (students.size() < Students.COUNT) {
             students.add(register());
@@ -139,14 +143,14 @@ public final class Library implements Rush.Desk {
                 .getId();
     }
 
-    /** Slots that nobody else takes, each handed out once. Any thread. */
+    /** A pool of uncontended slots, each handed out once. Thread-safe. */
     final class Slots {
         private final int seatCount;
         private volatile Pool pool;
 
         private record Pool(SlotPool hours, AtomicLong given) {}
 
-        /** Adds that many seats, and each time anew when their hours come to an end. Waits. */
+        /** Adds {@code seatCount} seats, and as many again whenever their slots run out. Blocks. */
         Slots(int seatCount) {
             this.seatCount = seatCount;
             this.pool = fill();
@@ -166,7 +170,7 @@ public final class Library implements Rush.Desk {
             return pool.given().get() > pool.hours().size() / 2;
         }
 
-        /** Waits. */
+        /** Adds seats if the slots are running out. Blocks. */
         void refill() {
             if (isLow()) {
                 pool = fill();
@@ -199,12 +203,12 @@ public final class Library implements Rush.Desk {
                         reply);
     }
 
-    /** Reserves for as long as nobody needs the room: {@link #makeRoom} cancels it. */
+    /** Makes a reservation that stays until {@link #makeRoom} cancels it. */
     void reserve(Hour hour, Reply reply) {
         reserve(hour, this::keep, reply);
     }
 
-    /** The same with a request id of its own, as a caller sends it who may have to ask again. */
+    /** Makes a reservation with a request id, as a client that may retry would. */
     void reserveOnce(Hour hour, Reply reply) {
         var random = ThreadLocalRandom.current();
         var id = new UUID(random.nextLong(), random.nextLong()).toString();
@@ -231,7 +235,7 @@ public final class Library implements Rush.Desk {
                         reply);
     }
 
-    /** Whether one seat is free at some hour. */
+    /** Asks whether one seat is free at a given hour. */
     void check(Hour hour, boolean stale, Reply reply) {
         var random = ThreadLocalRandom.current();
         var request = CheckAvailabilityRequest.newBuilder()
@@ -242,19 +246,19 @@ public final class Library implements Rush.Desk {
         (stale ? calls.checkStale() : calls.check()).send(route.of(reply), request, reply);
     }
 
-    /** An area's seats, 25 of them, and which are free now. */
+    /** Lists the 25 seats of an area with their current availability. */
     void list(Reply reply) {
         var request =
                 GetSeatsRequest.newBuilder().setBranch(branch).setArea("Zone 0").build();
         calls.list().send(route.of(reply), request, reply);
     }
 
-    /** Adds seats to the branch until it has that many. Waits. */
+    /** Adds seats until the branch has {@code count} of them. Blocks. */
     void growTo(int count) {
         addSeats(Math.max(0, count - seats.get()));
     }
 
-    /** All seats of the branch, those that are being reserved among them, and which are free now. */
+    /** Lists all seats of the branch with their current availability, including those that the load reserves. */
     void listAll(Reply reply) {
         calls.listUnread()
                 .send(
@@ -267,12 +271,12 @@ public final class Library implements Rush.Desk {
         return branch;
     }
 
-    /** The number of one of its users. */
+    /** Returns the id of one of the benchmark's users. */
     int user() {
         return users.getFirst();
     }
 
-    /** Seats that no workload reserves: for reading. */
+    /** Returns the seats for read workloads, which no workload reserves. */
     List<Integer> readSeats() {
         return readSeats;
     }
@@ -281,7 +285,7 @@ public final class Library implements Rush.Desk {
         return kept.get() > KEPT_MAX;
     }
 
-    /** Cancels what was reserved to be kept. Waits. */
+    /** Cancels the reservations that the workloads have left. Blocks. */
     void makeRoom() throws InterruptedException {
         var underWay = new Semaphore(CANCELS_AT_A_TIME);
         for (var id = keptIds.poll(); id != null; id = keptIds.poll()) {

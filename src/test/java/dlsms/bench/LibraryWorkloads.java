@@ -7,19 +7,23 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What clients of a library do, by name. */
+/** Creates the benchmark's library workloads by name. */
 final class LibraryWorkloads {
     static final List<String> NAMES =
             List.of("reserve", "reserve-once", "contend", "read-linearizable", "read-stale", "read-area", "mixed");
 
-    /** Not among those that are tried by themselves: a hundred accounts take half a minute. */
+    /** Workloads that run only on request, because creating their hundred accounts takes half a minute. */
     static final List<String> STUDENTS = List.of("students", "students-ruled");
 
     private static final int RESERVE_SEATS = 100;
 
     private LibraryWorkloads() {}
 
-    /** Waits where it adds seats. @param name one of {@link #NAMES} */
+    /**
+     * Creates a workload, blocking if it has to add seats.
+     *
+     * @param name one of {@link #NAMES}
+     */
     static Workload of(String name, Library library) {
         return switch (name) {
             case "reserve" -> new Reserve(library, library.new Slots(RESERVE_SEATS), false);
@@ -44,7 +48,11 @@ final class LibraryWorkloads {
         return java.util.stream.Stream.generate(pool::next).limit(1000).toList();
     }
 
-    /** An hour that nothing else takes. @param once each call has a request id, so that it could be repeated */
+    /**
+     * Reserves uncontended slots.
+     *
+     * @param once whether each call has a request id, so that it could be retried
+     */
     private record Reserve(Library library, Library.Slots slots, boolean once) implements Workload {
         @Override
         public String name() {
@@ -72,7 +80,7 @@ final class LibraryWorkloads {
         }
     }
 
-    /** Fifty seats, and ten who want each hour of each: nine of ten hear that somebody was first. */
+    /** Makes ten attempts at each slot of fifty seats, so that nine in ten calls get a conflict. */
     private static final class Contend implements Workload {
         private static final int SEATS = 50;
         private static final int ATTEMPTS_PER_SLOT = 10;
@@ -88,7 +96,7 @@ final class LibraryWorkloads {
             this.wanted = nextHour();
         }
 
-        // The pool gives one hour of all its seats before the next.
+        // Returns the next hour of every seat. The pool hands out one hour of all seats before the next hour.
         private List<Hour> nextHour() {
             var hour = new ArrayList<Hour>();
             for (int i = 0; i < SEATS; i++) {
@@ -122,7 +130,7 @@ final class LibraryWorkloads {
         }
     }
 
-    /** Whether one seat is free at some hour. */
+    /** Asks whether one seat is free at a given hour. */
     private record Read(Library library, List<Hour> hours, boolean stale) implements Workload {
         @Override
         public String name() {
@@ -135,7 +143,7 @@ final class LibraryWorkloads {
         }
     }
 
-    /** The 25 seats of one area; linearizable. */
+    /** Lists the 25 seats of one area with a linearizable read. */
     private record ReadArea(Library library) implements Workload {
         @Override
         public String name() {
@@ -148,7 +156,7 @@ final class LibraryWorkloads {
         }
     }
 
-    /** Nine linearizable reads, then one reservation. */
+    /** Makes nine linearizable reads for each reservation. */
     private record Mixed(Reserve write, Read read, AtomicLong calls) implements Workload {
         private static final int READS_AND_WRITE = 10;
 

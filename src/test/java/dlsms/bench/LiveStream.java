@@ -12,17 +12,17 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * One watcher of a branch: takes compressed events as a browser does, and reads no more of each than its id. On one
- * event loop.
+ * A watcher of a branch that receives compressed events like a browser but parses only their ids. Confined to one event
+ * loop.
  */
 final class LiveStream extends SimpleChannelInboundHandler<ByteBuf> {
 
-    /** Of an event's compressed bytes: the id stands at its begin. */
+    /** How many compressed bytes of an event to read. The id is at the start. */
     private static final int READ_BYTES = 96;
 
     private static final Pattern ID = Pattern.compile("id: ([0-9]+)\n");
 
-    /** What the last event began with, and its id: thousands are sent the same. One for all streams of a loop. */
+    /** Caches the first bytes and the id of the last event, since all streams of an event loop get the same events. */
     static final class LastEvent {
         private byte[] begin = {};
         private long id;
@@ -37,7 +37,7 @@ final class LiveStream extends SimpleChannelInboundHandler<ByteBuf> {
     private int begun;
     private long left;
 
-    /** @param seen is told the id of each event */
+    /** @param seen called with the id of each event */
     LiveStream(LastEvent last, LongConsumer seen) {
         this.last = last;
         this.seen = seen;
@@ -54,7 +54,7 @@ final class LiveStream extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** Of the headers, or of a line that says how long the next chunk is. */
+    /** Consumes one character of the HTTP headers or of a chunk size line. */
     private void character(char next) {
         if (next != '\n') {
             line.append(next);
@@ -99,7 +99,7 @@ final class LiveStream extends SimpleChannelInboundHandler<ByteBuf> {
                 seen.accept(last.id);
             }
         } catch (DataFormatException e) {
-            // The first piece has the header of gzip before it, and no id.
+            // The first chunk starts with the gzip header and has no id.
             seen.accept(0);
         }
     }

@@ -1,13 +1,13 @@
 package dlsms.bench;
 
-/** Calls that are made until it is closed. For one thread. */
+/** A load that sends calls until it is closed. Not thread-safe. */
 interface Load extends AutoCloseable {
     Meter meter();
 
-    /** Calls that were due by now and have no answer: how long they took is not in the meter yet. */
+    /** Returns the number of calls that are due but unanswered. The meter does not include them yet. */
     long backlog();
 
-    /** Sends no more and waits for the last answers. */
+    /** Stops sending and waits for the outstanding answers. */
     @Override
     void close();
 }

@@ -6,14 +6,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /**
- * Answers that are received and not read. To make objects of 2,000 seats costs about what it costs a server to send
- * them, and the generator shares the cores with the servers.
+ * A marshaller that discards answers without parsing them. Parsing 2,000 seats costs about as much as sending them, and
+ * the load generator shares the CPU with the servers.
  */
 final class LongAnswers implements MethodDescriptor.Marshaller<Integer> {
 
     private LongAnswers() {}
 
-    /** The same method, whose answer is the number of its bytes. */
+    /** Returns a variant of the method whose answer is only its size in bytes. */
     static <Q, A> MethodDescriptor<Q, Integer> unread(MethodDescriptor<Q, A> method) {
         return method.toBuilder(method.getRequestMarshaller(), new LongAnswers())
                 .build();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** How long and how hard to measure: what all benches ask. */
+/** The options for duration and load that all benchmarks share. */
 final class MeasureOptions {
     @Option(
             names = "--clients",
@@ -52,7 +52,7 @@ final class MeasureOptions {
     @Option(names = "--plot", description = "where latency against throughput is drawn (target/NAME.svg)")
     private Optional<Path> plot;
 
-    /** @throws IllegalArgumentException where a number is not possible */
+    /** @throws IllegalArgumentException if a number is out of range */
     void check() {
         if (clients.stream().anyMatch(each -> each < 1) || rates.stream().anyMatch(each -> !(each > 0))) {
             throw new IllegalArgumentException("--clients and --rate are greater than 0");
@@ -95,12 +95,12 @@ final class MeasureOptions {
         return quick;
     }
 
-    /** @param name of the bench */
+    /** @param name the name of the benchmark */
     Path json(String name) {
         return json.orElse(Path.of("target", name + ".json"));
     }
 
-    /** @param name of the bench */
+    /** @param name the name of the benchmark */
     Path plot(String name) {
         return plot.orElse(Path.of("target", name + ".svg"));
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/** Counts answers. Any thread counts; one thread reads. */
+/** Counts answers and their latencies. Any thread may count, but only one thread may read. */
 final class Meter {
     private static final int DIGITS = 3;
 
@@ -18,10 +18,10 @@ final class Meter {
     private volatile String lastError = "";
 
     /**
-     * Since the last reading.
+     * The counts since the previous reading.
      *
-     * @param microseconds of each call that was decided, conflicts among them
-     * @param errors by status: refused and failed calls, whose times are in no histogram
+     * @param microseconds the latencies of successful and conflicting calls
+     * @param errors the numbers of refused and failed calls by status; their latencies are not recorded
      */
     record Reading(Histogram microseconds, long conflicts, SortedMap<String, Long> errors) {
         long decided() {
@@ -29,7 +29,7 @@ final class Meter {
         }
     }
 
-    /** @param begun when the call was sent, or should have been, as {@link System#nanoTime} has it */
+    /** @param begun the {@link System#nanoTime} at which the call was sent or was due */
     void count(Answer answer, long begun) {
         if (answer.decides()) {
             latencies.recordValue(TimeUnit.NANOSECONDS.toMicros(Math.max(0, System.nanoTime() - begun)));
@@ -53,7 +53,7 @@ final class Meter {
         return new Reading(latencies.getIntervalHistogram(), conflicts.sumThenReset(), found);
     }
 
-    /** Empty: there was none. */
+    /** Returns the last error message, or an empty string if there was none. */
     String lastError() {
         return lastError;
     }

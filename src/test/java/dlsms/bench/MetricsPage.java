@@ -8,13 +8,18 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A page of figures in Prometheus' text format. */
+/** A metrics page in the Prometheus text format. */
 record MetricsPage(String text) {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** @param address HOST:PORT @return empty where it can't be had. Waits. */
+    /**
+     * Fetches a server's metrics. Blocks.
+     *
+     * @param address HOST:PORT
+     * @return the page, or empty if it is unavailable
+     */
     static Optional<MetricsPage> of(String address) {
         var request = HttpRequest.newBuilder(URI.create("http://" + address + "/metrics"))
                 .timeout(PATIENCE)
@@ -32,7 +37,7 @@ record MetricsPage(String text) {
         }
     }
 
-    /** Over all its labels; 0 where it does not stand there. */
+    /** Returns the sum of a metric over all its labels, or 0 if it is absent. */
     double sum(String name) {
         return text.lines()
                 .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))

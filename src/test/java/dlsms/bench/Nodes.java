@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Our own nodes: five that it starts, or others' that run already. For one thread. */
+/** The DL-SMS nodes under measurement: five that this class starts, or an existing cluster. Not thread-safe. */
 final class Nodes implements Contender {
     static final Metadata.Key<String> AUTHORIZATION = ascii("authorization");
     static final Metadata.Key<String> CONSISTENCY = ascii("x-dlsms-consistency");
@@ -40,7 +40,10 @@ final class Nodes implements Contender {
     private final Optional<RealCluster> own;
     private Optional<Nginx> nginx = Optional.empty();
 
-    /** @param grpc HOST:PORT of the public port @param http the same of the one with the metrics; empty: not known */
+    /**
+     * @param grpc the HOST:PORT of the public port
+     * @param http the HOST:PORT of the metrics, if known
+     */
     record Endpoint(String grpc, Optional<String> http, OptionalLong pid) {}
 
     private Nodes(
@@ -52,7 +55,11 @@ final class Nodes implements Contender {
         this.own = own;
     }
 
-    /** Starts them. Waits until they serve. @param options of each node */
+    /**
+     * Starts five nodes and waits until they serve.
+     *
+     * @param options the options for each node
+     */
     static Nodes start(Connections connections, List<String> options) {
         return of(NAME, connections, RealCluster.start("bench", SIZE, options));
     }
@@ -62,7 +69,7 @@ final class Nodes implements Contender {
         return of(NAME + " plain", connections, RealCluster.start("bench", SIZE, List.of()));
     }
 
-    /** The same with the nodes of another commit. Builds it the first time. */
+    /** Starts five nodes of another commit, which is built on first use. */
     static Nodes start(Connections connections, List<String> options, PastVersion version) {
         var home = version.trainedHome();
         var cluster = RealCluster.prepare("bench", SIZE, options);
@@ -88,7 +95,10 @@ final class Nodes implements Contender {
         return new Endpoint("127.0.0.1:" + node.grpcPort(), http, OptionalLong.of(node.pid()));
     }
 
-    /** @param http as many, or none @param token an operator's */
+    /**
+     * @param http one HTTP address for each gRPC address, or none
+     * @param token an operator token
+     */
     static Nodes running(Connections connections, List<String> grpc, List<String> http, String token) {
         var places = new ArrayList<Endpoint>();
         for (int i = 0; i < grpc.size(); i++) {
@@ -107,14 +117,18 @@ final class Nodes implements Contender {
         return true;
     }
 
-    /** Stops all of its own nodes and starts them again with their data. Waits until they have a leader. */
+    /** Restarts all nodes that this class started, keeping their data, and waits for a leader. */
     void restart() {
         RealCluster cluster = own.orElseThrow();
         cluster.nodes().forEach(RealNode::terminate);
         places = cluster.started().nodes().stream().map(Nodes::place).toList();
     }
 
-    /** From now on its nodes get the processor after others, such as the generator. @param niceness 0: no change */
+    /**
+     * Lowers the nodes' CPU priority below that of the load generator.
+     *
+     * @param niceness the nice value; 0 changes nothing
+     */
     void renice(int niceness) {
         if (niceness == 0) {
             return;
@@ -122,7 +136,7 @@ final class Nodes implements Contender {
         places.forEach(place -> place.pid().ifPresent(pid -> ProcFs.renice(pid, niceness)));
     }
 
-    /** @param through all, leader, follower, nginx (which it starts before its own nodes), or HOST:PORT of a proxy */
+    /** @param through "all", "leader", "follower", "nginx" (started in front of the nodes) or a proxy's HOST:PORT */
     Route route(String through, int atLeast) {
         return switch (through) {
             case "all" -> connections.route(places.stream().map(Endpoint::grpc).toList(), atLeast);
@@ -158,7 +172,7 @@ final class Nodes implements Contender {
                 .orElseThrow(() -> new IllegalStateException("there is no such node"));
     }
 
-    /** The HTTP port of the first node, with an operator's token. */
+    /** The HTTP address and process id of the first node, and an operator token. */
     record Door(InetSocketAddress http, long pid, String token) {}
 
     Door first() {
@@ -169,7 +183,7 @@ final class Nodes implements Contender {
                 token);
     }
 
-    /** Sent with each call: an operator's token, and what is asked for besides. */
+    /** Returns the headers for each call: an operator token and, if requested, the header for stale reads. */
     Metadata headers(boolean stale) {
         var headers = new Metadata();
         headers.put(AUTHORIZATION, "Bearer " + token);
@@ -198,7 +212,7 @@ final class Nodes implements Contender {
                 .toList();
     }
 
-    // Whoever asks the port that is being measured waits behind those who measure; so the metrics are asked first.
+    // Samples a node, preferring its metrics, because a call to the public port would queue behind the load.
     private Sample sample(Endpoint place, double sentBytes) {
         return place.http()
                 .flatMap(MetricsPage::of)
@@ -221,7 +235,7 @@ final class Nodes implements Contender {
                 threadSeconds(place));
     }
 
-    // Where there is too much to do for an answer, what it costs is not known, but the rest is worth having.
+    // Samples a node through its public port. If it is overloaded, the sample has only the remaining figures.
     private Sample askedSample(Endpoint place, double sentBytes) {
         try {
             var status = status(place);

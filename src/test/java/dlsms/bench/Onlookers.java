@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Option;
 
-/** Clients that look at a long list of seats again and again, beside what is measured. For one thread. */
+/** Background clients that repeatedly fetch a long list of seats during a measurement. Not thread-safe. */
 final class Onlookers {
     private static final int SEATS = 2_000;
     private static final int DIGITS = 3;
@@ -20,7 +20,7 @@ final class Onlookers {
                     "meanwhile so many clients (256), or calls per second (500/s), ask for the branch's 2,000 seats")
     private Optional<String> load = Optional.empty();
 
-    /** @throws IllegalArgumentException where it is no load */
+    /** @throws IllegalArgumentException if the option is neither a number of clients nor a rate */
     void check() {
         if (load.filter(each -> !each.matches("[1-9][0-9]{0,6}(/s)?")).isPresent()) {
             throw new IllegalArgumentException(
@@ -28,12 +28,12 @@ final class Onlookers {
         }
     }
 
-    /** What stands behind the workload's name; empty: nobody looks on. */
+    /** Returns the suffix for the workload's name, or an empty string if there is no background load. */
     String text() {
         return load.map(each -> " + lists " + each).orElse("");
     }
 
-    /** Adds the seats that are missing, and begins. Waits. */
+    /** Adds any missing seats and starts the background clients. Blocks. */
     Crowd begin(Library library) {
         if (load.isPresent()) {
             library.growTo(SEATS);
@@ -59,7 +59,7 @@ final class Onlookers {
         }
     }
 
-    /** Those who look on. */
+    /** The running background clients. */
     final class Crowd implements AutoCloseable {
         private final Optional<Step> step;
         private final Workload workload;
@@ -79,13 +79,13 @@ final class Onlookers {
             return step.isPresent();
         }
 
-        /** They begin. */
+        /** Starts the background load. */
         void look() {
             looking = step.map(each -> each.start(workload));
             since = System.nanoTime();
         }
 
-        /** Nobody looks on until they begin again. */
+        /** Pauses the background load. */
         void rest() {
             looking.ifPresent(load -> {
                 load.close();
@@ -97,7 +97,7 @@ final class Onlookers {
             looking = Optional.empty();
         }
 
-        /** What was counted so far is not told. */
+        /** Discards the statistics collected so far. */
         void forget() {
             rest();
             micros.reset();
@@ -106,7 +106,7 @@ final class Onlookers {
             look();
         }
 
-        /** Prints what they were answered since {@link #forget}, while they looked on. */
+        /** Prints the statistics of the background load since {@link #forget}. */
         void tell(Report report) {
             if (!isAnybody()) {
                 return;

@@ -5,17 +5,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends at a fixed rate, whatever becomes of the calls. A call's time counts from when it should have been sent: where
- * the other side or this one stands still, all that was due meanwhile has waited, as its callers would have.
+ * Sends calls at a fixed rate, without waiting for answers. Latency is measured from the scheduled send time, so a
+ * stall on either side counts against all calls that were due during it (no coordinated omission).
  */
 final class OpenLoop implements Load {
-    /** Calls that may wait for an answer at a time; more would only fill this process's memory. */
+    /** The maximum number of unanswered calls, which bounds this process's memory. */
     static final int OUTSTANDING_MAX = 20_000;
 
     private static final long LAST_ANSWERS_SECONDS_MAX = 60;
     private static final long LOOK_MILLIS = 10;
 
-    // Waking for each call would take more of the processor than the calls do, and they go out together anyway.
+    // The minimum sleep. Waking up for each call would cost more CPU than the calls, which are batched anyway.
     private static final long REST_NANOS_MIN = 200_000;
 
     private final Workload workload;
@@ -27,20 +27,20 @@ final class OpenLoop implements Load {
     private volatile long sent;
     private volatile boolean stopping;
 
-    /** When which call is due. */
+    /** The times at which the calls are due. */
     record Schedule(long startNanos, double perSecond) {
-        /** @param number counted from 0 */
+        /** @param number the zero-based number of the call */
         long dueNanos(long number) {
             return startNanos + (long) (number * 1e9 / perSecond);
         }
 
-        /** How many calls are due by then. */
+        /** Returns the number of calls that are due by the given time. */
         long dueBy(long nanos) {
             return Math.max(0, (long) ((nanos - startNanos) / 1e9 * perSecond) + 1);
         }
     }
 
-    /** @param outstandingMax one more waits, and is late then */
+    /** @param outstandingMax the limit of unanswered calls; further calls wait and count as late */
     OpenLoop(Workload workload, double perSecond, int outstandingMax) {
         this.workload = workload;
         this.schedule = new Schedule(System.nanoTime(), perSecond);

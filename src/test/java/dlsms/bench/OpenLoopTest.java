@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class OpenLoopTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** Made of one lambda. */
+    /** A workload that can be written as a lambda. */
     private interface Sending {
         void send(Reply reply);
     }
@@ -33,7 +33,7 @@ class OpenLoopTest {
     }
 
     @Test
-    void callsAreDueAtEvenDistances() {
+    void callsAreScheduledAtEvenIntervals() {
         var schedule = new OpenLoop.Schedule(1_000, 2_000);
 
         assertThat(schedule.dueNanos(0)).isEqualTo(1_000);
@@ -45,9 +45,9 @@ class OpenLoopTest {
         assertThat(schedule.dueBy(-1_000_000_000)).isZero();
     }
 
-    // Measured from the sending, one call would have been slow; 500 were due while everything stood still.
+    // Measured from the actual send time, only one call would be slow. But 500 were due during the stall.
     @Test
-    void whatWasDueWhileTheOtherSideStoodStillHasWaited() {
+    void stallCountsTowardsTheLatencyOfAllCallsDueDuringIt() {
         var calls = new AtomicLong();
         try (var load = new OpenLoop(
                 workload(reply -> {
@@ -67,7 +67,7 @@ class OpenLoopTest {
     }
 
     @Test
-    void whatMayNotBeSentYetIsLateAndCountsFromWhenItWasDue() {
+    void throttledCallIsMeasuredFromItsScheduledTime() {
         var waiting = new ConcurrentLinkedQueue<Reply>();
         var load = new OpenLoop(workload(waiting::add), 1_000, 3);
         await().atMost(SOON).until(() -> load.backlog() > 200);
@@ -83,7 +83,7 @@ class OpenLoopTest {
     }
 
     @Test
-    void whatWasSentAndHasNoAnswerIsInTheBacklog() {
+    void unansweredCallsCountAsBacklog() {
         var waiting = new ConcurrentLinkedQueue<Reply>();
         var load = new OpenLoop(workload(waiting::add), 1_000, OpenLoop.OUTSTANDING_MAX);
         await().atMost(SOON).until(() -> waiting.size() > 200);
@@ -105,7 +105,7 @@ class OpenLoopTest {
     }
 
     @Test
-    void whatIsRefusedCountsByItsStatusAndInNoTime() {
+    void refusedCallsAreCountedByStatusWithoutALatency() {
         var refused = new Answer(Answer.Kind.REFUSED, "RESOURCE_EXHAUSTED", "Busy");
         try (var load = new OpenLoop(workload(reply -> reply.answered(refused)), 10_000, 10)) {
             await().atMost(SOON).until(() -> load.meter().lastError().contains("Busy"));

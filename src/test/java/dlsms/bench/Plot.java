@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** Draws latency against throughput as SVG: the x axis even, the y axis logarithmic. */
+/** Plots latency against throughput as SVG, with a linear x axis and a logarithmic y axis. */
 final class Plot {
     private static final int LEFT = 80;
     private static final int TOP = 50;
@@ -27,10 +27,16 @@ final class Plot {
     private final int highestDecade;
     private final StringBuilder svg = new StringBuilder();
 
-    /** @param colour counted from 0 @param dashed else drawn through */
+    /**
+     * @param colour the zero-based index of the colour
+     * @param dashed whether the line is dashed instead of solid
+     */
     record Curve(String name, int colour, boolean dashed, List<Point> points) {}
 
-    /** @param millis greater than 0 @param label beside it */
+    /**
+     * @param millis the latency, greater than 0
+     * @param label the text next to the point
+     */
     record Point(double perSecond, double millis, String label) {}
 
     private Plot(String title, List<Curve> curves) {
@@ -51,7 +57,7 @@ final class Plot {
         return curves.stream().flatMap(curve -> curve.points().stream()).mapToDouble(what);
     }
 
-    /** The whole file. Points that are no numbers are left out. */
+    /** Returns the SVG document. Points with NaN values are skipped. */
     static String svg(String title, List<Curve> curves) {
         var known = curves.stream()
                 .map(curve -> new Curve(
@@ -108,7 +114,7 @@ final class Plot {
                 TOP + HEIGHT / 2);
     }
 
-    // The smallest of 1, 2, 5, 10 times a power of ten that makes no more lines than are readable.
+    // Returns the grid spacing: the smallest of 1, 2 or 5 times a power of ten that keeps the grid readable.
     private double step() {
         double power = Math.pow(10, Math.floor(Math.log10(xMax / X_TICKS)));
         for (double each : STEPS) {

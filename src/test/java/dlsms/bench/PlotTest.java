@@ -17,7 +17,7 @@ class PlotTest {
     }
 
     @Test
-    void itHasAxesUnitsALegendAndAPointForEachFigure() throws Exception {
+    void plotHasAxesUnitsALegendAndAPointForEachValue() throws Exception {
         var curve = new Plot.Curve(
                 "a & b, p50", 0, false, List.of(new Plot.Point(500, 1.5, "1"), new Plot.Point(8_000, 25, "<64>")));
         var document = parsed(Plot.svg("title", List.of(curve)));
@@ -45,7 +45,7 @@ class PlotTest {
     }
 
     @Test
-    void whatIsNoNumberIsLeftOut() throws Exception {
+    void nanValuesAreNotPlotted() throws Exception {
         var points = List.of(new Plot.Point(100, Double.NaN, ""), new Plot.Point(0, 5, ""));
 
         assertThat(parsed(Plot.svg("", List.of(new Plot.Curve("", 0, false, points))))

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A primary of PostgreSQL and its standbys on loopback; with standbys a commit waits until two of them have it on their
- * disks. Root starts it as the user postgres. For one thread.
+ * A PostgreSQL primary and its standbys on loopback. With standbys, a commit waits until two of them have flushed it.
+ * Under root, the servers run as the user postgres. Not thread-safe.
  */
 final class Postgres implements Contender {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
@@ -30,7 +30,7 @@ final class Postgres implements Contender {
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
     private static final String USER = "postgres";
 
-    // Enough that neither memory nor checkpoints are what is measured.
+    // Settings generous enough that neither memory nor checkpoints are the bottleneck.
     private static final List<String> SETTINGS = List.of(
             "listen_addresses=127.0.0.1",
             "unix_socket_directories=",
@@ -54,7 +54,10 @@ final class Postgres implements Contender {
         this.name = name;
     }
 
-    /** @param programs the folder of initdb and the others @param standbys 0: none, a commit waits for nobody */
+    /**
+     * @param programs the folder of initdb and the other binaries
+     * @param standbys the number of standbys; with 0, commits are local
+     */
     static Postgres start(Path programs, int standbys) {
         var postgres = new Postgres(
                 programs, RealCluster.newFolder("postgres"), standbys == 0 ? "postgres-alone" : "postgres");
@@ -158,12 +161,12 @@ final class Postgres implements Contender {
         }
     }
 
-    /** To the primary, each statement a transaction of its own. */
+    /** Connects to the primary in auto-commit mode. */
     Connection connect() throws SQLException {
         return DriverManager.getConnection(url(servers.getFirst().port()));
     }
 
-    // setpriv becomes the program that it starts, so the process is the server itself.
+    // Builds the command line. setpriv execs its program, so the started process is the server itself.
     private List<String> command(String program, List<String> arguments) {
         var command = new ArrayList<String>();
         if (ROOT) {
@@ -186,7 +189,7 @@ final class Postgres implements Contender {
         }
     }
 
-    /** The newest below /usr/lib/postgresql, where Debian has them. */
+    /** Returns the newest installation under /usr/lib/postgresql, where Debian puts it. */
     static Path installed() {
         var parent = Path.of("/usr/lib/postgresql");
         try (var versions = Files.list(parent)) {
@@ -233,7 +236,7 @@ final class Postgres implements Contender {
                 .toList();
     }
 
-    /** Ends them and removes their data. */
+    /** Stops the servers and deletes their data. */
     @Override
     public void close() {
         servers.reversed().forEach(each -> each.process().close());

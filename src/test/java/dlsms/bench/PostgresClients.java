@@ -13,8 +13,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Reservations as rows that may not overlap. Calls wait for one of 64 connections: up to 64 clients have one each, more
- * share them, as a pool would have it.
+ * The PostgreSQL workloads, which store reservations as rows that must not overlap. Calls share a pool of 64
+ * connections.
  */
 final class PostgresClients implements AutoCloseable {
     private static final int CONNECTIONS = 64;
@@ -29,7 +29,7 @@ final class PostgresClients implements AutoCloseable {
 
     private record Job(boolean writes, Reply reply) {}
 
-    /** What one connection asks. */
+    /** The prepared statements of one connection. */
     private record Statements(PreparedStatement reserve, PreparedStatement check) {
         static Statements of(Connection connection) throws SQLException {
             return new Statements(
@@ -40,7 +40,7 @@ final class PostgresClients implements AutoCloseable {
         }
     }
 
-    /** Makes the table and opens the connections. */
+    /** Creates the table and opens the connections. */
     PostgresClients(Postgres postgres) throws SQLException {
         try (var connection = postgres.connect();
                 var statement = connection.createStatement()) {
@@ -64,7 +64,7 @@ final class PostgresClients implements AutoCloseable {
                 job.reply().answered(job.writes() ? reserve(statements.reserve()) : check(statements.check()));
             }
         } catch (InterruptedException e) {
-            // Closed.
+            // The clients are being closed.
         } catch (SQLException e) {
             System.err.println("PostgreSQL: " + e.getMessage());
         }
@@ -109,12 +109,12 @@ final class PostgresClients implements AutoCloseable {
                 : new Answer(Answer.Kind.FAILED, String.valueOf(e.getSQLState()), e.getMessage());
     }
 
-    /** An hour of a seat that nobody else takes. */
+    /** Returns a workload that reserves uncontended slots. */
     Workload reserve() {
         return new Asking("reserve", true);
     }
 
-    /** Whether a seat is free at some hour, from the primary. */
+    /** Returns a workload that asks the primary whether a seat is free at a given hour. */
     Workload read() {
         return new Asking("read", false);
     }

@@ -9,13 +9,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What Linux knows of processes. NaN: nothing, for the process is gone, another user's, or this is no Linux. */
+/**
+ * Reads process statistics from /proc. NaN means that the process is gone or inaccessible, or that this is not Linux.
+ */
 final class ProcFs {
-    // As /proc counts, on every Linux of today.
+    // The unit of CPU time in /proc on all current Linux systems.
     private static final double TICKS_PER_SECOND = 100;
     private static final double KIB = 1024;
 
-    // Counted from the one after the program's name, which may hold blanks.
+    // A field index in /proc/PID/stat, counted from the field after the program name, which may contain spaces.
     private static final int USER_TICKS = 11;
     private static final int NICENESS = 16;
     private static final int FIELDS = 4;
@@ -23,7 +25,7 @@ final class ProcFs {
 
     private ProcFs() {}
 
-    /** The process and all that it has started, and they in turn. */
+    /** Returns the ids of the process and all its descendants. */
     static List<Long> tree(long pid) {
         return Stream.concat(
                         Stream.of(pid),
@@ -33,7 +35,7 @@ final class ProcFs {
                 .toList();
     }
 
-    /** Of all its threads, and of those of its children that have ended. */
+    /** Returns the CPU time of all threads of the process and of its exited children. */
     static double cpuSeconds(long pid) {
         try {
             return seconds(stat(pid), FIELDS);
@@ -43,9 +45,9 @@ final class ProcFs {
     }
 
     /**
-     * The threads that it has now, and those that they start, get the processor after others.
+     * Lowers the CPU priority of the process's current and future threads.
      *
-     * @throws IllegalStateException where that can't be had
+     * @throws IllegalStateException if the priority can't be changed
      */
     static void renice(long pid, int niceness) {
         var command = new ArrayList<>(List.of("renice", "-n", Integer.toString(niceness), "-p"));
@@ -55,7 +57,7 @@ final class ProcFs {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()
-                    .waitFor(); // fails too where a thread has ended meanwhile
+                    .waitFor(); // also fails if a thread has just exited
             if (Integer.parseInt(fields(stat(pid))[NICENESS]) != niceness) {
                 throw new IllegalStateException("renice did not change process " + pid);
             }
@@ -70,7 +72,7 @@ final class ProcFs {
         return Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
     }
 
-    /** Of the threads that it has now, by name: what tells those of one kind apart, at the end, is left out. */
+    /** Returns the CPU time of the current threads, grouped by name without its numeric suffix. */
     static SortedMap<String, Double> threadSeconds(long pid) {
         var seconds = new TreeMap<String, Double>();
         try (var threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
@@ -89,11 +91,11 @@ final class ProcFs {
             var group = group(text.substring(text.indexOf('(') + 1, text.lastIndexOf(')')));
             seconds.merge(group, seconds(text, THREAD_FIELDS), Double::sum);
         } catch (IOException ended) {
-            // What it used is not known any more.
+            // The thread has exited, so its CPU time is unknown.
         }
     }
 
-    /** {@code peer-1-2} becomes {@code peer}. */
+    /** Strips the numeric suffix from a thread name: {@code peer-1-2} becomes {@code peer}. */
     static String group(String thread) {
         var kind = thread.replaceFirst("[-#_ ]*[0-9][-#_ 0-9]*$", "");
         return kind.isEmpty() ? thread : kind;
@@ -112,12 +114,12 @@ final class ProcFs {
         return stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     }
 
-    /** Memory that is really there. */
+    /** Returns the resident set size. */
     static double rssBytes(long pid) {
         return kib(Path.of("/proc", Long.toString(pid), "status"), "VmRSS:");
     }
 
-    /** The same, where what processes share counts for each of them in part. */
+    /** Returns the proportional set size, which divides shared memory among the processes that use it. */
     static double shareBytes(long pid) {
         return kib(Path.of("/proc", Long.toString(pid), "smaps_rollup"), "Pss:");
     }

@@ -3,16 +3,16 @@ package dlsms.bench;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** Told once what came of a call, on any thread; must not block. */
+/** A callback for the result of a call. It is called once, on any thread, and must not block. */
 interface Reply {
     void answered(Answer answer);
 
-    /** The client that asks, which stays with one connection; empty: anybody, the connections take turns. */
+    /** Returns the number of the calling client, which pins it to one connection; if empty, connections rotate. */
     default OptionalInt client() {
         return OptionalInt.empty();
     }
 
-    /** Of the same client: tells {@code told} instead. */
+    /** Returns a reply for the same client that calls {@code told} instead. */
     default Reply instead(Consumer<Answer> told) {
         OptionalInt client = client();
         return new Reply() {

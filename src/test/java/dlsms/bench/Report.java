@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What was measured, for people and for programs. For one thread. */
+/** Collects the results and writes them as text, JSON and a plot. Not thread-safe. */
 final class Report {
     private static final String REFUSED =
             Answer.of(io.grpc.Status.RESOURCE_EXHAUSTED).status();
@@ -23,14 +23,14 @@ final class Report {
     private final Map<String, Object> more = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
 
-    /** @param spec of the command that was typed: its words go into the file, and how busy the machine was before it */
+    /** @param spec the command line, which is recorded in the report along with the machine's load before the run */
     Report(String name, CommandSpec spec) {
         this.name = name;
         put("arguments", spec.commandLine().getParseResult().originalArgs());
         put("load_average_before", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /** Prints its line, and remembers it. */
+    /** Prints a series and adds it to the report. */
     void add(Series one) {
         System.out.println(one.line());
         series.add(one);
@@ -38,7 +38,7 @@ final class Report {
         if (mayRefuse(one)) {
             errors.remove(REFUSED);
         }
-        // Others need not say when to come again.
+        // Other systems are not required to send a retry delay.
         if (mayRefuse(one) && !one.subject().system().equals(Nodes.NAME)) {
             errors.remove(REFUSED + Answer.UNTOLD);
         }
@@ -47,7 +47,7 @@ final class Report {
         }
     }
 
-    // Whoever sends more than can be done wants to be told so.
+    // Returns whether refusals are expected, as they are when a fixed rate exceeds the capacity.
     private static boolean mayRefuse(Series one) {
         return one.step() instanceof Step.Rate;
     }
@@ -56,7 +56,7 @@ final class Report {
         problems.add(text);
     }
 
-    /** Of the whole file, besides the results. */
+    /** Adds a top-level entry to the JSON report. */
     void put(String key, Object value) {
         more.put(key, value);
     }
@@ -65,7 +65,7 @@ final class Report {
         return series;
     }
 
-    /** Writes the files and says what was wrong. @return whether nothing was */
+    /** Writes the report files and prints any problems. Returns true if there were none. */
     boolean finish(Path json, Path plot) throws IOException {
         write(json, Json.write(json()) + "\n");
         write(plot, Plot.svg(name + ": latency against throughput, medians", curves()));
@@ -93,7 +93,7 @@ final class Report {
         return json;
     }
 
-    /** Two for each subject: the median and those who wait longest. */
+    /** Returns two curves for each subject: the median and the tail latency. */
     private List<Plot.Curve> curves() {
         var bySubject = series.stream()
                 .collect(Collectors.groupingBy(Series::subject, LinkedHashMap::new, Collectors.toList()));

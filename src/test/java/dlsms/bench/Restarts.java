@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
 /**
- * Measures how fast nodes are right after their start. The generator is warm by then, so its own compilers take nothing
- * from them. For one thread.
+ * Measures how fast nodes are right after a restart. The load generator is already warm, so its JIT compiler does not
+ * compete with them. Not thread-safe.
  */
 final class Restarts {
     private static final int FIRST_SECONDS = 10;
@@ -22,7 +22,7 @@ final class Restarts {
     @Option(names = "--idle", description = "seconds between such a restart and the first call")
     private int idleSeconds;
 
-    /** @param isPlain whether nothing is asked for that a restart would undo or the ratio would leave out */
+    /** @param isPlain whether no option is set that a restart would undo or that the ratio would ignore */
     void check(boolean isPlain) {
         if (count < 0 || idleSeconds < 0) {
             throw new IllegalArgumentException("--restarts and --idle are 0 or more");

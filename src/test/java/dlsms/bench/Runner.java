@@ -3,7 +3,7 @@ package dlsms.bench;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Drives a workload, first until it is steady, then while it is measured. For one thread. */
+/** Warms up a workload until its throughput is steady, and then measures it. Not thread-safe. */
 final class Runner {
     private static final int STEADY_SLICES = 5;
     private static final double STEADY_TOLERANCE = 0.05;
@@ -13,9 +13,9 @@ final class Runner {
     private final Times times;
 
     /**
-     * @param warmupSecondsMin before which nothing counts as steady: while compilers are at work throughput may rest
-     * @param warmupSecondsMax after which it goes on, steady or not
-     * @param windows of each series
+     * @param warmupSecondsMin the minimum warm-up, because throughput may plateau while the JIT is still compiling
+     * @param warmupSecondsMax the maximum warm-up, after which measuring starts anyway
+     * @param windows the number of windows in each series
      */
     record Times(int warmupSecondsMin, int warmupSecondsMax, int settleSeconds, int windowSeconds, int windows) {
 
@@ -32,20 +32,20 @@ final class Runner {
         return times;
     }
 
-    /** A runner whose warm-up ends as soon as the throughput is steady. */
+    /** Returns a runner without a minimum warm-up time. */
     Runner withoutLeastWarmUp() {
         return new Runner(
                 new Times(0, times.warmupSecondsMax(), times.settleSeconds(), times.windowSeconds(), times.windows()));
     }
 
-    /** Until the throughput of slices of a second is steady, or for as long as it may. @return whether it is */
+    /** Runs until the throughput per second is steady or the warm-up times out. Returns whether it became steady. */
     boolean warmUp(Workload workload, Step step) throws InterruptedException {
         var steadiness = new Steadiness(STEADY_SLICES, STEADY_TOLERANCE);
         int second = 0;
         while (!times.isWarm(second, steadiness)) {
             room(workload);
             try (var load = step.start(workload)) {
-                // What was just started has no queues yet.
+                // Skip the first slice, in which the queues are still empty.
                 skip(load);
                 second += 1;
                 while (!times.isWarm(second, steadiness) && !workload.isFull()) {
@@ -57,7 +57,7 @@ final class Runner {
         return steadiness.isSteady();
     }
 
-    /** Waits until the workload can go on for a while. */
+    /** Prepares the workload and frees capacity, so that it can run for a while. Blocks. */
     static void room(Workload workload) throws InterruptedException {
         workload.prepare();
         if (workload.isFull()) {
@@ -76,7 +76,7 @@ final class Runner {
         return load.meter().read().decided() * NANOS / (System.nanoTime() - begun);
     }
 
-    /** Begins the load, lets it settle, measures, and ends it. */
+    /** Starts the load, lets it settle, measures one window and stops the load. */
     Window window(Contender contender, Workload workload, Step step) throws InterruptedException {
         room(workload);
         try (var load = step.start(workload)) {
@@ -93,7 +93,7 @@ final class Runner {
             long backlog = load.backlog();
             long sampledAgain = System.nanoTime();
             var used = Usage.between(before, contender.samples());
-            // Looking at the servers takes a while, so what they used is of another, longer time than the window.
+            // Sampling the servers takes time, so scale their usage down to the length of the window.
             return new Window(seconds, reading, own, backlog, used.times(seconds * NANOS / (sampledAgain - sampled)));
         }
     }
@@ -113,7 +113,7 @@ final class Runner {
         }
     }
 
-    /** So many calls as fast as these clients can make them, measured from the first to the last answer. */
+    /** Makes a fixed number of calls as fast as possible, and measures until the last answer. */
     Window burst(Contender contender, Workload workload, int clients, long calls) throws InterruptedException {
         var before = contender.samples();
         long begun = System.nanoTime();

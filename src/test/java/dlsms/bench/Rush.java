@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Many who want few slots, all at once. Who is refused because there is too much to do tries again, and has waited
- * since the first time. Each slot must go to exactly one. Any thread.
+ * A burst of many clients competing for few slots. A client that is refused for overload retries, and its latency
+ * counts from the first attempt. Each slot must go to exactly one client. Thread-safe.
  */
 final class Rush implements Workload, AutoCloseable {
 
@@ -29,18 +29,18 @@ final class Rush implements Workload, AutoCloseable {
     private final ScheduledExecutorService pauses = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("refused").factory());
 
-    /** Where slots are to be had. */
+    /** The system in which the slots are reserved. */
     interface Desk {
-        /** @param made is told the reservation's number, before {@code reply} */
+        /** @param made called with the reservation's id, before {@code reply} */
         void reserve(Hour hour, IntConsumer made, Reply reply);
 
-        /** @param found is told what is held under that number, before {@code reply} */
+        /** @param found called with the reservation that has this id, before {@code reply} */
         void look(int reservation, Consumer<ReservationDetail> found, Reply reply);
     }
 
     private record WantedSlot(Hour hour, ConcurrentLinkedQueue<Integer> winners) {}
 
-    /** @param hours the slots, all different */
+    /** @param hours the distinct slots to compete for */
     Rush(Desk desk, List<Hour> hours, int attemptsPerSlot) {
         this.desk = desk;
         this.places = hours.stream()
@@ -54,17 +54,17 @@ final class Rush implements Workload, AutoCloseable {
         return "rush";
     }
 
-    /** Those to be made of all slots together. */
+    /** Returns the total number of attempts over all slots. */
     long attemptsInAll() {
         return (long) places.size() * attemptsPerSlot;
     }
 
-    /** Times that somebody was told to come again. */
+    /** Returns the number of overload refusals. */
     long refusals() {
         return refusals.get();
     }
 
-    // The attempts at one slot follow each other, so that they meet.
+    // Sends the next attempt. Attempts at the same slot are consecutive, so that they collide.
     @Override
     public void send(Reply reply) {
         attempt(places.get((int) (attempts.getAndIncrement() / attemptsPerSlot % places.size())), reply);
@@ -81,12 +81,12 @@ final class Rush implements Workload, AutoCloseable {
         }));
     }
 
-    /** The reservations that were made. */
+    /** Returns the ids of the reservations that were made. */
     List<Integer> made() {
         return places.stream().flatMap(place -> place.winners().stream()).toList();
     }
 
-    /** What is wrong after all attempts are over; empty: each slot was given once, and who was told so has it. */
+    /** Checks, after all attempts, that each slot was reserved once and by its winner. Returns the problems found. */
     List<String> problems() throws InterruptedException {
         var problems = new ConcurrentLinkedQueue<String>();
         var open = new CountDownLatch(places.size());

@@ -36,7 +36,7 @@ class RushTest {
         threads.shutdownNow();
     }
 
-    /** Gives each slot to the first who asks, but for the faults that a test wants. */
+    /** Gives each slot to the first caller, unless the test injects a fault. */
     private final class FakeDesk implements Rush.Desk {
         private final ConcurrentHashMap<Hour, Integer> taken = new ConcurrentHashMap<>();
         private final ConcurrentHashMap<Integer, Hour> held = new ConcurrentHashMap<>();
@@ -87,7 +87,7 @@ class RushTest {
     }
 
     @Test
-    void eachSlotIsDecidedOnceAndWhoIsRefusedComesAgain() throws InterruptedException {
+    void eachSlotHasOneWinnerAndRefusedClientsRetry() throws InterruptedException {
         try (var rush = new Rush(new FakeDesk(), hours, ATTEMPTS)) {
             var reading = run(rush);
 
@@ -101,7 +101,7 @@ class RushTest {
     }
 
     @Test
-    void whoIsToldWhenToComeAgainDoesSo() {
+    void refusedClientWaitsForTheRetryDelay() {
         var trailers = new Metadata();
         var status = StatusProto.toStatusRuntimeException(com.google.rpc.Status.newBuilder()
                 .setCode(Code.RESOURCE_EXHAUSTED_VALUE)
@@ -119,7 +119,7 @@ class RushTest {
     }
 
     @Test
-    void aSlotThatWasGivenTwiceIsFound() throws InterruptedException {
+    void slotReservedTwiceIsDetected() throws InterruptedException {
         var desk = new FakeDesk();
         desk.givesTwice = true;
         try (var rush = new Rush(desk, hours, ATTEMPTS)) {
@@ -130,7 +130,7 @@ class RushTest {
     }
 
     @Test
-    void aReservationThatIsNotWhatWasSaidIsFound() throws InterruptedException {
+    void reservationThatDiffersFromItsAnswerIsDetected() throws InterruptedException {
         var desk = new FakeDesk();
         desk.forgets = true;
         try (var rush = new Rush(desk, hours, ATTEMPTS)) {

@@ -4,15 +4,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one server process has used since its start; NaN: not known.
+ * The resources that one server process has used since its start. NaN means unknown.
  *
- * @param leads whether all writes go through it
- * @param rssBytes now
- * @param sentBytes over the connections that are open now
- * @param syncs synced writes of its log
- * @param entries in them
- * @param gcSeconds stopped for garbage collection
- * @param threadSeconds processor time by group of threads; empty: not known
+ * @param leads whether the server is the leader or primary
+ * @param rssBytes the current resident memory
+ * @param sentBytes the bytes sent over the currently open connections
+ * @param syncs the number of synced log writes
+ * @param entries the number of entries in those writes
+ * @param gcSeconds the total of garbage collection pauses
+ * @param threadSeconds the CPU time by thread group; empty if unknown
  */
 record Sample(
         String node,

@@ -7,10 +7,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The windows of one workload at one step. @param steady whether the throughput was before they were measured */
+/**
+ * The measurement windows of one workload at one load level.
+ *
+ * @param steady whether the throughput was steady before the measurement
+ */
 record Series(Subject subject, Step step, boolean steady, List<Window> windows) {
 
-    /** What was measured. @param through which servers were asked */
+    /**
+     * The system and workload that were measured.
+     *
+     * @param through which servers received the calls
+     */
     record Subject(String system, String workload, String through) {
         String text() {
             return system + " " + workload + " (" + through + ")";
@@ -21,7 +29,7 @@ record Series(Subject subject, Step step, boolean steady, List<Window> windows) 
         return String.format(Locale.ROOT, "%-44s %8s%s", "medians", "load", Figure.headings());
     }
 
-    /** The medians, below {@link #heading}. */
+    /** Returns the medians as a table row that fits {@link #heading}. */
     String line() {
         var line = new StringBuilder(String.format(Locale.ROOT, "%-44s %8s", subject.text(), step.text()));
         for (var each : Figure.values()) {
@@ -34,7 +42,7 @@ record Series(Subject subject, Step step, boolean steady, List<Window> windows) 
         return figure.median(windows);
     }
 
-    /** How many of all windows, by status. */
+    /** Returns the number of errors in all windows, by status. */
     Map<String, Long> errors() {
         var all = new TreeMap<String, Long>();
         windows.forEach(
@@ -63,7 +71,7 @@ record Series(Subject subject, Step step, boolean steady, List<Window> windows) 
         return json;
     }
 
-    /** Medians, of all servers together for one call, by group of threads; what is nothing is left out. */
+    /** Returns the median CPU time per call of each thread group, summed over all servers. Omits idle groups. */
     private Map<String, Double> threads() {
         var groups = new TreeSet<String>();
         windows.forEach(each -> groups.addAll(each.usage().threadSeconds().keySet()));

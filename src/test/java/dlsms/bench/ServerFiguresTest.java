@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is read of the servers' processes. */
+/** Tests how the benchmark reads the statistics of server processes. */
 class ServerFiguresTest {
     @Test
     void metricsAreSummedOverTheirLabels() {
@@ -25,7 +25,7 @@ class ServerFiguresTest {
     }
 
     @Test
-    void whatIsSentCountsForTheProcessThatSendsIt() {
+    void sentBytesAreAttributedToTheSendingProcess() {
         var lines = List.of(
                 "ESTAB 0 0 127.0.0.1:1 127.0.0.1:2 users:((\"java\",pid=12,fd=4)) cubic bytes_sent:100 bytes_acked:99",
                 "ESTAB 0 0 127.0.0.1:3 127.0.0.1:4 users:((\"java\",pid=12,fd=5)) cubic bytes_sent:11 bytes_acked:9",
@@ -58,12 +58,12 @@ class ServerFiguresTest {
         "17, 17",
         "rocksdb:low0, rocksdb:low"
     })
-    void threadsOfOneKindAreOneGroup(String thread, String group) {
+    void threadsAreGroupedByNameWithoutTheirNumber(String thread, String group) {
         assertThat(ProcFs.group(thread)).isEqualTo(group);
     }
 
     @Test
-    void thisProcessUsesTheProcessorAndMemory() {
+    void cpuTimeAndMemoryOfThisProcessAreRead() {
         long self = ProcessHandle.current().pid();
 
         assertThat(ProcFs.cpuSeconds(self)).isPositive();

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The TCP sockets of this machine as {@code ss} of iproute2 shows them; another user's only to root. Without the
- * program: none.
+ * Reads this machine's TCP sockets with iproute2's {@code ss}. Only root sees the sockets of other users, and without
+ * {@code ss} the results are empty.
  */
 final class Sockets {
     private static final Pattern PID = Pattern.compile("pid=(\\d+)");
@@ -25,12 +25,12 @@ final class Sockets {
 
     private Sockets() {}
 
-    /** What each process has sent over the connections that it has now, by its id. */
+    /** Returns the bytes sent over each process's open connections, by process id. */
     static Map<Long, Double> sentBytes() {
         return sentBytes(show("-Htinp"));
     }
 
-    // A socket that was handed on to a child belongs to both; the first is the one who sends.
+    // Parses the output of ss. A socket that a child process inherited is attributed to the first process listed.
     static Map<Long, Double> sentBytes(List<String> lines) {
         var found = new TreeMap<Long, Double>();
         for (var line : lines) {
@@ -44,7 +44,7 @@ final class Sockets {
         return found;
     }
 
-    /** The process that listens there. */
+    /** Returns the id of the process that listens on the port. */
     static OptionalLong listener(int port) {
         return listener(show("-Htlnp"), port);
     }

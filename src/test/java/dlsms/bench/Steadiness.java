@@ -4,15 +4,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Says when a throughput has stopped to climb: the newest slices of time are on average as good as those before them,
- * but for a tolerance. A just-in-time compiler makes a young process faster for half a minute.
+ * Detects when throughput has stopped rising: the mean of the newest time slices is within a tolerance of the mean of
+ * the preceding ones. JIT compilation speeds up a new process for about half a minute.
  */
 final class Steadiness {
     private final int slices;
     private final double tolerance;
     private final Deque<Double> newest = new ArrayDeque<>();
 
-    /** @param slices compared with as many before them @param tolerance 0.05: five in a hundred */
+    /**
+     * @param slices the number of newest slices to compare with as many preceding ones
+     * @param tolerance the relative tolerance, such as 0.05 for 5%
+     */
     Steadiness(int slices, double tolerance) {
         if (slices < 1 || tolerance < 0) {
             throw new IllegalArgumentException(slices + " slices, tolerance " + tolerance);
@@ -21,7 +24,7 @@ final class Steadiness {
         this.tolerance = tolerance;
     }
 
-    /** @param perSecond of one slice, all of which are equally long */
+    /** @param perSecond the throughput of one slice; all slices must be equally long */
     void add(double perSecond) {
         newest.addLast(perSecond);
         if (newest.size() > 2 * slices) {
@@ -29,7 +32,7 @@ final class Steadiness {
         }
     }
 
-    /** Not before there are enough slices to compare. Where nothing at all was done: never. */
+    /** Returns whether the throughput is steady. False if there are too few slices or the throughput is zero. */
     boolean isSteady() {
         if (newest.size() < 2 * slices) {
             return false;

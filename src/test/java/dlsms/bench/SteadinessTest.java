@@ -15,35 +15,35 @@ class SteadinessTest {
     }
 
     @Test
-    void tooFewSlicesSayNothing() {
+    void throughputIsNotSteadyWithTooFewSlices() {
         assertThat(steadyAfter()).isFalse();
         assertThat(steadyAfter(100, 100, 100, 100, 100)).isFalse();
         assertThat(steadyAfter(100, 100, 100, 100, 100, 100)).isTrue();
     }
 
     @Test
-    void whatStillClimbsIsNotSteady() {
+    void risingThroughputIsNotSteady() {
         assertThat(steadyAfter(100, 110, 120, 130, 140, 150)).isFalse();
     }
 
     @Test
-    void onlyTheNewestCount() {
+    void onlyTheNewestSlicesCount() {
         assertThat(steadyAfter(1, 50, 90, 200, 200, 200, 200, 200, 200)).isTrue();
     }
 
     @Test
-    void noiseAroundOneMeanIsSteadyAndAFallIsNot() {
+    void noisyThroughputIsSteadyButFallingThroughputIsNot() {
         assertThat(steadyAfter(90, 110, 100, 108, 91, 102)).isTrue();
         assertThat(steadyAfter(100, 100, 100, 80, 80, 80)).isFalse();
     }
 
     @Test
-    void whatDoesNothingIsNeverSteady() {
+    void zeroThroughputIsNeverSteady() {
         assertThat(steadyAfter(0, 0, 0, 0, 0, 0)).isFalse();
     }
 
     @Test
-    void impossibleNumbersAreRefused() {
+    void invalidParametersAreRefused() {
         assertThatThrownBy(() -> new Steadiness(0, 0.05)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Steadiness(3, -1)).isInstanceOf(IllegalArgumentException.class);
     }

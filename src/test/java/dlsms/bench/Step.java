@@ -2,9 +2,9 @@ package dlsms.bench;
 
 import java.util.Locale;
 
-/** How hard a workload is driven. */
+/** A load level: a number of clients or a fixed rate. */
 sealed interface Step {
-    /** Each sends its next call when the last one is answered. */
+    /** A closed loop: each client sends its next call when the previous one is answered. */
     record Clients(int number) implements Step {
         @Override
         public String text() {
@@ -17,7 +17,7 @@ sealed interface Step {
         }
     }
 
-    /** So many are sent, whatever becomes of them. */
+    /** An open loop: calls are sent at a fixed rate, without waiting for answers. */
     record Rate(double perSecond) implements Step {
         @Override
         public String text() {
@@ -32,6 +32,6 @@ sealed interface Step {
 
     String text();
 
-    /** The first calls are sent at once. */
+    /** Starts sending calls immediately. */
     Load start(Workload workload);
 }

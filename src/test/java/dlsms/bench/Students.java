@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Students who reserve by themselves, and give back the oldest where they have ten: rules for booking bind them, and
- * not staff. Any thread, but for what waits.
+ * A workload of students who reserve for themselves, and cancel their oldest reservation when they have ten. Unlike
+ * staff, they are subject to the booking rules. Thread-safe, except for the blocking methods.
  */
 final class Students implements Workload {
 
@@ -28,7 +28,7 @@ final class Students implements Workload {
 
     private static final int HELD_MAX = 10;
 
-    /** All of them are looked at, and none of them refuses. */
+    /** Booking rules that are all evaluated but never refuse a request. */
     static final BookingRules RULES = BookingRules.newBuilder()
             .setMinutesMin(15)
             .setMinutesMax(240)
@@ -69,7 +69,7 @@ final class Students implements Workload {
     private final List<Person> people;
     private final AtomicLong turns = new AtomicLong();
 
-    /** @param accounts with their tokens */
+    /** @param accounts the students' accounts, with their tokens */
     Students(String name, Library.Slots slots, Route route, List<RegisterResponse> accounts, Runnable setRules) {
         this.setRules = setRules;
         this.name = name;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Measures how a node's needs grow over the years. */
+/** Measures how a node's memory and disk usage grow over the years. */
 @Command(
         name = "bench-years",
         mixinStandardHelpOptions = true,
@@ -73,7 +73,9 @@ public final class TenYears implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    /** The years lie in the future. A node on their folder then has nothing to catch up on, as in a real library. */
+    /**
+     * Simulates years in the future, so that a node started on the folder has no overdue work, as in a real library.
+     */
     private void run(Path data, PrintWriter out) throws IOException {
         long begin = System.nanoTime();
         LocalDate monday = LocalDate.now(ZoneOffset.UTC).with(TemporalAdjusters.next(DayOfWeek.MONDAY));

@@ -8,7 +8,7 @@ import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** A tiny university stops growing when its first students have left. */
+/** Checks that the data of a tiny university stops growing once its first students have left. */
 @Tier.All
 class TenYearsIT {
 
@@ -21,7 +21,7 @@ class TenYearsIT {
     }
 
     @Test
-    void accountsEndAndNamesGo() {
+    void accountsOfFormerStudentsEndAndTheirNamesAreErased() {
         assertThat(run("--scale", "0.001", "--years", "7", "--at", "1"))
                 .as("%s", out)
                 .isZero();

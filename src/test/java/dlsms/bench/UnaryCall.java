@@ -10,23 +10,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * One kind of call, sent with as little work as gRPC allows: the generator shares the cores with what it measures. Any
- * thread.
+ * A unary gRPC call with minimal overhead, because the load generator shares the CPU with the servers. Thread-safe.
  *
- * @param headers that each call carries
- * @param judge says what an answer that is no error means
+ * @param headers the headers sent with each call
+ * @param judge classifies a successful response
  */
 record UnaryCall<Q, A>(MethodDescriptor<Q, A> method, Metadata headers, Function<? super A, Answer> judge) {
     private static final int DEADLINE_SECONDS = 10;
 
-    // One more than a good server sends: a second answer would be an error, and is seen.
+    // Request two messages, so that an erroneous second response is detected.
     private static final int ANSWERS_ASKED = 2;
 
     void send(Channel channel, Q request, Reply reply) {
         send(channel, request, judge, reply);
     }
 
-    /** With another judge, for this call only. */
+    /** Sends a call whose response is classified by {@code itsJudge}. */
     void send(Channel channel, Q request, Function<? super A, Answer> itsJudge, Reply reply) {
         var call = channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS));
         var own = new Metadata();

@@ -35,7 +35,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The life of a university's library, as commands with time stamps. docs/contributing/benchmarks.md describes it. */
+/** Generates years of a university library's timestamped commands, as described in docs/contributing/benchmarks.md. */
 final class University {
 
     static final int STUDENTS_A_YEAR = 20_000;
@@ -104,13 +104,13 @@ final class University {
         return reservations;
     }
 
-    /** Lives through a winter term and a summer term. */
+    /** Simulates a winter term and a summer term. */
     void year() {
         search = new OldNamesSearch(fed.machine());
         int winter = scaled(STUDENTS_A_YEAR * 3 / 4);
         term(winter);
         term(scaled(STUDENTS_A_YEAR) - winter);
-        search = null; // It holds the machine, whose memory is measured next.
+        search = null; // Release the state machine before the heap is measured.
     }
 
     private void term(int beginners) {
@@ -125,7 +125,7 @@ final class University {
         term += 1;
     }
 
-    /** Staff end the accounts that the new list lacks. They miss a tenth, which end because nobody uses them. */
+    /** Ends the accounts of students who have left. Staff miss a tenth of them, which later expire as unused. */
     private void leave() {
         Stream<UserId> listed = students.stream()
                 .filter(student -> student.leavesAt() == term && dice.nextInt(10) > 0)
@@ -159,7 +159,7 @@ final class University {
         return new SeatCommand.UserRow("S" + (1_000_000 + number), person, "");
     }
 
-    /** @param share of the seats that are reserved in each part of the day */
+    /** @param share the share of the seats that is reserved in each part of the day */
     private void day(double share) {
         var review = new AccountReview(state(), midnight);
         Stream<UserId> signedIn = IntStream.iterate(
@@ -176,7 +176,7 @@ final class University {
         tick(midnight);
     }
 
-    /** A few students are paused, and are refused. One in a hundred waits for a seat that is taken. */
+    /** Makes reservations. A few students are suspended and refused; one in a hundred joins a waitlist. */
     private List<Reservation> reserve(Instant start, double share) {
         var slot = new Slot(start, start.plus(STAY));
         List<Request> requests = new ArrayList<>();
@@ -204,7 +204,7 @@ final class University {
         return students.get(dice.nextInt(students.size())).id();
     }
 
-    /** The pages send a request id with each write. */
+    /** Creates a request with a request id, as the web pages do for each write. */
     private Request by(UserId user, SeatCommand command) {
         String id = new UUID(dice.nextLong(), dice.nextLong()).toString();
         return new Request(
@@ -213,7 +213,7 @@ final class University {
                 command);
     }
 
-    /** Of ten students, eight come, one cancels, and one stays away. */
+    /** Simulates attendance: of ten students, eight check in, one cancels and one is a no-show. */
     private void attend(List<Reservation> part) {
         Instant start = part.getFirst().slot().start();
         tick(start);
@@ -236,7 +236,7 @@ final class University {
         }
     }
 
-    /** Proposes what a leader's upkeep does, with the same searches, but only once a week. */
+    /** Proposes the same maintenance commands as a leader, but only once a week. */
     private void upkeep() {
         var review = new AccountReview(state(), midnight);
         inPieces(state().users().stream().filter(review::isDue).map(User::id), AccountCommand.ReviewAccounts::new);

@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What the servers used in a window, all together; NaN: not known.
+ * The resources that all servers together used in a window. NaN means unknown.
  *
- * @param leaderCpuSeconds of the one that led; NaN where that changed
- * @param rssBytesMax of the largest, at the end
- * @param threadSeconds processor time by group of threads, of those that were there at the end
+ * @param leaderCpuSeconds the leader's CPU time; NaN if the leader changed
+ * @param rssBytesMax the resident memory of the largest server at the end
+ * @param threadSeconds the CPU time by thread group, of the threads that existed at the end
  */
 record Usage(
         double cpuSeconds,
@@ -34,7 +34,11 @@ record Usage(
                 threads(before, after));
     }
 
-    /** As much as in another time. @param factor how long that is, this one being 1 */
+    /**
+     * Scales the usage to another duration.
+     *
+     * @param factor the ratio of the new duration to the measured one
+     */
     Usage times(double factor) {
         return new Usage(
                 cpuSeconds * factor,
@@ -56,7 +60,7 @@ record Usage(
     private static SortedMap<String, Double> threads(List<Sample> before, List<Sample> after) {
         var grown = new TreeMap<String, Double>();
         after.forEach(each -> each.threadSeconds().forEach((group, used) -> grown.merge(group, used, Double::sum)));
-        // A group that has lost threads meanwhile may have used less than it had.
+        // Clamp at zero, because a group's total drops when some of its threads exit.
         before.forEach(each -> each.threadSeconds()
                 .forEach((group, used) -> grown.computeIfPresent(group, (same, all) -> Math.max(0, all - used))));
         return grown;
@@ -64,11 +68,11 @@ record Usage(
 
     private static double grown(List<Sample> before, List<Sample> after, ToDoubleFunction<Sample> what) {
         double grown = sum(after, what) - sum(before, what);
-        // A server that was started anew counts from zero, a connection that was closed counts no more.
+        // A counter drops if its server restarts or a connection closes; the difference is then unknown.
         return grown < 0 ? Double.NaN : grown;
     }
 
-    // Not DoubleStream.sum: NaN must not be lost in it.
+    // Sums the samples. Returns NaN if there are none or any is NaN.
     private static double sum(List<Sample> samples, ToDoubleFunction<Sample> what) {
         double sum = samples.isEmpty() ? Double.NaN : 0;
         for (var each : samples) {

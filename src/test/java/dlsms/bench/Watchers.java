@@ -29,7 +29,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Option;
 
-/** Callers who watch the branch that is being reserved, all at one node. For one thread. */
+/** Clients on one node that watch the live seat events of the branch under load. Not thread-safe. */
 final class Watchers {
 
     private static final int OPENED_AT_A_TIME = 250;
@@ -44,12 +44,12 @@ final class Watchers {
         return count == 0 ? "" : " + watchers " + count;
     }
 
-    /** Begins, and waits until all are told of the seats. */
+    /** Starts the watchers and waits until each has received the initial seats. */
     Optional<Crowd> begin(Library library, Nodes nodes) throws InterruptedException {
         return count == 0 ? Optional.empty() : Optional.of(new Crowd(library, nodes.first(), count));
     }
 
-    /** Those who watch now. */
+    /** The running watchers. */
     static final class Crowd implements AutoCloseable {
 
         private final Library library;
@@ -62,7 +62,7 @@ final class Watchers {
         private final int count;
         private final double bytesPerStream;
 
-        // The group's one thread touches these.
+        // Confined to the event loop thread, like the next field.
         private final long[] last;
         private final LiveStream.LastEvent lastEvent = new LiveStream.LastEvent();
         private final TreeMap<Long, Probe> probes = new TreeMap<>();
@@ -70,7 +70,7 @@ final class Watchers {
         private volatile boolean measures;
         private final Thread prober;
 
-        /** A change that not all have seen yet. */
+        /** A seat change that some watchers have not yet received. */
         private final class Probe {
             private final long sentNanos;
             private int left;
@@ -106,7 +106,7 @@ final class Watchers {
                 if (System.nanoTime() > until) {
                     throw new IllegalStateException("only " + told + " callers can watch: has the node others yet?");
                 }
-                Thread.sleep(1); // between two looks at the condition
+                Thread.sleep(1); // polling interval
             }
         }
 
@@ -168,15 +168,15 @@ final class Watchers {
         }
 
         /**
-         * A seat that all see is reserved, and when all know it given back, and so on. It is known when that was asked
-         * for and which entry it is. Sooner nothing could be told: a seat that is as it was is no change.
+         * Measures event latency by alternately reserving and cancelling a seat. Each step waits until all watchers
+         * have seen the previous one, because two changes that cancel out produce no event.
          */
         private void probe() {
             Optional<String> reserved = Optional.empty();
             while (!Thread.currentThread().isInterrupted()) {
                 try {
                     reserved = reserved.isPresent() ? giveBack(reserved.get()) : reserve();
-                    Thread.sleep(PROBE_MILLIS); // the pace of the load
+                    Thread.sleep(PROBE_MILLIS); // paces the load
                 } catch (InterruptedException e) {
                     return;
                 } catch (java.io.IOException e) {
@@ -239,7 +239,7 @@ final class Watchers {
             events.reset();
         }
 
-        /** Whether what they are told from now on counts. */
+        /** Turns the recording of event latencies on or off. */
         void measure(boolean wanted) {
             measures = wanted;
         }

@@ -1,10 +1,10 @@
 package dlsms.bench;
 
 /**
- * One measured stretch of time.
+ * One measurement interval.
  *
- * @param generatorCpuSeconds of this process
- * @param backlog calls that were due by its end and had no answer
+ * @param generatorCpuSeconds the CPU time of this process
+ * @param backlog the number of calls that were due but unanswered at the end
  */
 record Window(double seconds, Meter.Reading reading, double generatorCpuSeconds, long backlog, Usage usage) {
 
@@ -12,17 +12,17 @@ record Window(double seconds, Meter.Reading reading, double generatorCpuSeconds,
         return reading.decided() / seconds;
     }
 
-    /** NaN where nothing was decided. */
+    /** Returns a latency percentile in milliseconds, or NaN if no call was answered. */
     double millis(double percentile) {
         return reading.decided() == 0 ? Double.NaN : reading.microseconds().getValueAtPercentile(percentile) / 1e3;
     }
 
-    /** For each call that was decided; NaN where there was none. */
+    /** Divides a total by the number of answered calls. Returns NaN if there were none. */
     double each(double total) {
         return reading.decided() == 0 ? Double.NaN : total / reading.decided();
     }
 
-    /** Calls that were refused or failed. */
+    /** Returns the number of refused or failed calls. */
     long errors() {
         return reading.errors().values().stream().mapToLong(x -> x).sum();
     }

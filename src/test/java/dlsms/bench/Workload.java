@@ -1,20 +1,20 @@
 package dlsms.bench;
 
-/** One kind of call that clients make again and again. Any thread, where nothing else is said. */
+/** A kind of call that clients make repeatedly. Thread-safe unless noted otherwise. */
 interface Workload {
     String name();
 
-    /** Sends one call and returns at once; {@code reply} is told what came of it. */
+    /** Sends one call asynchronously and passes its result to {@code reply}. */
     void send(Reply reply);
 
-    /** Makes the settings that it needs, which another workload on the same servers may have changed. Waits. */
+    /** Applies the settings that this workload needs, which another workload may have changed. Blocks. */
     default void prepare() {}
 
-    /** Whether {@link #makeRoom} is needed soon. */
+    /** Returns whether {@link #makeRoom} must be called soon. */
     default boolean isFull() {
         return false;
     }
 
-    /** Takes away what its calls have left behind, while none are under way. Waits. */
+    /** Removes the data that this workload's calls have created. Blocks; no calls may be in flight. */
     default void makeRoom() throws InterruptedException {}
 }

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a library needs at the end of a year.
+ * A library's resource usage at the end of a year.
  *
- * @param heapBytes of the state machine
+ * @param heapBytes the heap used by the state machine
  * @param node the resident memory of a real node when it is ready, and the time until then
  */
 record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost snapshot, Cost backup, Cost node) {
@@ -46,7 +46,11 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
         }
     }
 
-    /** Measures, and leaves {@code fed} closed. @param isLast if not, the node starts on a copy, because it writes */
+    /**
+     * Takes the measurements and leaves {@code fed} closed.
+     *
+     * @param isLast whether this is the last year; otherwise the node starts on a copy, because it modifies the data
+     */
     static YearFigures measure(int year, University university, FedMachine fed, Path data, boolean isLast)
             throws IOException {
         Path scratch = Files.createTempDirectory(data.getParent(), "year-" + year + "-");
@@ -67,7 +71,7 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
         return new YearFigures(year, counts, heapBytes, diskBytes, snapshot, backup, node);
     }
 
-    /** Reads a snapshot and writes it to another database, as sender and receiver do without the network between. */
+    /** Measures copying a snapshot into another database, as in a snapshot transfer but without the network. */
     private static Cost snapshot(RocksDatabase database, Path folder) throws IOException {
         try (var receiver = new RocksDatabase(Files.createDirectories(folder), new NodeId("n2"));
                 SnapshotReader reader = new RocksSnapshots(database).open()) {
@@ -96,7 +100,7 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
         return Cost.since(begin, Files.size(file));
     }
 
-    /** Only every fourth full collection of the serial collector removes all garbage. */
+    /** Measures the live heap. The serial collector removes all garbage only in every fourth full collection. */
     private static long heap() {
         long least = Long.MAX_VALUE;
         for (int collection = 0; collection < 4; collection++) {
@@ -162,7 +166,7 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
         return String.format(Locale.ROOT, "%,.1f MiB", bytes / (double) (1 << 20));
     }
 
-    /** Returns the row of a table in Markdown. */
+    /** Returns the figures as a Markdown table row. */
     String row() {
         return String.format(
                 Locale.ROOT,

@@ -23,9 +23,9 @@ import java.util.TreeMap;
 
 /**
  * A branch that only the {@link AnnexClients} use. Each check-in there needs a code or a gate, and its room needs a
- * guest who confirms and approval by staff.
+ * confirmed guest and approval by staff.
  *
- * @param staff a token
+ * @param staff the token of a staff account
  */
 record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regular host, List<Account> guests) {
 
@@ -34,15 +34,15 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
     private static final String ROOMS = "Rooms";
     private static final String PASSWORD = "a password for the annex";
 
-    /** Hashing a password on a busy machine takes longer than the usual try. */
+    /** A longer timeout for calls that hash a password, which is slow on a busy machine. */
     private static final Duration HASHING = Duration.ofSeconds(30);
 
     record Keys(String screen, String gate) {}
 
-    /** The number of the card is the student ID. */
+    /** A test account. Its student ID is also its card number. */
     record Account(String studentId, String token) {}
 
-    /** A user with a seat that nobody else wants. */
+    /** A user and a seat that no other client reserves. */
     record Regular(Account account, int seat) {}
 
     /** Creates the seats, rules, accounts and keys. */
@@ -74,7 +74,7 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
                 .setName(name)
                 .setPassword(PASSWORD)
                 .build();
-        // A new account is one of the staff, who need no proof.
+        // A new account starts as staff, who need no proof of presence, so make it a student.
         var student = UpdateUserRequest.newBuilder()
                 .setUser("student:" + id)
                 .setRole(User.Role.STUDENT)
@@ -118,7 +118,7 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
                 .getKey();
     }
 
-    /** All reservations of the branch, past ones included, by the id of the node that was asked. */
+    /** Returns all reservations of the branch, including past ones, by the id of the node that was asked. */
     SortedMap<String, List<Reservation>> heldByEachNode(PatientCalls calls) {
         var held = new TreeMap<String, List<Reservation>>();
         for (RealNode node : calls.nodes()) {

@@ -27,8 +27,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Three clients of the {@link Annex}: one types codes, one passes a gate, and one meets guests in the room. Each visit
- * has a new reservation, and no later step undoes what goes into the {@link Receipts}.
+ * Three clients of the {@link Annex}: one enters codes, one passes a gate, and one meets guests in the room. Each visit
+ * uses a new reservation, and no later step undoes what the {@link Receipts} record.
  */
 final class AnnexClients {
     private static final Duration PAUSE_MIN = Duration.ofMillis(200);
@@ -63,14 +63,14 @@ final class AnnexClients {
                 attempt(visit);
                 LockSupport.parkNanos(pauseNanos);
             }
-            // The last visit finds a healed cluster, so even a short run has a complete one.
+            // The last visit runs on a healed cluster, so even a short run completes one visit.
             attempt(visit);
         } catch (RuntimeException e) {
             receipts.wrong("a client of the annex has failed: " + e);
         }
     }
 
-    /** A refusal ends the visit. For example, a code may get too old while no node answers. */
+    /** Runs a visit and ends it at a refusal. For example, a code may expire while no node answers. */
     private void attempt(Runnable visit) {
         try {
             visit.run();
@@ -89,7 +89,7 @@ final class AnnexClients {
         receipts.acknowledged(Fact.CODE, id);
     }
 
-    /** All passages of a visit have the time of its reservation, so the gate's numbers order them. */
+    /** Makes a visit through the gate. All its passages have the same time, so their sequence numbers order them. */
     private void passGate() {
         Reservation made = reserve(annex.cardHolder(), List.of());
         ReportPassageRequest in = passage(Direction.IN, made.getCreateTime());
@@ -104,7 +104,7 @@ final class AnnexClients {
         receipts.repeated(report(made.getId() % 3 == 0 ? out : in));
     }
 
-    /** A passage is outdated if a try without an answer was applied before. */
+    /** Reports a passage. It counts as applied even if it is outdated, which happens after an unanswered attempt. */
     private boolean isApplied(ReportPassageRequest passage, Effect expected) {
         Effect effect = report(passage);
         boolean isExpected = Set.of(expected, Effect.OUTDATED).contains(effect);
@@ -135,7 +135,7 @@ final class AnnexClients {
         receipts.acknowledged(Fact.CODE, id);
     }
 
-    /** Staff first cancel what earlier visits have left on the seat. */
+    /** Reserves the user's seat, after staff have cancelled any reservations left by earlier visits. */
     private Reservation reserve(Annex.Regular user, List<String> guests) {
         var seat =
                 ListSeatReservationsRequest.newBuilder().setSeatId(user.seat()).build();

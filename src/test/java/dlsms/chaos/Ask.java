@@ -1,6 +1,6 @@
 package dlsms.chaos;
 
-/** What a client asks of one seat. */
+/** A client's request about one seat. */
 sealed interface Ask {
     record Reserve(Span span) implements Ask {}
 
@@ -8,16 +8,16 @@ sealed interface Ask {
 
     record CheckIn(int id) implements Ask {}
 
-    /** @param end the new one, after the begin */
+    /** @param end the new end, which is after the start */
     record ChangeEnd(int id, long end) implements Ask {}
 
-    /** One reservation, whatever has become of it. */
+    /** Reads one reservation, whatever its status. */
     record Look(int id) implements Ask {}
 
-    /** Is nothing in the way? */
+    /** Asks whether the seat is free during the span. */
     record Free(Span span) implements Ask {}
 
-    /** All that hold the seat. */
+    /** Lists the active reservations of the seat. */
     record Listing() implements Ask {}
 
     default boolean writes() {

@@ -18,19 +18,24 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * One question to one node. Each seat has a user of its own, so that a user's reservations are the seat's. Any
- * thread.
+ * Sends one request to one node. Each seat has its own user, so the user's reservations are the seat's. Thread-safe.
  */
 final class Asking {
     private Asking() {}
 
-    /** @param seat and its user @param requestId of a write */
+    /**
+     * @param seat the id of the seat and of its user
+     * @param requestId the request id for a write
+     */
     record Question(int seat, Ask ask, String requestId) {}
 
-    /** @param index 0 where the answer is not of an entry, or state, of the log @param stamp "" where there is none */
+    /**
+     * @param index the log index of the write or of the state that was read; 0 if there is none
+     * @param stamp the entry's timestamp; empty if there is none
+     */
     record Answer(Told told, long index, String stamp) {}
 
-    /** @throws StatusRuntimeException as it came */
+    /** @throws StatusRuntimeException if the call fails */
     static Answer ask(NodeClient node, Question question) {
         var trailers = new AtomicReference<Metadata>();
         var watch = MetadataUtils.newCaptureMetadataInterceptor(new AtomicReference<>(), trailers);
@@ -119,7 +124,7 @@ final class Asking {
                 .toList();
     }
 
-    /** Whatever has become of them. */
+    /** Returns all reservations of the seat, whatever their status. */
     static List<Booking> all(NodeClient node, int seat) {
         return all(
                 node,

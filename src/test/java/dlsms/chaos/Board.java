@@ -10,12 +10,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/**
- * What the clients of a run share: the history, the numbers that were told lately, and the clock of the log. Any
- * thread.
- */
+/** The state shared by the clients of a run: the history, recent reservation ids and the log's time. Thread-safe. */
 final class Board {
-    /** The first of the sample data's; each has the user of its number. */
+    /** The number of sample seats in use. Each is reserved by the sample user with the same id. */
     static final int SEATS = 10;
 
     private static final int RECENT_MAX = 24;
@@ -33,13 +30,13 @@ final class Board {
     private long unknown;
     private long writes;
 
-    /** @param nowSeconds since 1970 */
+    /** @param nowSeconds the current time in epoch seconds */
     Board(long nowSeconds) {
         logSeconds = nowSeconds;
         firstQuarter = (nowSeconds / DAY + 3) * DAY;
     }
 
-    /** What begins before that may be checked in during the run; nobody reserves anything near it. */
+    /** Returns the time before which a reservation must start to allow check-in. No reservation starts close to it. */
     long horizon() {
         return firstQuarter - DAY;
     }
@@ -74,7 +71,7 @@ final class Board {
         strange.add(what);
     }
 
-    /** The stamp of an entry that a client was told. */
+    /** Records the timestamp of an entry that a client received. */
     synchronized void stamped(long seconds) {
         logSeconds = Math.max(logSeconds, seconds);
     }
@@ -84,7 +81,10 @@ final class Board {
         return ids.isEmpty() ? Optional.empty() : Optional.of(ids.get(random.nextInt(ids.size())));
     }
 
-    /** Longer or shorter; not of what may be checked in, for how long that may last depends on the moment. */
+    /**
+     * Returns a request to extend or shorten a reservation. Skips reservations that allow check-in, because their
+     * maximum length depends on the current time.
+     */
     synchronized Optional<Ask> anyNewEnd(int seat, RandomGenerator random) {
         long length = QUARTER * (1 + random.nextInt(4));
         return anyOf(seat, random)
@@ -92,7 +92,7 @@ final class Board {
                 .map(id -> new Ask.ChangeEnd(id, begins.get(id) + length));
     }
 
-    /** Some quarters of an hour of one afternoon, which all want; now and then two hours from now on. */
+    /** Returns a few quarter hours of one contended afternoon, or sometimes the next two hours. */
     synchronized Span anySpan(RandomGenerator random) {
         if (random.nextInt(12) == 0) {
             return new Span(logSeconds - 60, logSeconds + TWO_HOURS);
@@ -117,7 +117,7 @@ final class Board {
         return unknown;
     }
 
-    /** That were answered, refused ones too. */
+    /** Returns the number of answered writes, including refusals. */
     synchronized long writes() {
         return writes;
     }

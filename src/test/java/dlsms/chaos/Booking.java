@@ -1,10 +1,14 @@
 package dlsms.chaos;
 
-/** A reservation as callers see it. @param id as the cluster numbers it; 0 where no answer has told it yet */
+/**
+ * A reservation as clients see it.
+ *
+ * @param id the id that the cluster assigned; 0 if no answer has revealed it yet
+ */
 record Booking(int id, Span span, Status status) {
     static final int UNTOLD = 0;
 
-    /** Only the first two hold the seat. */
+    /** The status of a reservation. Only the first two values occupy the seat. */
     enum Status {
         CONFIRMED,
         CHECKED_IN,

@@ -1,12 +1,11 @@
 package dlsms.chaos;
 
 /**
- * One line of a history.
+ * One call in a history.
  *
- * @param start before the first byte went out, nanoseconds of this machine's clock; of the first try where it was
- *     asked several times with one request id
- * @param end after the answer was there; {@link #NEVER} where it is not known
- * @param index of the log's entry that did it, or of the state that was read; 0 where it is not known
+ * @param start the local time in nanoseconds before the first attempt was sent
+ * @param end the local time after the answer arrived; {@link #NEVER} if the outcome is unknown
+ * @param index the log index of the write or of the state that was read; 0 if unknown
  */
 record Call(String client, int seat, long start, long end, Ask ask, Told told, long index) {
     static final long NEVER = Long.MAX_VALUE;
@@ -17,17 +16,17 @@ record Call(String client, int seat, long start, long end, Ask ask, Told told, l
         }
     }
 
-    /** The same, but nobody was told. */
+    /** Returns a copy of this call with an unknown outcome. */
     Call unanswered() {
         return new Call(client, seat, start, NEVER, ask, new Told.Unknown(), 0);
     }
 
-    /** The answers came in this order, and neither was asked while the other was. */
+    /** Returns whether this call ended before the other one started. */
     boolean precedes(Call other) {
         return end < other.start;
     }
 
-    /** @param zero what the times are counted from */
+    /** @param zero the origin of the printed times */
     String line(long zero) {
         var until = end == NEVER ? "        ?" : "%9.3f".formatted((end - zero) / 1e6);
         var at = index == 0 ? "" : " @" + index;

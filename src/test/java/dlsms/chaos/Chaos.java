@@ -9,7 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bin/chaos}: breaks a cluster of real processes, and judges what its clients saw. */
+/** Implements {@code bin/chaos}: injects faults into a cluster of real processes and checks what its clients saw. */
 @Command(
         name = "chaos",
         mixinStandardHelpOptions = true,
@@ -56,7 +56,7 @@ public final class Chaos implements Callable<Integer> {
             description = "who get a mail, with --measure MAILS or CLOSED_DAY")
     private int people;
 
-    /** BESIDE, LAG, RATE and OUTAGE: of nodes with a PostgreSQL and a Redis. */
+    /** The available measurements. BESIDE, LAG, RATE and OUTAGE use nodes with PostgreSQL and Redis. */
     enum Figure {
         FAILOVER,
         CUT,

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * A client that asks random things of random nodes and writes down when it asked and what it was told. Most of its
- * writes it repeats with their request id until they are answered; some it gives up at once.
+ * A client that sends random requests to random nodes and records their times and answers. It retries most writes with
+ * the same request id until they are answered, and abandons some after one attempt.
  */
 final class ChaosClient implements Runnable {
     private static final Duration EACH_TRY = Duration.ofMillis(1200);
@@ -27,7 +27,10 @@ final class ChaosClient implements Runnable {
     private int place;
     private boolean failed = true;
 
-    /** @param nodes as they are at the moment @param thinks the longest between two calls */
+    /**
+     * @param nodes supplies the current nodes
+     * @param thinks the maximum think time between two calls
+     */
     record Ways(Supplier<List<NodeClient>> nodes, BooleanSupplier isOver, Duration thinks) {}
 
     ChaosClient(String name, Board board, Random random, Ways ways) {
@@ -97,7 +100,7 @@ final class ChaosClient implements Runnable {
         }
     }
 
-    /** A read may be asked anew and is another one then, so those without an answer are of no interest. */
+    /** Makes one attempt at a read. Unanswered reads are not recorded, because they have no effect. */
     private void attempt(Asking.Question question) {
         long start = System.nanoTime();
         if (tryOnce(question) instanceof Outcome.Answered answered) {
@@ -114,7 +117,7 @@ final class ChaosClient implements Runnable {
         }
     }
 
-    /** A repetition gets the first answer, whatever has happened since. */
+    /** Sometimes repeats an answered write, and checks that it gets the same answer. */
     private void askAgain(Asking.Question question, Asking.Answer first) {
         if (random.nextInt(20) == 0
                 && tryOnce(question) instanceof Outcome.Answered again
@@ -124,7 +127,7 @@ final class ChaosClient implements Runnable {
         }
     }
 
-    /** What a try came to. */
+    /** The outcome of one attempt. */
     private sealed interface Outcome {
         record Answered(Asking.Answer answer, long end) implements Outcome {}
 
@@ -135,7 +138,7 @@ final class ChaosClient implements Runnable {
 
     private Outcome tryOnce(Asking.Question question) {
         var nodes = ways.nodes().get();
-        // Mostly the one that answered last: a client that knocks at dead doors sees little of what happens.
+        // Prefer the node that answered last, because calls to dead nodes test little.
         if (failed || random.nextInt(10) == 0) {
             place = random.nextInt(nodes.size());
         }
@@ -149,7 +152,7 @@ final class ChaosClient implements Runnable {
             long end = System.nanoTime();
             node.reconnect();
             return switch (Wire.refusal(e)) {
-                // The index of a refusal is that of some state, not of its entry.
+                // A refusal carries the index of some state, not of its own log entry.
                 case Wire.Refusal.Answer(Told told) -> {
                     failed = false;
                     yield new Outcome.Answered(new Asking.Answer(told, 0, ""), end);

@@ -18,7 +18,7 @@ class ChaosIT {
     private static final long SEED = Long.getLong("dlsms.seed", new Random().nextLong(Long.MAX_VALUE));
 
     @Test
-    void whateverBreaksCallersAreToldTheTruth() {
+    void clientHistoryIsLinearizableUnderAllFaults() {
         String repeat = "repeat with: bin/chaos --minutes " + LASTS.toSeconds() / 60.0 + " --seed " + SEED;
         // Printed first, because the run may end with an exception.
         System.out.println(repeat);

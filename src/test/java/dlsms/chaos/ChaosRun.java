@@ -15,20 +15,22 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Five real nodes, clients, faults, healing, verdict. */
+/**
+ * One chaos run: starts five real nodes and their clients, injects faults, heals the cluster and checks the history.
+ */
 final class ChaosRun {
     private static final int CLIENTS = 12;
-    // Of one user's past a node shows so many; a run must not make more.
+    // The maximum number of past reservations that a node lists for a user. A run must not create more.
     private static final int PAST_SHOWN_MAX = 10_000;
 
     private final Settings settings;
     private final Board board = new Board(Instant.now().getEpochSecond());
     private volatile boolean over;
 
-    /** @param faults only those that this machine can do are done */
+    /** @param faults the faults to inject; those that this machine does not support are skipped */
     record Settings(long seed, Duration lasts, List<Fault> faults) {}
 
-    /** @param broken what is wrong; empty where nothing is */
+    /** @param broken the violations found; empty if there are none */
     record Report(List<String> lines, List<String> broken) {}
 
     ChaosRun(Settings settings) {
@@ -105,7 +107,8 @@ final class ChaosRun {
                 .toList();
     }
 
-    // A third of the calls are reservations at most, of which less than half succeed, on ten seats.
+    // Returns a think time that keeps the run below {@link #PAST_SHOWN_MAX}. At most a third of the calls are
+    // reservations, fewer than half of those succeed, and they are spread over ten seats.
     private Duration thinks() {
         double reservationsPerSecond =
                 (double) PAST_SHOWN_MAX * Board.SEATS / settings.lasts().toSeconds();
@@ -129,7 +132,7 @@ final class ChaosRun {
         }
     }
 
-    /** What the node holds, and its last words to the history. */
+    /** Reads the node's final reservations, and adds these reads to the history. */
     private List<FinalState.Held> atTheEnd(NodeClient node) {
         var held = new ArrayList<FinalState.Held>();
         for (int seat = 1; seat <= Board.SEATS; seat++) {

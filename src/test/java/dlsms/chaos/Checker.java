@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The verdict on a whole history: each seat by itself, the log's indexes, and what each node holds at the end. */
+/** Checks a whole history: each seat's linearizability, the order of log indexes and each node's final state. */
 final class Checker {
     private static final int LINES_MAX = 40;
 
     private Checker() {}
 
-    /** @param broken what is wrong, in words; empty where nothing is */
+    /** @param broken descriptions of the violations; empty if there are none */
     record Verdict(int seats, int calls, List<String> broken) {
         boolean isGood() {
             return broken.isEmpty();
         }
 
-        /** As printed at the end of a run. */
+        /** Returns the text that is printed at the end of a run. */
         String text() {
             return isGood()
                     ? "linearizable (%d seats, %d calls), nothing lost, nothing doubled".formatted(seats, calls)
@@ -27,8 +27,8 @@ final class Checker {
     }
 
     /**
-     * @param horizon as in {@link SeatModel}
-     * @param ends what each node holds when all has been healed
+     * @param horizon see {@link SeatModel}
+     * @param ends each node's reservations after the cluster has healed
      */
     static Verdict check(List<Call> history, long horizon, List<List<FinalState.Held>> ends) {
         var broken = new ArrayList<String>();

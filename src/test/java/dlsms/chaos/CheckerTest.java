@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/**
- * What the search of one seat doesn't see: lost and doubled at the end, the log's order; and how a violation is told.
- */
+/** Tests the checks beyond linearizability (lost and duplicate reservations, log order) and the violation report. */
 class CheckerTest {
     private static final Span TEN = new Span(2010, 2020);
     private static final Span TWENTY = new Span(2020, 2030);
@@ -41,14 +39,14 @@ class CheckerTest {
     }
 
     @Test
-    void allIsThereOnce() {
+    void consistentHistoryPasses() {
         reserved(1, TEN).cancelled(1).reserved(2, TEN);
         assertThat(broken(held(1, TEN, Status.CANCELLED), held(2, TEN, Status.CONFIRMED)))
                 .isEmpty();
     }
 
     @Test
-    void anAcknowledgedReservationIsLost() {
+    void lostReservationIsDetected() {
         reserved(1, TEN).reserved(2, TWENTY);
         assertThat(broken(held(2, TWENTY, Status.CONFIRMED)))
                 .singleElement()
@@ -57,13 +55,13 @@ class CheckerTest {
     }
 
     @Test
-    void anAcknowledgedReservationIsForAnotherTime() {
+    void reservationWithTheWrongTimeIsDetected() {
         reserved(1, TEN);
         assertThat(broken(held(1, TWENTY, Status.CONFIRMED))).anyMatch(line -> line.contains("lost"));
     }
 
     @Test
-    void aReservationMayEndAtAnotherTimeOnceSomebodyAskedForThat() {
+    void changedEndIsAcceptedIfItWasRequested() {
         reserved(1, TEN);
         long later = TEN.end() + 5;
         var longer = new Span(TEN.start(), later);
@@ -74,7 +72,7 @@ class CheckerTest {
     }
 
     @Test
-    void aCancellationIsLost() {
+    void lostCancellationIsDetected() {
         reserved(1, TEN).cancelled(1);
         assertThat(broken(held(1, TEN, Status.CONFIRMED)))
                 .singleElement()
@@ -83,7 +81,7 @@ class CheckerTest {
     }
 
     @Test
-    void cancelledByNobody() {
+    void unrequestedCancellationIsDetected() {
         reserved(1, TEN);
         assertThat(broken(held(1, TEN, Status.CANCELLED)))
                 .singleElement()
@@ -92,7 +90,7 @@ class CheckerTest {
     }
 
     @Test
-    void oneRequestWasAppliedTwice() {
+    void requestAppliedTwiceIsDetected() {
         reserved(1, TEN).cancelled(1);
         assertThat(broken(held(1, TEN, Status.CANCELLED), held(2, TEN, Status.CONFIRMED)))
                 .singleElement()
@@ -101,7 +99,7 @@ class CheckerTest {
     }
 
     @Test
-    void whatNobodyWasToldMayBeThereOnceOrNot() {
+    void unansweredRequestMayBeAppliedOnceOrNotAtAll() {
         calls.add(new Call("c", 1, 0, Call.NEVER, new Ask.Reserve(TEN), new Told.Unknown(), 0));
         assertThat(broken()).isEmpty();
         assertThat(broken(held(1, TEN, Status.CONFIRMED))).isEmpty();
@@ -110,35 +108,35 @@ class CheckerTest {
     }
 
     @Test
-    void oneNumberWasGivenToTwo() {
+    void duplicateReservationIdIsDetected() {
         reserved(1, TEN);
         calls.add(new Call("other", 2, 1, 2, new Ask.Reserve(TEN), new Told.Reserved(1), 0));
         assertThat(broken(held(1, TEN, Status.CONFIRMED))).anyMatch(line -> line.contains("two callers"));
     }
 
     @Test
-    void aLaterWriteHasAnEarlierEntry() {
+    void laterWriteWithALowerIndexIsDetected() {
         call(0, 1, new Ask.Reserve(TEN), new Told.Reserved(1), 12);
         call(2, 3, new Ask.Reserve(TWENTY), new Told.Reserved(2), 11);
         assertThat(IndexOrder.broken(calls)).singleElement().asString().contains("index 12");
     }
 
     @Test
-    void aLaterReadIsOfAnEarlierState() {
+    void laterReadOfAnOlderStateIsDetected() {
         call(0, 1, new Ask.Reserve(TEN), new Told.Reserved(1), 12);
         call(2, 3, new Ask.Free(TWENTY), new Told.Available(true), 11);
         assertThat(IndexOrder.broken(calls)).hasSize(1);
     }
 
     @Test
-    void twoWritesShareAnEntry() {
+    void twoWritesWithTheSameIndexAreDetected() {
         call(0, 9, new Ask.Reserve(TEN), new Told.Reserved(1), 12);
         call(2, 3, new Ask.Reserve(TWENTY), new Told.Reserved(2), 12);
         assertThat(IndexOrder.broken(calls)).singleElement().asString().contains("same entry");
     }
 
     @Test
-    void callsThatOverlapMayStandInEitherOrder() {
+    void concurrentCallsMayBeInEitherOrder() {
         call(0, 9, new Ask.Reserve(TEN), new Told.Reserved(1), 12);
         call(2, 3, new Ask.Reserve(TWENTY), new Told.Reserved(2), 11);
         call(10, 11, new Ask.Free(TWENTY), new Told.Available(false), 12);
@@ -146,7 +144,7 @@ class CheckerTest {
     }
 
     @Test
-    void aViolationInALongHistoryIsToldShortly() {
+    void violationInALongHistoryIsReportedConcisely() {
         calls.addAll(new MadeHistory(new Random(1)).calls(300));
         var span = new Span(9_000, 9_010);
         long late = calls.getLast().start();

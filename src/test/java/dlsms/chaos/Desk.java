@@ -41,17 +41,17 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** The service desk of a branch that only the {@link DeskClients} use. All calls are made as staff. Thread-safe. */
 final class Desk {
-    /** With this many rounds each list of the branch fits on one page. */
+    /** The maximum number of rounds for which each list of the branch fits on one page. */
     static final int ROUNDS_MAX = 400;
 
     private static final String BRANCH = "Chaos Desk";
     private static final int SEATS = 4;
     private static final int PAGE_SIZE = 1_000;
 
-    /** The longest possible offer, so that none passes on to the next person during a run. */
+    /** The longest possible offer, so that no offer expires during a run. */
     private static final int OFFER_MINUTES = 1_440;
 
-    /** More than the two minutes for which a node leaves a mail server alone after failed attempts. */
+    /** Longer than the two minutes for which a node backs off from a failing mail server. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final Duration POLL = Duration.ofMillis(200);
@@ -61,7 +61,9 @@ final class Desk {
     private final List<Integer> seats;
     private final List<Integer> lockers;
 
-    /** Each round has new people, so that the recipient and topic of an email identify the write that caused it. */
+    /**
+     * The roles in a round. Each round has new users, so an email's recipient and topic identify the write behind it.
+     */
     enum Person {
         HOLDER,
         FIRST_WAITER,
@@ -89,7 +91,7 @@ final class Desk {
                 .setOfferMinutes(OFFER_MINUTES)
                 .build();
         ask(BookingRulesServiceGrpc::newBlockingStub, stub -> stub.setBookingRules(rules));
-        // A cluster sends no emails about what happened before its leader switched messages on.
+        // A cluster sends no emails for events from before its leader enabled messages.
         await("messages are switched on").atMost(PATIENCE).until(this::sendsMessages);
     }
 
@@ -163,7 +165,7 @@ final class Desk {
         }
     }
 
-    /** Ends the pauses after failed attempts, which last a minute or more. Returns whether the queue is empty. */
+    /** Skips the retry backoff of queued messages, which lasts a minute or more. Returns whether the queue is empty. */
     private boolean hurryMessages() {
         var waiting = waitingMessages();
         if (waiting.getMessagesList().stream().anyMatch(message -> message.getAttempts() > 0)) {

@@ -54,7 +54,7 @@ final class DeskClients {
         this.mails = mails;
     }
 
-    /** The most rounds that a client makes in a run of this length. */
+    /** Returns the maximum number of rounds that a client makes in a run of this length. */
     static int rounds(Duration lasts) {
         return Math.clamp(lasts.dividedBy(PAUSE_MIN), 1, Desk.ROUNDS_MAX);
     }
@@ -65,7 +65,7 @@ final class DeskClients {
                 .toList();
     }
 
-    /** Completes at least one round, so even a short run has each kind of step. */
+    /** Runs rounds until the run is over, but at least one, so that even a short run has each kind of step. */
     private void repeat(IntConsumer play, Duration lasts, BooleanSupplier isOver) {
         int rounds = rounds(lasts);
         try {
@@ -182,7 +182,7 @@ final class DeskClients {
         return new Item.Reserved(moved.getId(), from.studentId(), seat, from.span());
     }
 
-    /** The loan has begun already, because it can't be extended before its first day. */
+    /** Creates a loan that has already started, because a loan can't be extended before its first day. */
     private int lend(String studentId, int locker) {
         var request = CreateLoanRequest.newBuilder()
                 .setPlaceId(locker)

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The emails that acknowledged writes must cause, and the check of those that arrived. A person gets at most one email
- * of each topic, so a second one is a repeat. Thread-safe.
+ * Tracks the emails that acknowledged writes must cause, and checks the received ones. A user gets at most one email
+ * per topic, so a second one is a duplicate. Thread-safe.
  */
 final class DueMails {
     static final String DOMAIN = "uni.example";
@@ -38,7 +38,7 @@ final class DueMails {
             this.inSubject = inSubject;
         }
 
-        /** The clients change each new reservation and loan, and a node drops an email that is out of date. */
+        /** Returns whether the email may be dropped as outdated. The clients change each new reservation and loan. */
         boolean mayBeDropped() {
             return this == RESERVED || this == LENT;
         }
@@ -70,7 +70,7 @@ final class DueMails {
         return missing(received).isEmpty();
     }
 
-    /** Returns the violations: emails that are missing or not due, and Message-IDs that differ or are shared. */
+    /** Returns the violations: missing or unexpected emails, and inconsistent or shared Message-IDs. */
     synchronized List<String> check(List<Mail> received) {
         var broken = new ArrayList<String>();
         missing(received).forEach(each -> broken.add("the email " + each + " has not arrived"));
@@ -106,7 +106,7 @@ final class DueMails {
         return arrived;
     }
 
-    /** The counts for the report. */
+    /** Returns the email counts for the report. */
     String line(List<Mail> received) {
         var counts = new EnumMap<Topic, Integer>(Topic.class);
         arrived(received).forEach(each -> counts.merge(each.topic(), 1, Integer::sum));

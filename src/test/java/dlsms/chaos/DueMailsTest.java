@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The checker of emails accepts repeats and finds each kind of wrong delivery. */
+/** Checks that the email checker accepts duplicates and detects each kind of wrong delivery. */
 class DueMailsTest {
     private static final Mail MOVED = new Mail("ann@uni.example", "You have another seat now: 7", "<1>");
     private static final Mail OFFER = new Mail("bob@uni.example", "Seat 5 is free for you", "<2>");
@@ -36,25 +36,25 @@ class DueMailsTest {
     }
 
     @Test
-    void aMissingEmailIsFound() {
+    void missingEmailIsDetected() {
         assertThat(due.haveArrived(List.of(MOVED))).isFalse();
         assertThat(due.check(List.of(MOVED))).containsExactly("the email SEAT_FREE to bob@uni.example has not arrived");
     }
 
     @Test
-    void aRepeatWithAnotherMessageIdIsFound() {
+    void duplicateWithAnotherMessageIdIsDetected() {
         assertThat(due.check(List.of(MOVED, OFFER, new Mail(MOVED.to(), MOVED.subject(), "<3>"))))
                 .containsExactly("the email MOVED to ann@uni.example was repeated with another Message-ID: <3>");
     }
 
     @Test
-    void aMessageIdOfTwoDifferentEmailsIsFound() {
+    void messageIdSharedByDifferentEmailsIsDetected() {
         assertThat(due.check(List.of(MOVED, new Mail(OFFER.to(), OFFER.subject(), "<1>"))))
                 .containsExactly("two different emails have the Message-ID <1>");
     }
 
     @Test
-    void anEmailToTheWrongPersonIsFound() {
+    void emailToTheWrongUserIsDetected() {
         var stray = new Mail("cem@uni.example", OFFER.subject(), "<3>");
 
         assertThat(due.check(List.of(MOVED, OFFER, stray))).containsExactly("no acknowledged write explains " + stray);
@@ -62,7 +62,7 @@ class DueMailsTest {
 
     /** A node may be killed while it sends. The check must not see the fragment. */
     @Test
-    void theServerKeepsRepeatsButNoIncompleteEmail() throws IOException {
+    void fakeMailServerKeepsDuplicatesButDropsIncompleteEmails() throws IOException {
         String complete =
                 "To: ann@uni.example\r\nSubject: " + MOVED.subject() + "\r\nMessage-ID: <1>\r\n\r\nText\r\n.\r\n";
         try (var server = new MailServer("127.0.0.1")) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The second opinion on a short history: tries every order, every choice of the calls without an answer that
- * happened, and for each of their reservations every number that an answer names.
+ * A brute-force reference checker for short histories. It tries every order, every subset of the unanswered calls and,
+ * for their reservations, every id that occurs in an answer.
  */
 final class EveryOrder {
     private static final int NOBODYS = 1_000_000;

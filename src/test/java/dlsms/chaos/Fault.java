@@ -1,6 +1,6 @@
 package dlsms.chaos;
 
-/** What may be done to one node of a running cluster. */
+/** The faults that can be injected into one node of a running cluster. */
 enum Fault {
     KILL("kill -9, started again after a while"),
     PAUSE("SIGSTOP, and SIGCONT after a while"),
@@ -28,7 +28,7 @@ enum Fault {
         return meaning;
     }
 
-    /** Whether the node is away meanwhile, so that only a minority may have it at one time. */
+    /** Returns whether the fault makes the node unavailable, so that only a minority may have it at a time. */
     boolean weakens() {
         return switch (this) {
             case TRANSFER, CLOCK -> false;
@@ -38,7 +38,9 @@ enum Fault {
         };
     }
 
-    /** It takes the node's vote until it has caught up, so only one at a time. */
+    /**
+     * Returns whether the node loses its data and can't vote until it has caught up. Allowed for one node at a time.
+     */
     boolean forgets() {
         return this == EMPTY_DISK || this == REPLACE;
     }

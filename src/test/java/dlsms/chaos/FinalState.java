@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Holds what one node has at the end against what callers were told: nothing that was acknowledged is missing or
- * otherwise, and nothing is there more often than it was asked for. It knows nothing of orders.
+ * Compares a node's final state with the clients' answers: no acknowledged write is missing or altered, and none is
+ * applied more often than it was requested. It does not check ordering.
  */
 final class FinalState {
     private final Map<Integer, Held> held = new HashMap<>();
@@ -27,14 +27,14 @@ final class FinalState {
     /** A reservation that a node holds, whatever its status. */
     record Held(int seat, Booking booking) {}
 
-    /** Only the end of a reservation can change. */
+    /** Identifies a reservation by seat and start, because only its end can change. */
     private record SeatStart(int seat, long start) {
         static SeatStart of(Held held) {
             return new SeatStart(held.seat(), held.booking().span().start());
         }
     }
 
-    /** @param atTheEnd all reservations of all seats in {@code history} */
+    /** @param atTheEnd the node's final reservations for all seats in {@code history} */
     FinalState(List<Call> history, List<Held> atTheEnd) {
         for (var each : atTheEnd) {
             if (held.put(each.booking().id(), each) != null) {
@@ -51,12 +51,12 @@ final class FinalState {
         });
     }
 
-    /** Acknowledged, but not there, or not so. */
+    /** Returns the acknowledged writes that are missing or altered. */
     List<String> lost() {
         return lost;
     }
 
-    /** There, but not asked for, or given to two. */
+    /** Returns the reservations that were never requested, or whose id was given to two clients. */
     List<String> doubled() {
         return doubled;
     }

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * What the log's indexes in the answers say of all seats at once: no two writes share an entry, and what began after
- * something was answered speaks of no older state than that.
+ * Checks the log indexes in the answers across all seats: no two writes share an index, and a call never sees an older
+ * state than a call that ended before it began.
  */
 final class IndexOrder {
     private IndexOrder() {}
 
-    /** A line for each call that is out of order; empty where all is well. */
+    /** Returns one line for each call that is out of order. */
     static List<String> broken(List<Call> history) {
         var found = new ArrayList<String>();
         var entries = new HashMap<Long, Call>();

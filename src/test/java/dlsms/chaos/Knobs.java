@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What one node's system calls do wrong, by {@code src/test/c/faults.c}; turned while the node runs. Any thread. */
+/** Controls the system call faults that {@code src/test/c/faults.c} injects into one running node. Thread-safe. */
 final class Knobs {
     private final Path file;
 
-    /** In the order in which the library reads them. */
+    /** The fault settings, in the order in which faults.c reads them. */
     enum Knob {
         FAIL_SYNC,
         HANG_SYNC,
@@ -26,7 +26,7 @@ final class Knobs {
         CLOCK_MICROS
     }
 
-    /** @param file made anew, with all knobs at 0 */
+    /** @param file the control file, which is recreated with all knobs at 0 */
     Knobs(Path file) {
         this.file = file;
         try {
@@ -47,7 +47,7 @@ final class Knobs {
         }
     }
 
-    /** For a process whose files below {@code folder} are meant. */
+    /** Returns the environment that makes a process inject faults into its files under {@code folder}. */
     SortedMap<String, String> environment(Path library, Path folder) {
         return new TreeMap<>(java.util.Map.of(
                 "LD_PRELOAD", library.toString(),
@@ -55,7 +55,7 @@ final class Knobs {
                 "FAULTS_BELOW", folder.toString()));
     }
 
-    /** Builds the library below {@code folder}; empty where there is no compiler. */
+    /** Compiles faults.c into a shared library under {@code folder}. Returns empty if there is no C compiler. */
     static Optional<Path> build(Path folder) {
         var library = folder.resolve("faults.so").toAbsolutePath();
         var arguments = List.of(

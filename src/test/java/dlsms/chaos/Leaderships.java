@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What nodes wrote about their roles, over all their starts. */
+/** Extracts leadership changes from the nodes' logs, across all restarts. */
 final class Leaderships {
     private static final Pattern START = Pattern.compile("event=starting ");
     private static final Pattern ROLE =
@@ -25,7 +25,7 @@ final class Leaderships {
                 .toList();
     }
 
-    /** @param log of one node */
+    /** @param log the log lines of one node */
     static List<String> givenUp(List<String> log) {
         var found = new ArrayList<String>();
         String leads = "";

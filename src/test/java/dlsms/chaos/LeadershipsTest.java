@@ -13,7 +13,7 @@ class LeadershipsTest {
     }
 
     @Test
-    void aLeaderThatStepsDownInItsTermHasGivenUp() {
+    void leaderThatStepsDownWithinItsTermIsReported() {
         String end = role("FOLLOWER", "none", 4);
 
         assertThat(Leaderships.givenUp(List.of(role("CANDIDATE", "none", 4), role("LEADER", "n2", 4), end)))
@@ -21,7 +21,7 @@ class LeadershipsTest {
     }
 
     @Test
-    void aLeaderThatIsReplacedOrStartedAnewHasNot() {
+    void leaderThatIsReplacedOrRestartedIsNotReported() {
         assertThat(Leaderships.givenUp(List.of(role("LEADER", "n2", 4), role("FOLLOWER", "none", 5))))
                 .isEmpty();
         assertThat(Leaderships.givenUp(List.of(

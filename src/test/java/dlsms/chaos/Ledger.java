@@ -11,15 +11,15 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * The records that the acknowledged writes of the {@link DeskClients} leave behind. No write has an unknown outcome, so
- * each node must hold exactly these. Thread-safe.
+ * The records expected from the acknowledged writes of the {@link DeskClients}. No write has an unknown outcome, so
+ * each node must hold exactly these records. Thread-safe.
  */
 final class Ledger {
     private final Set<Item> expected = new LinkedHashSet<>();
     private final EnumMap<Step, Integer> counts = new EnumMap<>(Step.class);
     private final List<String> failures = new ArrayList<>();
 
-    /** What the report counts. */
+    /** The kinds of steps that the report counts. */
     enum Step {
         RESERVED,
         JOINED_WAITLIST,
@@ -77,7 +77,7 @@ final class Ledger {
         return broken;
     }
 
-    /** The counts for the report. */
+    /** Returns the step counts for the report. */
     synchronized String line() {
         return "waitlist, moves and loans, acknowledged: " + counts + ", records compared on each node: "
                 + expected.size();

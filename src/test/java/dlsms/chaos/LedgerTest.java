@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The checker of the waitlist, moves and loans finds each kind of wrong final state. */
+/** Checks that the checker of the waitlist, moves and loans detects each kind of wrong final state. */
 class LedgerTest {
     private static final Span HOUR = new Span(0, 3_600);
     private static final Item MOVED = new Item.Reserved(1, "ann", 7, HOUR);
@@ -31,12 +31,12 @@ class LedgerTest {
     }
 
     @Test
-    void aLostRecordIsFound() {
+    void lostRecordIsDetected() {
         assertThat(checkSecondNode(MOVED, WAITING)).containsExactly("n2 has lost " + LENT);
     }
 
     @Test
-    void aLockerThatIsLentTwiceIsFound() {
+    void lockerLentTwiceIsDetected() {
         var again = new Item.Lent(2, "dora", 3, "2027-04-01", Loan.KeyState.NOT_GIVEN);
 
         assertThat(checkSecondNode(MOVED, WAITING, LENT, again))
@@ -44,7 +44,7 @@ class LedgerTest {
     }
 
     @Test
-    void anOfferToTheWrongPersonIsFound() {
+    void offerToTheWrongUserIsDetected() {
         assertThat(checkSecondNode(MOVED, new Item.Waiting(1, "bob", HOUR, true), LENT))
                 .contains("n2 has lost " + WAITING);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** A history that a seat could have: its calls were done one after the other, each somewhere between start and end. */
+/** Generates a valid history of one seat, in which each call takes effect at some point between its start and end. */
 final class MadeHistory {
     private static final int APART = 100;
     private static final int NOBODYS = 9999;
@@ -76,7 +76,7 @@ final class MadeHistory {
         return new Span(start, start + 1 + random.nextInt(2));
     }
 
-    /** The same call with another answer, or at another time. */
+    /** Returns a copy of the call with a different answer or time. */
     static Call changed(Call call, RandomGenerator random) {
         if (!call.told().isKnown() || random.nextInt(3) == 0) {
             long shift = (random.nextInt(9) - 4L) * APART;

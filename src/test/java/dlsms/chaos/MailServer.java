@@ -46,7 +46,7 @@ final class MailServer implements AutoCloseable {
         return server;
     }
 
-    /** The value for {@code --mail-server}. */
+    /** Returns the value for {@code --mail-server}. */
     String url() {
         return "smtp://" + server.getSmtp().getBindTo() + ":" + server.getSmtp().getPort() + "?tls=off";
     }

@@ -40,21 +40,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Measures mails to many people: whether any is missing after leaders were killed, and what reservations feel of it.
- * The mail server is one of our own on loopback. One thread.
+ * Measures bulk email: whether any is lost when leaders are killed, and how it affects reservation latency. Uses a test
+ * mail server on loopback. Not thread-safe.
  */
 final class Mailing implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Duration BETWEEN_KILLS = Duration.ofSeconds(3);
-    private static final int GREYLISTED = 7; // one of the people
+    private static final int GREYLISTED = 7; // the number of the user who is greylisted
     private static final int REFUSALS = 2;
     private static final int ROWS_MAX = 10_000;
     private static final int WRITERS = 16;
     private static final String REASON = "Strike";
 
     private static final Duration LOAD = Duration.ofSeconds(15);
-    private static final int HOURS_MAX = 4_000; // for each writer in that time
+    private static final int HOURS_MAX = 4_000; // per writer and measurement
 
     private final ScriptedMailServer mails;
     private final RealCluster cluster;
@@ -82,7 +82,7 @@ final class Mailing implements AutoCloseable {
                 .withTimeout(PATIENCE));
     }
 
-    /** Staff reserve a seat for each person while leaders are killed. Returns what went wrong. */
+    /** Reserves a seat for each user as staff, while leaders are killed. Returns the problems found. */
     static List<String> kills(int people, Duration lasts) {
         try (var run = new Mailing("mails", people)) {
             run.addPeople();
@@ -110,7 +110,7 @@ final class Mailing implements AutoCloseable {
         }
     }
 
-    /** A day is closed on which everybody has a reservation, while others reserve. */
+    /** Closes a day on which every user has a reservation, while other reservations continue. */
     static List<String> closedDay(int people) {
         try (var run = new Mailing("closed-day", people);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -134,19 +134,19 @@ final class Mailing implements AutoCloseable {
             run.close(LocalDate.ofInstant(first, ZoneOffset.UTC));
             System.out.printf("closed after %,d ms%n", millisSince(begun));
             var measured = threads.submit(() -> run.latency("meanwhile", HOURS_MAX, threads));
-            await().atMost(PATIENCE).until(() -> run.told().distinct().count() == people);
+            await().atMost(PATIENCE).until(() -> run.closureRecipients().distinct().count() == people);
             System.out.printf("%,d people have their mail after %,d ms%n", people, millisSince(begun));
             measured.get();
             run.awaitSent();
-            long sent = run.told().count();
+            long sent = run.closureRecipients().count();
             return sent == people ? List.of() : List.of(sent + " mails to " + people + " people");
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** Who has read why the day is closed, once for each mail. */
-    private Stream<String> told() {
+    /** Returns the recipient of each email that contains the reason for the closure. */
+    private Stream<String> closureRecipients() {
         return mails.mails().stream().filter(mail -> mail.contains(REASON)).map(mail -> header(mail, "To"));
     }
 
@@ -160,7 +160,7 @@ final class Mailing implements AutoCloseable {
     private static void sleepUntil(long begun, Duration after) throws InterruptedException {
         long left = after.toNanos() - (System.nanoTime() - begun);
         if (left > 0) {
-            Thread.sleep(Duration.ofNanos(left)); // the pace of the load
+            Thread.sleep(Duration.ofNanos(left)); // paces the load
         }
     }
 
@@ -217,7 +217,7 @@ final class Mailing implements AutoCloseable {
                         .build());
     }
 
-    /** Reserves seats a week later, each writer one after the other. */
+    /** Measures the latency of reservations for a week later. Each writer sends one request at a time. */
     private void latency(String when, int firstHour, ExecutorService threads) {
         List<Long> took = Collections.synchronizedList(new ArrayList<>());
         Instant first = tomorrow().plus(7, ChronoUnit.DAYS);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Changes a cluster's members as an operator would, who tries again until it is so. Any thread. */
+/** Changes a cluster's membership, retrying each change until it has taken effect. Thread-safe. */
 final class Members {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final Duration EACH_TRY = Duration.ofSeconds(5);
@@ -48,7 +48,7 @@ final class Members {
                 new Goal(list -> role(list, id).equals(Optional.of("voter")), " is a voter already"));
     }
 
-    /** As the node itself has it in its log; empty where it doesn't say. */
+    /** Returns the node's role according to its own log, or empty if it does not report one. */
     Optional<String> ownRole(RealNode node) {
         try {
             return role(members(cluster.operator(node)), node.id());
@@ -65,8 +65,8 @@ final class Members {
     }
 
     /**
-     * @param isReached by those who are members
-     * @param refusal what the leader says of a change that was made before: an answer may be lost, so it is asked again
+     * @param isReached tests the member list for the desired change
+     * @param refusal the leader's error for a change that is already made, which a retry gets after a lost answer
      */
     private record Goal(Predicate<List<Member>> isReached, String refusal) {}
 
@@ -91,7 +91,7 @@ final class Members {
                                     .getMembersList())
                     || goal.isReached().test(members(node));
         } catch (StatusRuntimeException e) {
-            // It says so only where the members that it knows are committed.
+            // The leader gives this refusal only if its membership is committed.
             return String.valueOf(e.getStatus().getDescription()).contains(goal.refusal());
         }
     }

@@ -29,10 +29,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/**
- * Five nodes with a small heap and very many operations behind them: memory, disk, restart, and a node that joins
- * empty.
- */
+/** Measures memory, disk use, restart time and the join of an empty node, on five small nodes after many operations. */
 final class Million {
     private static final String HEAP = "128m";
     private static final int IN_FLIGHT_MAX = 256;
@@ -49,7 +46,7 @@ final class Million {
 
     private Million(RealCluster cluster) {
         this.cluster = cluster;
-        // The sample data's seats don't have enough hours in a year.
+        // Add seats, because the sample seats don't have enough free hours in a year.
         IntStream.rangeClosed(1, SEATS_MORE).forEach(i -> addSeat());
         this.pool =
                 new SlotPool(IntStream.rangeClosed(1, 50 + SEATS_MORE).boxed().toList());
@@ -64,7 +61,7 @@ final class Million {
         cluster.operator(cluster.node(0)).operator().addSeat(request);
     }
 
-    /** @param operations reservations and cancellations; of four reservations three are cancelled */
+    /** @param operations the number of reservations plus cancellations; three in four reservations are cancelled */
     static void measure(int operations) {
         var folder = RealCluster.newFolder("million");
         var plain = NodePlace.onLoopback(folder);
@@ -85,7 +82,7 @@ final class Million {
         int done = 0;
         for (int part = 1; part <= FIGURES; part++) {
             int until = (int) ((long) operations * part / FIGURES);
-            // One that is cancelled counts twice.
+            // A cancelled reservation counts as two operations.
             for (int number = 0; done < until; number++) {
                 boolean cancels = number % 4 != 0;
                 operate(cancels);
@@ -214,7 +211,7 @@ final class Million {
         }
     }
 
-    /** As its metrics have it: what is used, garbage too. */
+    /** Returns the used heap from the node's metrics, including garbage. */
     private static long heapBytes(RealNode node) {
         var address = String.join(" ", node.outLines()).replaceAll("(?s).* http=([^ ]+) .*", "$1");
         var request = HttpRequest.newBuilder(URI.create("http://" + address + "/metrics"))
@@ -233,7 +230,7 @@ final class Million {
         }
     }
 
-    // Files come and go while the node runs.
+    // Returns the size of a folder, tolerating files that the running node deletes.
     private static long bytes(Path folder) {
         try (var files = Files.walk(folder)) {
             return files.map(Path::toFile)

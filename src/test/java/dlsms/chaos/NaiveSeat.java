@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A seat that answers, by searching a list from end to end: for making histories, and a second opinion on them. */
+/** A simple reference model of a seat, based on linear search. Used to generate histories and to cross-check them. */
 final class NaiveSeat {
     private final List<Booking> all = new ArrayList<>();
 
@@ -16,7 +16,7 @@ final class NaiveSeat {
         all.addAll(other.all);
     }
 
-    /** @param number of the reservation, if one is made */
+    /** @param number the id for the reservation, if the request creates one */
     Told answer(Ask ask, int number) {
         return switch (ask) {
             case Ask.Reserve(Span span) -> {
@@ -79,7 +79,7 @@ final class NaiveSeat {
         return new Told.Done();
     }
 
-    /** Nothing here has begun. */
+    /** Always refuses the check-in, because no reservation in this model has started. */
     private Told checkIn(int id) {
         var found = named(id);
         if (found.isEmpty()) {

@@ -7,9 +7,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * A network of namespaces of this machine, one for each node, joined by a bridge that this process reaches too. A
- * cut is one-way: what goes from one node to another is sent to a link address that nobody has, so it is lost
- * without a word, and the other direction goes on. One thread.
+ * A network namespace for each node, joined by a bridge that this process can reach too. A cut is one-way: it sends the
+ * packets to an unused MAC address, so they are dropped silently. Not thread-safe.
  */
 final class Network implements AutoCloseable {
     private static final String MARK = "dlc";
@@ -25,7 +24,7 @@ final class Network implements AutoCloseable {
         this.size = size;
     }
 
-    /** Whether this process may make one here. */
+    /** Returns whether this process may create network namespaces. */
     static boolean isAvailable() {
         var probe = MARK + ProcessHandle.current().pid() + "p";
         boolean works = ip("netns", "add", probe).exitCode() == 0;
@@ -64,17 +63,17 @@ final class Network implements AutoCloseable {
         return subnet + (11 + node);
     }
 
-    /** The address at which the nodes reach this process. */
+    /** Returns the address at which the nodes reach this process. */
     String bridgeHost() {
         return subnet + 1;
     }
 
-    /** What makes a command run at that node. */
+    /** Returns the command prefix that runs a command in the node's namespace. */
     List<String> prefix(int node) {
         return List.of("ip", "netns", "exec", space(node));
     }
 
-    /** From now on nothing arrives at {@code to} that {@code from} sends. */
+    /** Drops all packets that {@code from} sends to {@code to}. */
     void cut(int from, int to) {
         must("-n", space(from), "neigh", "replace", host(to), "lladdr", NOBODY, "dev", "eth0", "nud", "permanent");
     }
@@ -83,7 +82,7 @@ final class Network implements AutoCloseable {
         ip("-n", space(from), "neigh", "del", host(to), "dev", "eth0");
     }
 
-    /** The nodes but that one. */
+    /** Returns all nodes except the given one. */
     List<Integer> others(int node) {
         return IntStream.range(0, size).filter(other -> other != node).boxed().toList();
     }
@@ -94,7 +93,7 @@ final class Network implements AutoCloseable {
         ip("link", "del", name);
     }
 
-    /** Of processes that were killed before they could clean up. */
+    /** Removes the namespaces of earlier runs that were killed before they could clean up. */
     private static void removeLeftOvers() {
         for (var line : ip("-o", "netns", "list").output().lines().toList()) {
             var space = line.split(" ")[0];

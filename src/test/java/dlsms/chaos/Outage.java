@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Measures how long no write comes through when the leader goes, in the ways in which leaders go. One thread. */
+/** Measures how long writes are unavailable after different kinds of leader failure. Not thread-safe. */
 final class Outage {
     private static final Duration SOON = Duration.ofSeconds(120);
     private static final Duration CALM = Duration.ofSeconds(2);
@@ -21,7 +21,7 @@ final class Outage {
 
     private Outage() {}
 
-    /** Kill -9 of the leader; one client that retries; default settings on loopback. */
+    /** Measures the outage after killing the leader, with one retrying client and default settings on loopback. */
     static void kills(int times) {
         try (var cluster = RealCluster.start("failover", Site.SIZE, List.of("--sample-data"));
                 var pulse = new Pulse(cluster, 1)) {
@@ -38,7 +38,7 @@ final class Outage {
         }
     }
 
-    /** The leader's packets are lost without a word, or its process stops; five clients, one at each node. */
+    /** Measures the outage after silently dropping the leader's packets or pausing it, with one client per node. */
     static void cuts(int times) {
         try (var site = new Site("cut");
                 var cluster = RealCluster.prepare(site.folder(), site.places(), List.of("--sample-data"))
@@ -68,7 +68,7 @@ final class Outage {
         return gaps;
     }
 
-    /** The leader's syncs don't return for half a minute; five clients, one at each node. */
+    /** Measures the outage while the leader's fsync hangs for half a minute, with one client per node. */
     static void hang() {
         try (var site = new Site("hang");
                 var cluster = RealCluster.prepare(site.folder(), site.places(), List.of("--sample-data"))
@@ -94,7 +94,7 @@ final class Outage {
         }
     }
 
-    /** One leads, all are there, and it has been so for a while. */
+    /** Waits until all nodes have caught up and the cluster has been stable for a while, and returns the leader. */
     private static RealNode calmLeader(RealCluster cluster) {
         awaitCaughtUp(cluster);
         await().pollDelay(CALM).atMost(CALM.multipliedBy(2)).until(() -> true);

@@ -9,10 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Reservations at a fixed rate, whether answers come or not, with the time of each from the moment at which it was
- * due. Any thread.
- */
+/** Sends reservations at a fixed rate, and measures each latency from the scheduled start. Thread-safe. */
 final class Paced implements AutoCloseable {
     private static final double MILLI = 1e6;
 
@@ -56,7 +53,7 @@ final class Paced implements AutoCloseable {
         nanos.add(time);
     }
 
-    /** Since the last question. */
+    /** Returns the latency statistics since the previous call. */
     synchronized String figures() {
         var sorted = nanos.stream().sorted().toList();
         nanos.clear();

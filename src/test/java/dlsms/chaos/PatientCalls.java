@@ -49,9 +49,9 @@ final class PatientCalls implements AutoCloseable {
     }
 
     /**
-     * Sends each try to a random node.
+     * Sends each attempt to a random node.
      *
-     * @param token empty for a device, which has only its key
+     * @param token the user's token; empty for a device, which has only its key
      * @throws StatusRuntimeException if the call is refused
      */
     <S extends AbstractStub<S>, T> T ask(String token, Function<Channel, S> service, Function<S, T> call) {
@@ -64,7 +64,7 @@ final class PatientCalls implements AutoCloseable {
         long start = System.nanoTime();
         for (int tries = 1; ; tries++) {
             ManagedChannel connection = connection(node.get());
-            // On a busy machine even a healthy node may need longer than a short try.
+            // Use a longer timeout after a few attempts, because on a busy machine even a healthy node is slow.
             Duration deadline = tries <= SHORT_TRIES ? FIRST_TRY : LONG_TRY;
             try {
                 return call.apply(service.apply(ClientInterceptors.intercept(connection, headers))

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Clients that write one reservation after the other, each retrying with its request id at the next node, to see
- * for how long no write comes through. Any thread.
+ * Measures gaps in write availability. Its clients reserve continuously and retry at the next node with the same
+ * request id. Thread-safe.
  */
 final class Pulse implements AutoCloseable {
     private static final Duration EACH_TRY = Duration.ofMillis(500);
@@ -27,11 +27,11 @@ final class Pulse implements AutoCloseable {
             new SlotPool(IntStream.rangeClosed(1, 50).boxed().toList());
     private final List<Thread> threads = new ArrayList<>();
     private volatile long newestBegun = Long.MIN_VALUE;
-    private long newestAnswered = System.nanoTime(); // guarded by this, as is the next
+    private long newestAnswered = System.nanoTime(); // this and the next field are guarded by this
     private long longestPause;
     private volatile boolean over;
 
-    /** @param clients that begin at different nodes */
+    /** @param clients the number of clients; they start at different nodes */
     Pulse(RealCluster cluster, int clients) {
         this.cluster = cluster;
         for (int i = 0; i < clients; i++) {
@@ -56,7 +56,7 @@ final class Pulse implements AutoCloseable {
         newestBegun = Math.max(newestBegun, begun);
     }
 
-    /** Returns the place of the node that answered. */
+    /** Makes one reservation, and returns the index of the node that answered. */
     private int write(int first) {
         var hour = pool.next();
         var request =
@@ -77,14 +77,14 @@ final class Pulse implements AutoCloseable {
         return place;
     }
 
-    /** The longest time since the last call of this in which no write of any client was answered. */
+    /** Returns the longest gap between answered writes since the previous call. */
     synchronized Duration longestPause() {
         var longest = Duration.ofNanos(longestPause);
         longestPause = 0;
         return longest;
     }
 
-    /** From {@code moment} until a write that began later was answered. */
+    /** Returns the time from {@code moment} until a write that started later is answered. */
     Duration untilNextWrite(long moment) {
         await("a write comes through")
                 .atMost(PATIENCE)

@@ -10,14 +10,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Collects what the {@link AnnexClients} were told, and checks the final states against it. Thread-safe. */
+/**
+ * Collects the answers that the {@link AnnexClients} received, and checks the final states against them. Thread-safe.
+ */
 final class Receipts {
     private final EnumMap<Fact, List<Integer>> acknowledged = new EnumMap<>(Fact.class);
     private final SortedMap<String, Integer> brokenOff = new TreeMap<>();
     private final List<String> wrong = new ArrayList<>();
     private int outdated;
 
-    /** Something that stays true of a reservation once it is acknowledged. */
+    /** A fact that stays true of a reservation once it is acknowledged. */
     enum Fact {
         CODE,
         GATE,
@@ -48,7 +50,7 @@ final class Receipts {
         acknowledged.get(fact).add(reservation);
     }
 
-    /** Notes the answer to a passage that was answered before and is sent again as a new request. */
+    /** Records the answer to a gate passage that is sent again as a new request. */
     synchronized void repeated(Effect effect) {
         if (effect == Effect.OUTDATED) {
             outdated += 1;
@@ -57,7 +59,7 @@ final class Receipts {
         }
     }
 
-    /** Notes that a refusal has ended a visit. */
+    /** Records that a refusal ended a visit. */
     synchronized void brokenOff(String reason) {
         brokenOff.merge(reason, 1, Integer::sum);
     }
@@ -66,7 +68,11 @@ final class Receipts {
         wrong.add(what);
     }
 
-    /** Returns what is wrong. @param ends all reservations of the annex, by node */
+    /**
+     * Returns the violations.
+     *
+     * @param ends all reservations of the annex, by node
+     */
     synchronized List<String> check(SortedMap<String, List<Reservation>> ends) {
         var broken = new ArrayList<>(wrong);
         acknowledged.forEach((fact, reservations) -> {

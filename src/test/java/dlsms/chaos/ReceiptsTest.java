@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The checker of presence and rooms finds each kind of wrong end state. */
+/** Checks that the presence and room checker detects each kind of wrong final state. */
 class ReceiptsTest {
     private static final Reservation DESK = checkedIn(1, "gate");
     private static final Reservation ROOM = checkedIn(2, "code").toBuilder()
@@ -33,17 +33,17 @@ class ReceiptsTest {
     }
 
     @Test
-    void nodesThatHoldAllThatWasAcknowledgedAreRight() {
+    void nodesWithAllAcknowledgedWritesPass() {
         assertThat(checkSecondNode(DESK, ROOM)).isEmpty();
     }
 
     @Test
-    void aLostReservationIsFound() {
+    void lostReservationIsDetected() {
         assertThat(checkSecondNode(ROOM)).containsExactly("n2 has lost GATE of reservation 1");
     }
 
     @Test
-    void lostAnswersAndApprovalsAreFound() {
+    void lostGuestAnswersAndApprovalsAreDetected() {
         assertThat(checkSecondNode(DESK, ROOM.toBuilder().clearParty().build()))
                 .containsExactly(
                         "n2 has lost CONFIRMED of reservation 2",
@@ -52,19 +52,19 @@ class ReceiptsTest {
     }
 
     @Test
-    void aLostProofIsFound() {
+    void lostProofOfPresenceIsDetected() {
         assertThat(checkSecondNode(DESK, ROOM.toBuilder().clearProof().build()))
                 .contains("n2 has lost CODE of reservation 2");
     }
 
     @Test
-    void aCheckInWithoutAProofIsFoundEvenIfNobodyWasToldOfIt() {
+    void checkInWithoutProofIsDetectedEvenIfUnacknowledged() {
         assertThat(checkSecondNode(DESK, ROOM, checkedIn(3, "")))
                 .containsExactly("n2 has reservation 3 checked in without a proof");
     }
 
     @Test
-    void aRepeatedPassageThatHadAnEffectIsFound() {
+    void repeatedGatePassageWithAnEffectIsDetected() {
         receipts.repeated(Effect.CHECKED_IN);
 
         assertThat(checkSecondNode(DESK, ROOM)).containsExactly("a repeated passage was answered CHECKED_IN");

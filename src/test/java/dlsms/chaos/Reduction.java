@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes a wrong history of one seat short enough to read: ends it where it is first wrong, leaves out what has to
- * do with other times of the day, then every answer that isn't needed for the contradiction. What is left is wrong
- * by itself.
+ * Shrinks a non-linearizable history of one seat to a readable size. It cuts the history at the first violation, then
+ * drops unrelated time ranges and unneeded answers. The result is still not linearizable.
  */
 final class Reduction {
     private static final int ATTEMPTS_MAX = 400;
@@ -23,7 +22,7 @@ final class Reduction {
         this.horizon = horizon;
     }
 
-    /** @param wrong by {@link Search} */
+    /** @param wrong a history that {@link Search} has rejected */
     static List<Call> of(List<Call> wrong, long horizon) {
         var reduction = new Reduction(horizon);
         var prefix = reduction.shortestPrefix(wrong);
@@ -62,7 +61,7 @@ final class Reduction {
                 .toList();
     }
 
-    /** Times that overlap, directly or by others between them, have nothing to do with the rest of the seat. */
+    /** Keeps one group of transitively overlapping spans. Such groups are independent of each other. */
     private List<Call> oneCluster(List<Call> history) {
         var spans = new HashMap<Integer, Span>();
         history.forEach(call -> learn(call, spans));
@@ -97,7 +96,7 @@ final class Reduction {
         }
     }
 
-    /** Of one reservation, which was longer once than another time. */
+    /** Returns the span that covers both spans of a reservation whose end was changed. */
     private static Span both(Span one, Span other) {
         return new Span(Math.min(one.start(), other.start()), Math.max(one.end(), other.end()));
     }
@@ -145,7 +144,7 @@ final class Reduction {
         };
     }
 
-    /** Leaves out ever smaller runs of calls that changed nothing: their answers are but observations. */
+    /** Removes ever smaller runs of calls that had no effect on the state, as long as the violation remains. */
     private List<Call> withoutNeedless(List<Call> history) {
         var left = new ArrayList<>(history);
         for (int run = Math.max(1, history.size() / 2); run >= 1; run /= 2) {
@@ -162,7 +161,7 @@ final class Reduction {
                 }
             }
         }
-        // Only now: among all the others they might have explained something.
+        // Drop the unanswered calls last, because they might have explained other answers.
         return left.stream().filter(call -> call.told().isKnown()).toList();
     }
 

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
-/** Measures what writers notice while nodes are restarted. One thread; default settings on loopback. */
+/** Measures write gaps while nodes restart, with default settings on loopback. Not thread-safe. */
 final class Restarts {
     private static final Duration AWAY = Duration.ofMillis(500);
     private static final int COMES_BACK_MILLIS = 1_500;
 
     private Restarts() {}
 
-    /** All nodes, one after another: the next is told to stop as soon as the last one says READY. Five writers. */
+    /** Measures a rolling restart with five writers. Each node is stopped as soon as the previous one is READY. */
     static List<String> oneAfterAnother(int rounds) {
         try (var cluster = RealCluster.start("restarts", Site.SIZE, List.of("--sample-data"));
                 var pulse = new Pulse(cluster, Site.SIZE)) {
@@ -39,8 +39,8 @@ final class Restarts {
     }
 
     /**
-     * Kill -9 of the leader while another node comes back. In every other round a third node is dead, and the leader
-     * is killed when the one that comes back says READY: there is no majority without it.
+     * Measures killing the leader while another node restarts. In every second round a third node is down, and the
+     * leader is killed when the restarted node is READY, so that the majority depends on that node.
      */
     static List<String> killsMeanwhile(int times) {
         try (var cluster = RealCluster.start("returns", Site.SIZE, List.of("--sample-data"));
@@ -55,7 +55,10 @@ final class Restarts {
         }
     }
 
-    /** @param afterMillis of the other one's start; negative: at its READY, with a third node dead */
+    /**
+     * @param afterMillis the delay from the other node's start to the kill; if negative, the kill is at that node's
+     *     READY, with a third node down
+     */
     private static Duration killMeanwhile(RealCluster cluster, Pulse pulse, int afterMillis) {
         Outage.awaitCaughtUp(cluster);
         RealNode leader = cluster.awaitLeader();

@@ -11,12 +11,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Looks for an order of one seat's calls in which every answer is right and none comes before one that was answered
- * before it began (Wing and Gong's search; a set of calls with the state that it led to is looked at once, as Lowe
- * does).
+ * A linearizability checker for one seat. It searches for an order of the calls that explains every answer and respects
+ * real time (Wing and Gong's algorithm, with Lowe's caching of visited states).
  */
 final class Search {
-    /** About a gigabyte's worth is never reached: a right history needs about as many as it has calls. */
+    /** The limit of visited search states, about a gigabyte. A valid history needs only about one state per call. */
     static final int SITUATIONS_MAX = 5_000_000;
 
     private final List<Call> calls;
@@ -29,19 +28,19 @@ final class Search {
     private int fewestLeft = Integer.MAX_VALUE;
     private List<Call> stuck = List.of();
 
-    /** Sixty-four bits each of random marks and of hashes: two that differ look alike about never. */
+    /** A visited search state: 64-bit hashes of the set of ordered calls and of the seat. Collisions are negligible. */
     private record Situation(long taken, long state) {}
 
     private record Frame(int call, SeatModel.Step step, Iterator<Integer> others) {}
 
-    /** What came of it. */
+    /** The result of the search. */
     sealed interface Result {
         record Fits() implements Result {}
 
-        /** @param stuck of the furthest attempt: the calls of which one had to come next, and none could */
+        /** @param stuck the candidates for the next call in the longest attempt, none of which was possible */
         record Wrong(List<Call> stuck) implements Result {}
 
-        /** After {@link #SITUATIONS_MAX} nothing is known. */
+        /** The search gave up after {@link #SITUATIONS_MAX} states. */
         record TooHard() implements Result {}
     }
 
@@ -55,7 +54,10 @@ final class Search {
         this.marks = new SplittableRandom(calls.size()).longs(calls.size()).toArray();
     }
 
-    /** @param history of one seat, in any order @param horizon as in {@link SeatModel} */
+    /**
+     * @param history the calls of one seat, in any order
+     * @param horizon see {@link SeatModel}
+     */
     static Result of(List<Call> history, long horizon) {
         return new Search(history, horizon).run();
     }

@@ -10,19 +10,16 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/**
- * What really happened is accepted, and what is not right is refused exactly where every order has been tried in
- * vain.
- */
+/** Checks that the search accepts valid histories and agrees with the brute-force checker on altered ones. */
 class SearchProperties {
     @Property(tries = 300)
-    void whatHappenedFits(@ForAll long seed, @ForAll @IntRange(min = 1, max = 400) int size) {
+    void validHistoryIsAccepted(@ForAll long seed, @ForAll @IntRange(min = 1, max = 400) int size) {
         var history = new MadeHistory(new Random(seed)).calls(size);
         assertThat(Search.of(history, 0)).isEqualTo(new Search.Result.Fits());
     }
 
     @Property(tries = 2000)
-    void theSecondOpinionIsTheSame(@ForAll long seed, @ForAll @IntRange(min = 2, max = 7) int size) {
+    void searchAgreesWithTheBruteForceChecker(@ForAll long seed, @ForAll @IntRange(min = 2, max = 7) int size) {
         var random = new Random(seed);
         var history = new ArrayList<>(new MadeHistory(random).calls(size));
         int wrong = random.nextInt(history.size());
@@ -33,8 +30,9 @@ class SearchProperties {
                 .isEqualTo(EveryOrder.fits(history));
     }
 
-    // No caller asks for a number before it was told. The model relies on that: it gives what an unanswered call made
-    // its number when a listing first names it, where the other opinion guesses it from the beginning.
+    // Returns whether the call uses only reservation ids that an answer has already revealed. The model relies on that:
+    // it assigns an id to an unanswered reservation when a listing first shows it, whereas the brute-force checker
+    // guesses the id from the start.
     private static boolean asksForWhatWasTold(Call call, List<Call> history) {
         return switch (call.ask()) {
             case Ask.Cancel(int id) -> wasToldOrIsNobodys(id, history);

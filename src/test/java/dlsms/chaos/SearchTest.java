@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Histories that are known to be wrong, each beside one that looks like it and is right. Times are small numbers. */
+/** Tests the linearizability checker with small invalid histories and similar valid ones. */
 class SearchTest {
     private static final long HORIZON = 1000;
     private static final Span WALK_IN = new Span(10, 20);

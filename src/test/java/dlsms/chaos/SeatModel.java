@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What one seat may answer, as docs/using/rules.md has it: the reservations, and for each call whether its answer is a
- * right one now. Steps are taken back in the reverse order.
+ * The sequential specification of one seat, following docs/using/rules.md. It checks each answer against the current
+ * reservations. Steps are undone in reverse order.
  *
- * <p>Time is no part of it. A reservation that begins before the horizon may turn into a NO_SHOW at any moment, and
- * it is taken to have done so only when an answer says so: until then nobody can tell, and it still may. One that
- * begins later doesn't, and can't be checked in.
+ * <p>The model has no clock. A reservation that starts before the horizon may become a NO_SHOW at any moment, and the
+ * model assumes that only when an answer requires it. A later reservation can neither become a NO_SHOW nor be checked
+ * in.
  */
 final class SeatModel {
     private final long horizon;
@@ -22,22 +22,25 @@ final class SeatModel {
     private final Map<Integer, Booking> told = new HashMap<>();
     private long hash;
 
-    /** @param horizon seconds since 1970: what begins before may be checked in, or become a NO_SHOW */
+    /** @param horizon in epoch seconds; only reservations that start earlier can be checked in or become a NO_SHOW */
     SeatModel(long horizon) {
         this.horizon = horizon;
     }
 
-    /** What a call changed, in order. */
+    /** The changes that a call made, in order. */
     record Step(List<Change> changes) {}
 
     private record Change(Optional<Booking> before, Optional<Booking> after) {}
 
-    /** Equal states have equal ones; two others have equal ones by a chance of one in 2^64. */
+    /** Returns a hash of the state. Different states collide with a probability of 2^-64. */
     long hash() {
         return hash;
     }
 
-    /** Empty where the answer is wrong now. An unknown outcome: what it does if it is done now. */
+    /**
+     * Applies the call, or returns empty if its answer is impossible now. An unanswered call is applied as if it ran
+     * now.
+     */
     Optional<Step> take(Call call) {
         var steps = new ArrayList<Change>();
         boolean right = switch (call.ask()) {
@@ -76,7 +79,7 @@ final class SeatModel {
         return true;
     }
 
-    /** All that is in the way must have become NO_SHOW by now. */
+    /** Turns all reservations that overlap the span into no-shows, and returns whether that is possible. */
     private boolean clear(Span span, List<Change> steps) {
         return inTheWay(span).stream().allMatch(booking -> expire(booking, steps));
     }
@@ -93,7 +96,7 @@ final class SeatModel {
         return false;
     }
 
-    /** By start. */
+    /** Returns the active reservations that overlap the span, sorted by start. */
     private List<Booking> inTheWay(Span span) {
         var first = Optional.ofNullable(holding.floorKey(span.start())).orElse(span.start());
         return holding.subMap(first, true, span.end(), false).values().stream()
@@ -173,7 +176,7 @@ final class SeatModel {
         return true;
     }
 
-    /** It has that status, or may have come to it by itself. */
+    /** Returns whether the reservation has the status, or can reach it by expiring. */
     private boolean has(Optional<Booking> found, Status status, List<Change> steps) {
         return found.map(booking -> booking.status() == status || status == Status.NO_SHOW && expire(booking, steps))
                 .orElse(false);
@@ -198,7 +201,7 @@ final class SeatModel {
         return answer instanceof Told.Held(List<Booking> seen) && holds(seen, steps);
     }
 
-    /** What is not listed must have become NO_SHOW; what nobody was told the number of has it from here on. */
+    /** Checks a listing. Unlisted reservations must become no-shows, and those without a known id get the listed id. */
     private boolean holds(List<Booking> seen, List<Change> steps) {
         var missing = new TreeMap<>(holding);
         for (var booking : seen) {
@@ -244,7 +247,7 @@ final class SeatModel {
         });
     }
 
-    // A sum, so that the order in which a state came about does not show, and what is there twice counts twice.
+    // Hashes one reservation. The state hash is the sum, which ignores order and counts duplicates twice.
     private static long mixed(Booking booking) {
         long text = booking.span().start() * 31 + booking.span().end();
         return mix(mix(text) + mix(((long) booking.id() << 3) + booking.status().ordinal()));

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Five places for nodes, as much of them spoilt as this machine allows: a network of their own, disks that fill up,
- * and system calls that fail. What isn't to be had is said once on stderr.
+ * Places for five nodes, with as much fault injection as this machine allows: a private network, disks that fill up and
+ * failing system calls. Unavailable features are reported once on stderr.
  */
 final class Site implements AutoCloseable {
     static final int SIZE = 5;
@@ -50,7 +50,7 @@ final class Site implements AutoCloseable {
         return network;
     }
 
-    /** The address for a server in this process that the nodes call. Each namespace has a loopback of its own. */
+    /** Returns the address at which nodes reach a server in this process. Each namespace has its own loopback. */
     String ownHost() {
         return network.map(Network::bridgeHost).orElse("127.0.0.1");
     }
@@ -71,7 +71,7 @@ final class Site implements AutoCloseable {
         return disks.get(place);
     }
 
-    /** Below which each node that runs at that place has its folder. */
+    /** Returns the parent of the data folders of the nodes at this place. */
     Path disk(int place) {
         return folder.resolve("place" + place);
     }

@@ -11,14 +11,14 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 
-/** A folder that is a file system of its own, which a file of ballast fills and leaves again. One thread. */
+/** A small dedicated file system that a test can fill with a ballast file and free again. Not thread-safe. */
 final class SmallDisk implements AutoCloseable {
     private static final long MIB = 1 << 20;
     private static final long MARGIN_MIB = 4;
 
     private final Path folder;
 
-    /** @param folder made, and mounted on */
+    /** @param folder the mount point, which is created */
     SmallDisk(Path folder, int mib) {
         this.folder = folder;
         try {
@@ -29,7 +29,7 @@ final class SmallDisk implements AutoCloseable {
         must("mount", "-t", "tmpfs", "-o", "size=" + mib + "m", "dlsms-chaos", folder.toString());
     }
 
-    /** Whether this process may mount anything. */
+    /** Returns whether this process may mount a file system. */
     static boolean isAvailable(Path folder) {
         try {
             new SmallDisk(folder.resolve("probe"), 1).close();
@@ -39,11 +39,10 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** Leaves that much of it, or what there is if that is less. */
+    /** Fills the disk until at most {@code mibLeft} MiB are free. */
     void fill(long mibLeft) {
-        // What the node writes meanwhile needs room too, so the last piece is written, as far as it goes. Where the
-        // node
-        // has written more than that since the disk was looked at, it is looked at again.
+        // The node keeps writing too, so the last piece is written only as far as it fits. Retry if the node has used
+        // more than that since the free space was measured.
         await().atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(10))
@@ -74,7 +73,7 @@ final class SmallDisk implements AutoCloseable {
                 out.write(piece);
             }
         } catch (IOException e) {
-            // Full: that is what was wanted.
+            // The disk is full, as intended.
         }
     }
 

@@ -1,6 +1,6 @@
 package dlsms.chaos;
 
-/** From {@code start} up to, but not including, {@code end}: seconds since 1970. */
+/** A time range in epoch seconds, from {@code start} inclusive to {@code end} exclusive. */
 record Span(long start, long end) implements Comparable<Span> {
     Span {
         if (end <= start) {

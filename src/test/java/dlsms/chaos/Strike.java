@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Does each fault to a node, and undoes it. For one thread; what takes long goes on by itself. */
+/** Injects each kind of fault into a node, and undoes it. Not thread-safe; slow steps run in the background. */
 final class Strike {
     private static final long HOUR_MICROS = 3_600_000_000L;
     private static final long FULL_MIB_LEFT = 20;
@@ -25,7 +25,7 @@ final class Strike {
     private final Members members;
     private final AtomicInteger names = new AtomicInteger(Site.SIZE);
 
-    /** Undoes the fault; done once what it returns is. */
+    /** Undoes a fault. The returned future completes when the node has recovered. */
     interface Cure {
         CompletableFuture<Void> heal();
     }
@@ -136,7 +136,7 @@ final class Strike {
                 node.within(Duration.ofSeconds(2)).operator().transferLeadership(request);
                 return;
             } catch (StatusRuntimeException e) {
-                // Only the leader can, and it may be away.
+                // Only the leader can transfer leadership, and it may be down.
                 node.reconnect();
             }
         }
@@ -163,7 +163,7 @@ final class Strike {
         return soon(() -> site.knobs(place).turn(knob, 0));
     }
 
-    /** A cluster most of whose clocks are wrong takes no writes, so each is set right again. */
+    /** Shifts the node's clock until it is healed. A cluster with a majority of wrong clocks accepts no writes. */
     private Cure jump(int place) {
         return turn(place, Knobs.Knob.CLOCK_MICROS, random.nextLong(-HOUR_MICROS, HOUR_MICROS));
     }

@@ -2,20 +2,20 @@ package dlsms.chaos;
 
 import java.util.List;
 
-/** What a client was told. */
+/** The answer that a client received. */
 sealed interface Told {
     record Reserved(int id) implements Told {}
 
-    /** Refused: the earliest of what is in the way. */
+    /** Refused because of a conflict; names the earliest conflicting span. */
     record Taken(Span by) implements Told {}
 
-    /** The reservation was cancelled, or its owner checked in. */
+    /** The cancellation or check-in succeeded. */
     record Done() implements Told {}
 
-    /** Refused: for that, the reservation has the wrong status. */
+    /** Refused because the reservation's status does not allow the request. */
     record Wrong(Booking.Status status) implements Told {}
 
-    /** Refused: it has not begun. The reservation is CONFIRMED. */
+    /** Refused because the reservation, which is CONFIRMED, has not started yet. */
     record TooEarly() implements Told {}
 
     /** There is no such reservation. */
@@ -25,14 +25,14 @@ sealed interface Told {
 
     record Available(boolean free) implements Told {}
 
-    /** By start. */
+    /** The seat's active reservations, sorted by start. */
     record Held(List<Booking> bookings) implements Told {
         public Held {
             bookings = List.copyOf(bookings);
         }
     }
 
-    /** No answer, or one that leaves it open: done at any moment from the start on, or never. */
+    /** The outcome is unknown: the request may take effect at any time after its start, or never. */
     record Unknown() implements Told {}
 
     default boolean isKnown() {

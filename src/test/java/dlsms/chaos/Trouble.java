@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/** Draws faults by seed, one after the other, so that a majority is left; at the end it heals all. One thread. */
+/** Injects a seeded sequence of faults that always leaves a majority, and heals all at the end. Not thread-safe. */
 final class Trouble {
     private static final int WEAKENED_MAX = 2;
     private static final Duration HEALS_WITHIN = Duration.ofSeconds(180);
@@ -43,12 +43,12 @@ final class Trouble {
                 wanted.stream().filter(fault -> fault.isPossible(site)).toList());
     }
 
-    /** How often each was done. */
+    /** Returns how often each fault was injected. */
     Map<Fault, Integer> counts() {
         return counts;
     }
 
-    /** Nodes that ended by themselves, and cures that didn't help. */
+    /** Returns the problems found: nodes that exited unexpectedly, and failed recoveries. */
     List<String> broken() {
         return broken;
     }
@@ -115,7 +115,7 @@ final class Trouble {
         }
     }
 
-    /** Of those that have waited longest, the first that may be done now. */
+    /** Injects the least recently used fault that is currently allowed. */
     private void strikeOnce() {
         var free = IntStream.range(0, Site.SIZE)
                 .filter(place -> !active.containsKey(place))

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The calls of a history that have no place in the order yet, by start: those with an answer as a linked list from
- * which one is taken out and put back in the reverse order, the others, which are few, as marks.
+ * The calls that the search has not ordered yet, sorted by start. Answered calls are in a linked list and must be put
+ * back in reverse order of removal. The few unanswered calls are tracked with flags.
  */
 final class Undone {
     private final List<Call> calls;
@@ -15,7 +15,7 @@ final class Undone {
     private final boolean[] done;
     private int left;
 
-    /** @param calls by start */
+    /** @param calls the calls, sorted by start */
     Undone(List<Call> calls) {
         this.calls = calls;
         this.next = new int[calls.size() + 1];
@@ -43,7 +43,7 @@ final class Undone {
         previous[after] = before;
     }
 
-    /** Calls with an answer that still need a place. */
+    /** Returns the number of answered calls that are not ordered yet. */
     int left() {
         return left;
     }
@@ -66,9 +66,8 @@ final class Undone {
     }
 
     /**
-     * The calls that may be the next in the order: none that is left was answered before they began. Those of which
-     * the log's index is known come by it, for that is mostly the order in which they happened; those without an
-     * answer come last, for they need not have happened.
+     * Returns the calls that may come next, because no remaining call ended before they began. They are sorted by log
+     * index, which is usually the true order. Unanswered calls come last, because they may never have run.
      */
     List<Integer> candidates() {
         var found = new ArrayList<Integer>();
@@ -88,7 +87,7 @@ final class Undone {
         return found;
     }
 
-    // A read of the state at an index comes after the entry that made that state.
+    // Returns the sort key. A read at an index comes after the write with that index.
     private static long rank(Call call) {
         return call.index() == 0
                 ? Long.MAX_VALUE

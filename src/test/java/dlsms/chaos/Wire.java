@@ -12,25 +12,25 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** The public interface's words, into those of the model and back. */
+/** Converts between the values of the public API and those of the model. */
 final class Wire {
     static final Metadata.Key<String> INDEX = Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER);
     private static final DateTimeFormatter TEXT = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
 
     private Wire() {}
 
-    /** What an error says. */
+    /** The meaning of an error status. */
     sealed interface Refusal {
-        /** An answer of the rules. */
+        /** A booking rule refused the request. */
         record Answer(Told told) implements Refusal {}
 
-        /** It was surely not done. */
+        /** The request was definitely not applied. */
         record NotDone() implements Refusal {}
 
-        /** It may have been done, or may still be. */
+        /** The request may have been applied, or may still be. */
         record Open() implements Refusal {}
 
-        /** Nothing that may be said here. */
+        /** An error that must not occur for this request. */
         record Strange() implements Refusal {}
     }
 
@@ -52,7 +52,7 @@ final class Wire {
         };
     }
 
-    /** The reason that the node gave. Empty if the error comes from the connection. */
+    /** Returns the reason that the node gave, or an empty string for a transport error. */
     static String reason(StatusRuntimeException error) {
         return info(error).getReason();
     }
@@ -61,7 +61,7 @@ final class Wire {
         return new Refusal.Answer(told);
     }
 
-    // Said by the connection, not by the node: the request may have arrived.
+    // Classifies a transport error, after which the request may or may not have arrived.
     private static Refusal unnamed(StatusRuntimeException error) {
         return switch (error.getStatus().getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, UNKNOWN, RESOURCE_EXHAUSTED -> new Refusal.Open();
@@ -93,7 +93,7 @@ final class Wire {
         return new Span(seconds(start), seconds(end));
     }
 
-    /** Of what lies within a second nothing is made here. */
+    /** Parses a time into epoch seconds, ignoring fractions of a second. */
     static long seconds(String text) {
         return LocalDateTime.parse(text.substring(0, 19), TEXT).toEpochSecond(ZoneOffset.UTC);
     }

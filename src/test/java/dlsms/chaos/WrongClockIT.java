@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One of three nodes has a wrong clock and leads: nobody loses a seat by it, and a seat for now can be had. */
+/** Checks that a leader with a wrong clock releases no seat early and still allows reserving a seat for now. */
 @Tier.All
 class WrongClockIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -63,7 +63,7 @@ class WrongClockIT {
     }
 
     @Test
-    void nobodyLosesASeatByALeaderWhoseClockIsWrong() {
+    void leaderWithAWrongClockReleasesNoReservationEarly() {
         RealNode wrong = cluster().node(2);
         Instant now = Instant.now();
         int kept = reserve(1, now.plus(Duration.ofMinutes(30)));
@@ -108,14 +108,14 @@ class WrongClockIT {
         });
     }
 
-    /** One tick releases all that is due, so whatever was wrongly due is released with it. */
+    /** Returns whether a due reservation is released. The same tick would also release any that is wrongly due. */
     private boolean reservationThatFallsDueIsReleased(int seat) {
         int due = reserve(seat, Instant.now().minus(GRACE).plusSeconds(2));
         await("its time has come").atMost(SOON).until(() -> status(due).equals("NO_SHOW"));
         return true;
     }
 
-    /** On a busy machine a leader may change meanwhile: then again. */
+    /** Reserves the seat, retrying if the leader changes, which can happen on a busy machine. */
     private int reserve(int seat, Instant start) {
         var request = CreateReservationRequest.newBuilder()
                 .setUserId(1)

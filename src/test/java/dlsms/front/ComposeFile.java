@@ -19,16 +19,16 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 record ComposeFile(Map<?, ?> root) {
     static final Path FOLDER = Path.of("compose");
 
-    // A default may have a variable in it.
+    // Matches a variable reference, whose default value may contain another reference.
     private static final Pattern VARIABLE =
             Pattern.compile("\\$\\$|\\$\\{([A-Z0-9_]+)(?::-((?:[^${}]|\\$\\{[^{}]*})*))?}|\\$");
 
-    /** @param variables as in compose/.env; what is not there has the default that stands in the file */
+    /** @param variables the contents of compose/.env; missing variables get their defaults from compose.yaml */
     static ComposeFile read(Map<String, String> variables) {
         return new ComposeFile((Map<?, ?>) filled(yaml(FOLDER.resolve("compose.yaml")), variables));
     }
 
-    /** Any YAML file; a key that stands there twice is an error. */
+    /** Parses a YAML file. Duplicate keys are an error. */
     static Object yaml(Path file) {
         try {
             var options = new LoaderOptions();
@@ -69,21 +69,21 @@ record ComposeFile(Map<?, ?> root) {
         return Matcher.quoteReplacement(set.isEmpty() ? filled(found.group(2), variables) : set);
     }
 
-    /** By name. */
+    /** Returns the services by name. */
     SortedMap<String, Service> services() {
         var services = new TreeMap<String, Service>();
         map("services").forEach((name, value) -> services.put(name, new Service(name, asMap(value))));
         return services;
     }
 
-    /** The nodes, in order. */
+    /** Returns the node services in order. */
     List<Service> nodes() {
         return services().values().stream()
                 .filter(service -> service.name().matches("n[0-9]+"))
                 .toList();
     }
 
-    /** What stands under a key of the file itself, like {@code volumes}. */
+    /** Returns the map under a top-level key such as {@code volumes}. */
     SortedMap<String, Object> map(String key) {
         return asMap(root.get(key));
     }
@@ -94,10 +94,10 @@ record ComposeFile(Map<?, ?> root) {
         return result;
     }
 
-    /** One of the services, with all its keys. */
+    /** A service of the compose file, with all its settings. */
     record Service(String name, SortedMap<String, Object> keys) {
 
-        /** Words of a list; empty where the key isn't there. A map's keys count as the words. */
+        /** Returns the list items or map keys under a key, or an empty list if the key is absent. */
         List<String> words(String key) {
             return switch (keys.getOrDefault(key, List.of())) {
                 case Map<?, ?> map ->
@@ -114,13 +114,13 @@ record ComposeFile(Map<?, ?> root) {
             return result;
         }
 
-        /** The command that says whether it is well. */
+        /** Returns the health check command. */
         List<String> healthCheck() {
             var test = (List<?>) asMap(keys.get("healthcheck")).get("test");
             return test.stream().skip(1).map(Object::toString).toList();
         }
 
-        /** Its address in that network. */
+        /** Returns the service's address in the given network. */
         String address(String network) {
             var networks = asMap(keys.get("networks"));
             return asMap(networks.get(network)).get("ipv4_address").toString();

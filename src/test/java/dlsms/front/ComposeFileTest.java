@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What compose.yaml names is there, and what it says to a node is what a node understands. */
+/** Checks that everything compose.yaml refers to exists, and that nodes accept the settings that it passes. */
 class ComposeFileTest {
     private static final Pattern SECRET = Pattern.compile("/run/secrets/([a-z_]+)");
 
@@ -31,7 +31,7 @@ class ComposeFileTest {
     private Path folder;
 
     @Test
-    void theWholeSystemIsThere() {
+    void composeFileDefinesAllServices() {
         assertThat(services.keySet())
                 .containsExactly(
                         "backup", "grafana", "n1", "n2", "n3", "n4", "n5", "nginx", "postgres", "prometheus", "redis");
@@ -47,9 +47,9 @@ class ComposeFileTest {
         return services.get(service).keys().get("image").toString();
     }
 
-    /** Where several build under one name, all but the last have an image that is no longer the newest. */
+    /** If several services built the same image name, all but the last would run an outdated image. */
     @Test
-    void oneNodeBuildsTheImageOfAllAndNoRegistryIsAskedForIt() {
+    void oneNodeBuildsTheSharedImageAndItIsNeverPulled() {
         assertThat(compose.nodes().stream().filter(node -> node.keys().containsKey("build")))
                 .extracting(Service::name)
                 .containsExactly("n1");
@@ -59,43 +59,43 @@ class ComposeFileTest {
                         .containsEntry("pull_policy", "never"));
     }
 
-    /** So an upgrade can stop half-way, and a plain {@code up -d} restarts nothing. */
+    /** This lets an upgrade stop halfway without a plain {@code up -d} restarting anything. */
     @Test
-    void eachNodesVersionCanBeSetByItself() {
+    void eachNodesVersionCanBeSetSeparately() {
         var versions = Map.of("DLSMS_VERSION", "old", "DLSMS_VERSION_N2", "new");
         assertThat(ComposeFile.read(versions).nodes())
                 .extracting(node -> node.keys().get("image"))
                 .containsExactly("dlsms:old", "dlsms:new", "dlsms:old", "dlsms:old", "dlsms:old");
     }
 
-    /** Where the engine may not raise them, a container with limits of its own doesn't start. */
+    /** A container with its own ulimits fails to start if the engine is not allowed to raise them. */
     @Test
-    void noServiceAsksForMoreFilesThanTheEngineMayGive() {
+    void noServiceRequestsMoreOpenFilesThanTheEngineAllows() {
         assertThat(services.values())
                 .allSatisfy(service -> assertThat(service.keys()).doesNotContainKey("ulimits"));
     }
 
-    /** The image declares a volume there; each new container would leave one without a name behind. */
+    /** The Redis image declares a volume, so each new container would leave an anonymous volume behind. */
     @Test
     void redisLeavesNoVolumeBehind() {
         assertThat(services.get("redis").words("tmpfs")).contains("/data");
     }
 
-    /** A check that takes too long is killed, and its children stay as zombies until no process more may start. */
+    /** A health check that times out is killed. Its children remain as zombies until the process limit is reached. */
     @Test
-    void whatBrokenOffHealthChecksLeaveIsTakenAway() {
+    void zombiesOfKilledHealthChecksAreReaped() {
         assertThat(compose.nodes()).allSatisfy(node -> assertThat(node.keys()).containsEntry("init", true));
         assertThat(services.get("redis").keys()).containsEntry("init", true);
     }
 
     @Test
-    void postgresIsHealthyOnlyWithItsDatabase() {
+    void postgresIsHealthyOnlyOnceItsDatabaseExists() {
         assertThat(services.get("postgres").healthCheck().toString())
                 .contains("psql", "-h 127.0.0.1", "-d dlsms", "SELECT 1");
     }
 
     @Test
-    void eachServiceIsWatchedStartedAgainAndKeptWithinLimits() {
+    void eachServiceHasAHealthCheckARestartPolicyAndLimits() {
         services.values().forEach(service -> {
             assertThat(service.keys()).as(service.name()).containsKeys("restart", "healthcheck", "logging", "networks");
             assertThat(service.keys().get("restart")).isEqualTo("unless-stopped");
@@ -109,7 +109,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void aNodeUnderstandsEachOfItsVariables() {
+    void nodesAcceptAllTheirEnvironmentVariables() {
         var secrets = secrets();
         assertThat(compose.nodes()).hasSize(5);
         for (var node : compose.nodes()) {
@@ -138,14 +138,14 @@ class ComposeFileTest {
     }
 
     @Test
-    void eachNodeHasAPlaceOfItsOwn() {
+    void eachNodeHasItsOwnVolumeAndAddress() {
         assertThat(compose.nodes())
                 .allSatisfy(node -> assertThat(node.words("volumes")).contains(node.name() + "-data:/data"));
         assertThat(compose.nodes()).extracting(node -> node.address("cluster")).doesNotHaveDuplicates();
     }
 
     @Test
-    void volumesAreNamedOrLieInTheCheckout() {
+    void volumesAreNamedOrBindMountsFromTheCheckout() {
         var used = new TreeSet<String>();
         for (var service : services.values()) {
             for (var volume : service.words("volumes")) {
@@ -164,7 +164,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void eachSecretIsMadeAndIsGivenToThoseWhoReadIt() throws IOException {
+    void eachSecretIsGeneratedAndMountedInTheServicesThatUseIt() throws IOException {
         var named = compose.map("secrets");
         assertThat(named.entrySet())
                 .allSatisfy(each ->
@@ -183,7 +183,7 @@ class ComposeFileTest {
         assertThat(given).isEqualTo(named.keySet());
     }
 
-    // In its own part of the file, or in the scripts that are mounted into it.
+    // Returns the secrets that a service uses in its settings or in its mounted scripts.
     private static Set<String> read(Service service) {
         var text = new StringBuilder(service.keys().toString());
         for (var volume : service.words("volumes")) {
@@ -199,7 +199,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void whoTalksToWhomIsInOneNetworkWithThem() {
+    void servicesThatCommunicateShareANetwork() {
         var networks = compose.map("networks").keySet();
         for (var service : services.values()) {
             assertThat(networks).containsAll(service.words("networks"));
@@ -219,9 +219,9 @@ class ComposeFileTest {
         }
     }
 
-    /** Who shares a network with a node reaches its peer port. */
+    /** Any service that shares a network with a node can reach its peer port. */
     @Test
-    void nobodySharesANetworkWithTheNodesButThoseWhoMust() {
+    void onlyRequiredServicesShareANetworkWithTheNodes() {
         assertThat(members("cluster")).containsExactly("backup", "n1", "n2", "n3", "n4", "n5", "nginx", "prometheus");
         assertThat(members("stores")).containsExactly("n1", "n2", "n3", "n4", "n5", "postgres", "redis");
         assertThat(members("monitoring")).containsExactly("grafana", "prometheus");
@@ -242,7 +242,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void nginxKnowsTheNodesAndListensWhereItIsPublished() {
+    void nginxListsAllNodesAndListensOnThePublishedPorts() {
         for (var each : Map.of("grpc", 9090, "http", 8080).entrySet()) {
             var nodes = ComposeTexts.of(Path.of("compose/nginx/nodes-" + each.getKey() + ".conf"));
             var expected = compose.nodes().stream()
@@ -260,7 +260,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void theExampleOfVariablesIsWholeAndHasTheDefaults() {
+    void exampleEnvFileListsEveryVariableWithItsDefault() {
         var defaults = Pattern.compile("\\$\\{([A-Z_]+):-([^}]*)}")
                 .matcher(ComposeTexts.of(ComposeFile.FOLDER.resolve("compose.yaml")))
                 .results()

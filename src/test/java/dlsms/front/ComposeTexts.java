@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/** Files of the checkout as text. */
+/** Reads files of the checkout as text. */
 final class ComposeTexts {
     private ComposeTexts() {}
 
@@ -18,7 +18,7 @@ final class ComposeTexts {
         }
     }
 
-    /** All files below a folder, one after the other. */
+    /** Returns the concatenated contents of all files under a folder. */
     static String below(Path folder) {
         try (var files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile)

@@ -13,12 +13,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Redis as compose starts it: its command, its script, its configuration, its secret. */
+/** A Redis process started with the command, script, configuration and secret of the compose setup. */
 final class ComposedRedis implements AutoCloseable {
     private final int port = FreePorts.take(1).getFirst();
     private final ServerProcess process;
 
-    /** Starts it, and waits until it listens. @param folder for its files @param secrets as in the container */
+    /**
+     * Starts Redis and waits until it listens.
+     *
+     * @param folder the folder for its files
+     * @param secrets the folder that replaces the container's secrets folder
+     */
     ComposedRedis(ComposeFile compose, Path folder, Path secrets) {
         try {
             Files.createDirectories(folder.resolve("tmp"));
@@ -43,7 +48,7 @@ final class ComposedRedis implements AutoCloseable {
     }
 
     private String here(String text, Path folder, Path secrets) {
-        // What is put in may hold any of the texts that come before it here, so it is not looked at again.
+        // The order matters: a later replacement value may contain text that an earlier step would replace.
         return text.replace("6379", Integer.toString(port))
                 .replace("bind * -::*", "bind 127.0.0.1")
                 .replace("/tmp", folder.resolve("tmp").toString())

@@ -27,8 +27,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What compose.yaml says, as processes of this machine: the same commands, variables, secrets and nginx.conf; only
- * hosts, ports and folders are others. Ends all of it when it is closed.
+ * Runs the services of compose.yaml as local processes, with the same commands, variables, secrets and nginx.conf. Only
+ * hosts, ports and folders differ. Closing it stops all processes.
  */
 final class ComposedSystem implements AutoCloseable {
     private static final Pattern PEER = Pattern.compile("\\b(n[0-9]):9190");
@@ -46,10 +46,10 @@ final class ComposedSystem implements AutoCloseable {
     private final Nginx nginx;
 
     /**
-     * Starts all of it, and waits until it serves.
+     * Starts all services and waits until they serve.
      *
-     * @param variables as in compose/.env
-     * @param javaOptions added to the image's own options for the nodes
+     * @param variables the contents of compose/.env
+     * @param javaOptions JVM options for the nodes, added to those of the image
      */
     ComposedSystem(Image image, Map<String, String> variables, String javaOptions) {
         this.image = image;
@@ -88,7 +88,7 @@ final class ComposedSystem implements AutoCloseable {
         assertThat(result.exitCode()).as(result.output()).isZero();
     }
 
-    // The server has one already.
+    // Stores the secret that an already running server uses.
     private void keepSecret(String name, String value) {
         try {
             var file = secrets.resolve(name);
@@ -103,7 +103,7 @@ final class ComposedSystem implements AutoCloseable {
         var own = ports.get(node.name());
         var environment = new TreeMap<>(node.environment());
         environment.replaceAll((variable, value) -> here(value));
-        // Where the volume is, and the ports that compose leaves as they are.
+        // Replace the volume's path, and the ports for which compose uses the defaults.
         environment.put(
                 "DLSMS_DATA", folder.resolve(node.name()).resolve("data").toString());
         environment.put("DLSMS_GRPC_PORT", Integer.toString(own.grpc()));
@@ -138,12 +138,12 @@ final class ComposedSystem implements AutoCloseable {
         return nginx;
     }
 
-    /** As an operator, through nginx. Closed by who asks for it. */
+    /** Returns an operator client that connects through nginx. The caller must close it. */
     NodeClient client() {
         return NodeClient.of("127.0.0.1", nginx.grpcPort(), Optional.of(cluster.operatorToken()));
     }
 
-    /** Whether compose would take the node for healthy. */
+    /** Returns whether the node passes its compose health check. */
     boolean isHealthy(String node) {
         var check = compose.services().get(node).healthCheck();
         var command = image.here(check);
@@ -157,7 +157,7 @@ final class ComposedSystem implements AutoCloseable {
                 == 0;
     }
 
-    /** What the node says to Prometheus. */
+    /** Returns the node's Prometheus metrics. */
     String metrics(String node) {
         var uri = URI.create("http://127.0.0.1:" + ports.get(node).http() + "/metrics");
         try (var client = HttpClient.newHttpClient()) {
@@ -171,12 +171,12 @@ final class ComposedSystem implements AutoCloseable {
         }
     }
 
-    /** The operator's tool of the image. */
+    /** Runs the image's {@code bin/dlsms}. */
     Tool.Result tool(List<String> arguments) {
         return Tool.run(image.home().resolve("bin/dlsms").toString(), arguments, Image.environment());
     }
 
-    /** What all of it wrote lately: printed where a test fails. */
+    /** Returns the end of the services' logs, for printing when a test fails. */
     String tailOfLogs() {
         var lines = nginx.log().lines().toList();
         return cluster.tailOfLogs() + "\n---- nginx\n"

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the Dockerfile names is there. */
+/** Checks that everything the Dockerfile refers to exists. */
 class DockerfileTest {
     private final List<String> lines = ComposeTexts.of(ComposeFile.FOLDER.resolve("Dockerfile"))
             .replaceAll("\\\\\n\\s*", "")
@@ -31,7 +31,7 @@ class DockerfileTest {
     }
 
     @Test
-    void whatIsCopiedIsThereAndIsSentToTheEngine() {
+    void copiedFilesExistAndAreInTheBuildContext() {
         var sources = copies().stream()
                 .flatMap(copy -> Stream.of(copy.split(" ")).limit(copy.split(" ").length - 1))
                 .toList();
@@ -47,15 +47,15 @@ class DockerfileTest {
                         sources.stream().map(source -> "!" + source).toList());
     }
 
-    /** A line {@code # syntax=} would have the engine fetch a program from the internet for each build. */
+    /** A {@code # syntax=} line would make the engine download a frontend for each build. */
     @Test
-    void theEngineReadsItByItself() {
+    void dockerfileNeedsNoExternalFrontend() {
         assertThat(ComposeTexts.of(ComposeFile.FOLDER.resolve("Dockerfile")))
                 .doesNotContainPattern("(?m)^#\\s*syntax\\s*=");
     }
 
     @Test
-    void eachStageIsBuiltOfOneBefore() {
+    void stagesReferOnlyToEarlierStages() {
         var stages = new TreeSet<String>();
         for (var line : lines) {
             var from = Pattern.compile("COPY --from=([a-z]+) .*").matcher(line);
@@ -86,7 +86,7 @@ class DockerfileTest {
     }
 
     @Test
-    void itRunsAsNobodyInParticularWhatIsInIt() {
+    void imageRunsAsAnUnprivilegedUserAndContainsItsScripts() {
         assertThat(all("USER").getLast()).isEqualTo("dlsms");
         assertThat(copies()).contains("compose/image /opt/dlsms/bin");
         var scripts = Pattern.compile("/opt/dlsms/bin/([a-z]+)")

@@ -19,10 +19,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * Five nodes that answer as a test wants it, the real nginx before them, and a client before that: new ones for each
- * test, which is left out where there is no nginx.
- */
+/** Gives each test five fake nodes behind a real nginx, and a client. Skips the test if nginx is not installed. */
 final class FakeCluster implements BeforeEachCallback, AfterEachCallback {
     private final List<FakeNode> nodes = new ArrayList<>();
     private final List<Runnable> closing = new ArrayList<>();
@@ -41,7 +38,7 @@ final class FakeCluster implements BeforeEachCallback, AfterEachCallback {
         return nodes.stream().map(FakeNode::ports).toList();
     }
 
-    /** @param changes of values in nginx.conf */
+    /** @param changes text replacements to apply to nginx.conf */
     Front open(Map<String, String> changes) {
         return open(ports(), changes);
     }
@@ -56,7 +53,7 @@ final class FakeCluster implements BeforeEachCallback, AfterEachCallback {
         return new Front(nginx, channel);
     }
 
-    /** How many calls the nodes have got, all together. */
+    /** Returns the total number of calls that the nodes have received. */
     int calls() {
         return nodes.stream().mapToInt(node -> node.calls().size()).sum();
     }
@@ -67,7 +64,7 @@ final class FakeCluster implements BeforeEachCallback, AfterEachCallback {
         nodes.forEach(FakeNode::close);
     }
 
-    /** nginx, as its clients see it. */
+    /** A running nginx and a client channel to it. */
     record Front(Nginx nginx, ManagedChannel channel) {
         GetSeatResponse call() {
             return call(new Metadata());
@@ -80,7 +77,7 @@ final class FakeCluster implements BeforeEachCallback, AfterEachCallback {
                     .getSeat(GetSeatRequest.getDefaultInstance());
         }
 
-        /** The error that the call must come to. */
+        /** Makes a call that must fail, and returns its error. */
         Refused refused() {
             try {
                 throw new AssertionError("answered " + call());
@@ -89,7 +86,7 @@ final class FakeCluster implements BeforeEachCallback, AfterEachCallback {
             }
         }
 
-        /** OK, or the error's code and reason. */
+        /** Makes a call and returns "OK", or the error's code and reason. */
         String outcome() {
             try {
                 call();

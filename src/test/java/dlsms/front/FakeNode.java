@@ -33,7 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** What nginx sees of a node, in this JVM: counts what it is asked, and answers as it is told. */
+/** An in-process fake node for nginx to call. It records requests and gives the answers that the test sets. */
 final class FakeNode implements AutoCloseable {
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(20);
 
@@ -86,7 +86,7 @@ final class FakeNode implements AutoCloseable {
         return new Nginx.Ports(server.getPort(), http.getAddress().getPort());
     }
 
-    /** What it writes to a stream of events, until it returns. */
+    /** Writes the body of an event stream. The stream ends when the method returns. */
     interface Events {
         void writeTo(OutputStream to) throws IOException;
     }
@@ -95,17 +95,17 @@ final class FakeNode implements AutoCloseable {
         events = next;
     }
 
-    /** The metadata of each call that it got. */
+    /** Returns the metadata of each gRPC call received. */
     Queue<Metadata> calls() {
         return calls;
     }
 
-    /** Method, path and forwarded address of each HTTP request that it got. */
+    /** Returns the method, path and forwarded address of each HTTP request received. */
     Queue<String> requests() {
         return requests;
     }
 
-    /** For the watchers. */
+    /** Returns the health status that health watchers see. */
     HealthStatusManager health() {
         return health;
     }
@@ -114,12 +114,12 @@ final class FakeNode implements AutoCloseable {
         refusal = Optional.of(why);
     }
 
-    /** Whether it leaves calls without an answer. */
+    /** Sets whether the node leaves calls unanswered. */
     void beSilent(boolean on) {
         silent = on;
     }
 
-    /** From now on, it ends a connection instead of answering an HTTP request. */
+    /** Makes the node close the connection instead of answering HTTP requests. */
     void dropRequests() {
         dropsRequests = true;
     }
@@ -153,7 +153,7 @@ final class FakeNode implements AutoCloseable {
         public void backup(BackupRequest request, StreamObserver<BackupPiece> to) {
             try {
                 for (int i = 0; i < PIECES; i++) {
-                    // Nobody counts it down: this is a disk that takes its time.
+                    // The latch is never released; the timeout simulates a slow disk.
                     new CountDownLatch(1).await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
                     to.onNext(BackupPiece.newBuilder()
                             .setData(ByteString.copyFromUtf8("piece " + i))
@@ -166,7 +166,7 @@ final class FakeNode implements AutoCloseable {
         }
     }
 
-    /** Ends at once, with its connections. */
+    /** Stops the node and closes its connections immediately. */
     @Override
     public void close() {
         server.shutdownNow();

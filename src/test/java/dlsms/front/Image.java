@@ -8,11 +8,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 
-/** What the Dockerfile puts into /opt/dlsms, in a folder of target/. */
+/** A copy under target/ of the files that the Dockerfile puts into /opt/dlsms. */
 record Image(Path home) {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
 
-    /** Needs what {@code mvn package} makes. */
+    /** Assembles the image's files from the output of {@code mvn package}. */
     static Image build(Path home) {
         try {
             Files.createDirectories(home);
@@ -31,12 +31,12 @@ record Image(Path home) {
         }
     }
 
-    /** Of this JVM, and no options for the image's but its own. */
+    /** Returns an environment that selects this JVM and adds no JVM options to those of the image. */
     static Map<String, String> environment() {
         return Map.of("JAVA_HOME", System.getProperty("java.home"), "DLSMS_JAVA_OPTS", "");
     }
 
-    /** A command that names files of the image. */
+    /** Rewrites the image paths in a command to point into this copy. */
     List<String> here(List<String> command) {
         return command.stream()
                 .map(word -> word.replace("/opt/dlsms", home.toString()))

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Prometheus and Grafana ask for what the nodes have. */
+/** Checks that the Prometheus and Grafana configuration matches the nodes' metrics. */
 class MonitoringTest {
     private static final Pattern METRIC = Pattern.compile("\\bdlsms_[a-z_]+\\b");
 
@@ -23,7 +23,7 @@ class MonitoringTest {
     }
 
     @Test
-    void eachFigureThatIsShownOrWatchedExists() {
+    void eachMetricInDashboardsAndAlertsExists() {
         var documented = metrics(ComposeTexts.of(Path.of("src/main/resources/dlsms/server/metrics.properties")));
         var asked = metrics(ComposeTexts.below(Path.of("compose/grafana")));
         asked.addAll(metrics(ComposeTexts.of(Path.of("compose/prometheus/alerts.yml"))));
@@ -43,7 +43,7 @@ class MonitoringTest {
     }
 
     @Test
-    void prometheusAsksEachNode() {
+    void prometheusScrapesEachNode() {
         var configuration =
                 ComposeFile.yaml(Path.of("compose/prometheus/prometheus.yml")).toString();
         var targets = compose.nodes().stream()
@@ -56,7 +56,7 @@ class MonitoringTest {
     }
 
     @Test
-    void grafanaFindsPrometheusAndItsBoard() {
+    void grafanaFindsPrometheusAndItsDashboard() {
         var source = ComposeFile.yaml(Path.of("compose/grafana/provisioning/datasources/prometheus.yaml"))
                 .toString();
         assertThat(source).contains("url=http://prometheus:9090");

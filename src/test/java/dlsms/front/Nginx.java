@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * nginx as a real process without root's rights, with the nginx.conf of the checkout and the files that compose gives
- * it: only addresses and ports are others. Ends with {@link #close}.
+ * A real, unprivileged nginx process with the checkout's nginx.conf and the files that compose mounts. Only addresses
+ * and ports differ. {@link #close} stops it.
  */
 public final class Nginx implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(20);
@@ -47,7 +47,7 @@ public final class Nginx implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Whether one is installed that can serve. On CI it must be. */
+    /** Returns whether a usable nginx is installed. CI must have one. */
     public static boolean isThere() {
         boolean there = Stream.of(System.getenv("PATH").split(":"))
                 .map(path -> Path.of(path, "nginx"))
@@ -66,17 +66,17 @@ public final class Nginx implements AutoCloseable {
         return there;
     }
 
-    /** @param version as {@code nginx -v} prints it */
+    /** @param version the output of {@code nginx -v} */
     static boolean canServe(String version) {
         return !version.matches("(?s).*nginx/(0|1\\.[0-9]|1\\.1[0-9]|1\\.2[01]|1\\.25\\.[12])(?![0-9]).*");
     }
 
-    /** In front of those nodes, of which there are as many as compose has. */
+    /** Starts nginx in front of the given nodes. Their number must match compose.yaml. */
     public static Nginx start(List<Ports> nodes) {
         return start(nodes, Map.of());
     }
 
-    /** @param changes of values in nginx.conf that a test can't wait for, each of which must stand there */
+    /** @param changes replacements for nginx.conf values that are too slow for a test; each must occur in the file */
     static Nginx start(List<Ports> nodes, Map<String, String> changes) {
         try {
             var folder = Files.createTempDirectory("nginx");
@@ -91,7 +91,7 @@ public final class Nginx implements AutoCloseable {
     /**
      * Starts nginx with the package's script, which uses TLS on both sides. Only the listen addresses are changed.
      *
-     * @param keys a node's folder of keys, for the name localhost
+     * @param keys a node's key folder, issued for localhost
      * @param settings lines of dlsms.conf
      */
     static Nginx startPackaged(Path keys, List<String> settings) throws IOException {
@@ -211,7 +211,7 @@ public final class Nginx implements AutoCloseable {
         return httpPort;
     }
 
-    /** What it wrote to stdout and stderr. */
+    /** Returns the stdout and stderr of nginx. */
     public String log() {
         try {
             return Files.readString(folder.resolve("log"));

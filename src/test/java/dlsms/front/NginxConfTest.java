@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** nginx.conf fits the nodes: their methods, their limits, their errors. */
+/** Checks that nginx.conf matches the nodes' methods, limits and errors. */
 class NginxConfTest {
     private static final Pattern TEXT = Pattern.compile("(?m)^\\s*(REJECTED|default|~.*) \"([^\"$]+)\";$");
     private static final Pattern DETAILS = Pattern.compile("\\b(CA[0-9A-Za-z+/]{60,});");
@@ -37,7 +37,7 @@ class NginxConfTest {
     }
 
     @Test
-    void versionsThatCrashAreNotTried() {
+    void nginxVersionsKnownToCrashAreSkipped() {
         assertThat(Stream.of("1.22.1", "1.25.0", "1.25.3", "1.25.10", "1.26.3", "1.30.8", "2.0.1"))
                 .allMatch(version -> Nginx.canServe("nginx version: nginx/" + version + "\n"));
         assertThat(Stream.of("1.18.0", "1.21.6", "1.25.1", "1.25.2"))
@@ -46,7 +46,7 @@ class NginxConfTest {
     }
 
     @Test
-    void eachMethodThatANodeGivesMoreThanAMinuteMayTakeHours() {
+    void longRunningMethodsHaveAnNginxTimeoutOfHours() {
         var found = Pattern.compile("location ~ (\\^/\\S+) \\{").matcher(conf);
         assertThat(found.find()).isTrue();
         var patient = Pattern.compile(found.group(1));
@@ -66,7 +66,7 @@ class NginxConfTest {
     }
 
     @Test
-    void eachStreamOfEventsIsPassedOnAsItComes() {
+    void eventStreamsAreNotBuffered() {
         var live = Pattern.compile("location ~ (\\S+) \\{\\s*limit_conn live").matcher(conf);
         assertThat(live.find()).isTrue();
         var rules = MethodRules.with(Map.of());
@@ -88,7 +88,7 @@ class NginxConfTest {
     }
 
     @Test
-    void noLimitIsBelowANodesOwn() {
+    void noNginxLimitIsStricterThanTheNodesLimit() {
         assertThat(Integer.parseInt(value("http2_max_concurrent_streams")))
                 .isEqualTo(GrpcLimits.CALLS_PER_CONNECTION_MAX);
         assertThat(Integer.parseInt(value("client_max_body_size").replace("m", "")) << 20)
@@ -101,20 +101,20 @@ class NginxConfTest {
 
     /** In a container nginx sees the host's processors, not those that the container may use. */
     @Test
-    void asManyWorkersAsTheContainerHasRoomFor() {
+    void workerCountMatchesTheContainersLimits() {
         var limits = ComposeFile.read(Map.of()).services().get("nginx").keys().get("deploy");
         assertThat(limits.toString()).contains("cpus=" + value("worker_processes") + ",");
     }
 
     @Test
-    void aCallThatWasSentIsNeverRepeated() {
+    void nginxNeverRetriesACallThatWasSent() {
         assertThat(conf.lines().filter(line -> !line.strip().startsWith("#")))
                 .noneMatch(line -> line.contains("non_idempotent"));
         assertThat(conf).contains("grpc_next_upstream error timeout;");
     }
 
     @Test
-    void theDetailsOfAnErrorSayWhatItsTextSays() {
+    void errorDetailsMatchTheErrorText() {
         var texts = Stream.concat(
                         TEXT.matcher(conf).results().map(found -> found.group(2)),
                         Stream.of("Internal error, see the log of nginx"))

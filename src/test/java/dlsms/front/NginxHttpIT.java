@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The real nginx with the real nginx.conf: HTTP. */
+/** Tests HTTP requests through a real nginx with the real nginx.conf. */
 @Tier.All
 class NginxHttpIT {
     private final HttpClient client = HttpClient.newHttpClient();
@@ -52,7 +52,7 @@ class NginxHttpIT {
     }
 
     @Test
-    void requestsGoRoundAndWhatOnlyReadsIsAskedAgain() {
+    void requestsAreLoadBalancedAndReadsAreRetried() {
         var front = cluster.open(Map.of());
         IntStream.range(0, 10)
                 .forEach(i -> assertThat(ask(front, "GET", "/healthz", 0).statusCode())
@@ -66,7 +66,7 @@ class NginxHttpIT {
     }
 
     @Test
-    void whatWritesIsNeverSentTwice() {
+    void writesAreNeverSentTwice() {
         var front = cluster.open(Map.of());
         cluster.nodes().forEach(FakeNode::dropRequests);
         for (var method : List.of("POST", "DELETE", "PATCH", "PUT")) {
@@ -114,7 +114,7 @@ class NginxHttpIT {
     }
 
     @Test
-    void aTableThatStaffImportMayBeLarge() {
+    void spreadsheetImportsMayBeLarge() {
         var front = cluster.open(Map.of());
         assertThat(ask(front, "POST", "/v1/users:import", 2 << 20).statusCode()).isNotEqualTo(413);
         assertThat(ask(front, "POST", "/v1/openingHours:import", 2 << 20).statusCode())
@@ -126,7 +126,7 @@ class NginxHttpIT {
     }
 
     @Test
-    void underV1RefusalsAreProblems() {
+    void refusalsUnderV1AreProblemDetails() {
         var front = cluster.open(Map.of("rate=20000r/s", "rate=1r/m", "burst=20000", "burst=1"));
         var large = ask(front, "POST", "/v1/reservations", 2 << 20);
         assertThat(large.headers().allValues("content-type")).containsExactly("application/problem+json");
@@ -147,7 +147,7 @@ class NginxHttpIT {
     }
 
     @Test
-    void tooManyRequestsAreToldSo() {
+    void requestsOverTheRateLimitAreRefused() {
         var front = cluster.open(Map.of("rate=20000r/s", "rate=1r/m", "burst=20000", "burst=1"));
         IntStream.range(0, 2).forEach(i -> ask(front, "GET", "/healthz", 0));
         var busy = ask(front, "GET", "/healthz", 0);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The real nginx with the real nginx.conf: whom a gRPC call goes to, and to whom it goes next. */
+/** Tests how a real nginx with the real nginx.conf balances and retries gRPC calls. */
 @Tier.All
 class NginxIT {
     private static final Refused UNKNOWN_OUTCOME = new Refused(
@@ -30,14 +30,14 @@ class NginxIT {
     final FakeCluster cluster = new FakeCluster();
 
     @Test
-    void eachNodeGetsItsTurn() {
+    void callsAreSpreadOverAllNodes() {
         var front = cluster.open(Map.of());
         IntStream.range(0, 50).forEach(i -> front.call());
         assertThat(cluster.nodes()).extracting(node -> node.calls().size()).containsOnly(10);
     }
 
     @Test
-    void aNodeThatIsAwayIsPassedOver() {
+    void nodeThatIsDownIsSkipped() {
         var front = cluster.open(Map.of());
         cluster.nodes().get(1).close();
         cluster.nodes().get(3).close();
@@ -46,10 +46,10 @@ class NginxIT {
     }
 
     @Test
-    void whereNoNodeIsThereTheCallWasSurelyNotDone() {
+    void callIsReportedAsNotExecutedWhenAllNodesAreDown() {
         var front = cluster.open(Map.of());
         cluster.nodes().forEach(FakeNode::close);
-        // After some tries nginx takes all nodes for away and asks none of them.
+        // After a few attempts, nginx marks all nodes as down and stops calling them.
         assertThat(IntStream.range(0, 20).mapToObj(i -> front.refused()))
                 .containsOnly(new Refused(
                         Status.Code.UNAVAILABLE,
@@ -82,7 +82,7 @@ class NginxIT {
     private static void readAndDrop(ServerSocket listening, AtomicInteger dropped) {
         while (!listening.isClosed()) {
             try (var connection = listening.accept()) {
-                // Beyond what begins a connection: the call's headers are there.
+                // Read past the connection preface, to be sure that the call's headers have arrived.
                 int bytes = connection.getInputStream().readNBytes(150).length;
                 dropped.addAndGet(bytes == 150 ? 1 : 0);
             } catch (IOException e) {
@@ -92,7 +92,7 @@ class NginxIT {
     }
 
     @Test
-    void anAnswerOfANodeGoesThroughAsItIsAndIsNeverRepeated() {
+    void nodesAnswerIsForwardedUnchangedWithoutARetry() {
         var front = cluster.open(Map.of());
         var index = Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER);
         var trailers = new Metadata();
@@ -112,7 +112,7 @@ class NginxIT {
     }
 
     @Test
-    void aNodeThatIsSilentForTooLongIsGivenUp() {
+    void callToASilentNodeTimesOut() {
         var front = cluster.open(Map.of("grpc_read_timeout 75s", "grpc_read_timeout 1s"));
         cluster.nodes().forEach(node -> node.beSilent(true));
         assertThat(front.refused()).isEqualTo(UNKNOWN_OUTCOME);
@@ -121,7 +121,7 @@ class NginxIT {
     }
 
     @Test
-    void metadataGoesThroughButTheCallersAddressIsWhatNginxSees() {
+    void metadataIsForwardedButNginxSetsTheClientAddress() {
         var forwarded = Metadata.Key.of("x-forwarded-for", Metadata.ASCII_STRING_MARSHALLER);
         var odd = Metadata.Key.of("a_key.with-all", Metadata.ASCII_STRING_MARSHALLER);
         var binary = Metadata.Key.of("some-bin", Metadata.BINARY_BYTE_MARSHALLER);

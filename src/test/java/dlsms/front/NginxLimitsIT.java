@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each of nginx' own refusals is a gRPC status, for which the node was not asked. */
+/** Checks that nginx reports each of its own refusals as a gRPC status, without calling a node. */
 @Tier.All
 class NginxLimitsIT {
     @RegisterExtension
@@ -44,7 +44,7 @@ class NginxLimitsIT {
     }
 
     @Test
-    void tooManyCallsASecondAreBusy() {
+    void callsOverTheRateLimitAreRefusedAsBusy() {
         var front = cluster.open(Map.of("rate=20000r/s", "rate=1r/m", "burst=20000", "burst=3"));
         IntStream.range(0, 4).forEach(i -> front.call());
         assertThat(front.refused()).isEqualTo(busy("callsPerSecondMax"));
@@ -52,7 +52,7 @@ class NginxLimitsIT {
     }
 
     @Test
-    void tooManyCallsAtATimeAreBusy() {
+    void tooManyConcurrentCallsAreRefusedAsBusy() {
         var front = cluster.open(Map.of("limit_conn calls 2048", "limit_conn calls 3"));
         cluster.nodes().forEach(node -> node.beSilent(true));
         var later = SeatServiceGrpc.newFutureStub(front.channel()).withDeadlineAfter(60, TimeUnit.SECONDS);
@@ -66,7 +66,7 @@ class NginxLimitsIT {
     }
 
     @Test
-    void whereConnectionsRunOutCallsFailAndNewCallersAreTurnedAwayUntilSomeAreFree() throws IOException {
+    void callsAndNewConnectionsFailWhileNginxIsOutOfConnections() throws IOException {
         var front = cluster.open(
                 Map.of("worker_processes 2", "worker_processes 1", "worker_connections 8192", "worker_connections 24"));
         cluster.nodes().forEach(node -> node.beSilent(true));
@@ -90,7 +90,7 @@ class NginxLimitsIT {
     }
 
     @Test
-    void whatIsLargerThanANodeTakesEndsAtTheNodeOrHere() {
+    void oversizedRequestIsRefusedByTheNodeOrByNginx() {
         var usual = cluster.open(Map.of());
         assertThat(refusalOfBytes(usual, (8 << 20) + 100))
                 .satisfies(refused -> assertThat(refused.code()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED))
@@ -104,7 +104,7 @@ class NginxLimitsIT {
                         Map.of()));
     }
 
-    // Any method of any service goes the same way, so one with a text in it, at the path of one that the node has.
+    // nginx treats all methods alike, so send a message with a text field to the path of a method that the fake has.
     private static Refused refusalOfBytes(Front front, int bytes) {
         var method = MethodDescriptor.<LoginRequest, GetSeatResponse>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY)
@@ -126,7 +126,7 @@ class NginxLimitsIT {
     }
 
     @Test
-    void aRequestThatDoesNotComeIsNotWaitedForLongAndNoNodeIsBlamed() {
+    void stalledRequestTimesOutWithoutMarkingANodeAsDown() {
         var front = cluster.open(Map.of("client_body_timeout 15s", "client_body_timeout 1s"));
         var ended = neverSent(front.channel());
         assertThat(ended.join().getCode()).isEqualTo(Status.Code.INTERNAL);
@@ -136,7 +136,7 @@ class NginxLimitsIT {
 
     private static CompletableFuture<Status> neverSent(Channel channel) {
         var ended = new CompletableFuture<Status>();
-        // Only of such a method are the headers sent before there is a message.
+        // gRPC sends the headers before the first message only for client-streaming methods.
         var method = SeatServiceGrpc.getGetSeatMethod().toBuilder()
                 .setType(MethodDescriptor.MethodType.CLIENT_STREAMING)
                 .build();
@@ -153,7 +153,7 @@ class NginxLimitsIT {
     }
 
     @Test
-    void moreMetadataThanANodeTakesIsRefusedAndHarmsNobodyElse() {
+    void oversizedMetadataIsRefusedWithoutAffectingOtherCalls() {
         var front = cluster.open(Map.of());
         var metadata = new Metadata();
         IntStream.range(0, 5)
@@ -165,9 +165,9 @@ class NginxLimitsIT {
     }
 
     @Test
-    void whoseCallsNodesBreakOffTakesNoNodeFromOthers() {
+    void callsThatNodesCancelDoNotMarkTheNodesAsDown() {
         var front = cluster.open(Map.of());
-        // So short that a node breaks it off, and nobody at the other end who would break it off before.
+        // Set the timeout as a raw header, so that the node cancels the call before the client does.
         var hurry = new Metadata();
         hurry.put(Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER), "5m");
         cluster.nodes().forEach(node -> node.beSilent(true));
@@ -185,7 +185,7 @@ class NginxLimitsIT {
     }
 
     @Test
-    void aMethodThatNobodyHasIsUnimplemented() {
+    void unknownMethodReturnsUnimplemented() {
         var front = cluster.open(Map.of());
         var method = SeatServiceGrpc.getGetSeatMethod().toBuilder()
                 .setFullMethodName("no.such.Service/Method")

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams outlast all the timeouts of usual calls: here those are one second, and nothing comes for two or three. */
+/**
+ * Checks that streams outlive the timeouts of ordinary calls. Those are set to one second here, and the streams stay
+ * idle for two or three.
+ */
 @Tier.All
 class NginxStreamsIT {
     private static final Map<String, String> SHORT = Map.of(
@@ -45,8 +48,8 @@ class NginxStreamsIT {
     final FakeCluster cluster = new FakeCluster();
 
     @Test
-    void aWatcherIsToldAfterALongSilence() throws InterruptedException {
-        var told = new Told<HealthCheckResponse>();
+    void watcherReceivesAnUpdateAfterALongSilence() throws InterruptedException {
+        var told = new StreamRecorder<HealthCheckResponse>();
         HealthGrpc.newStub(cluster.open(SHORT).channel()).watch(HealthCheckRequest.getDefaultInstance(), told);
         assertThat(told.next().getStatus()).isEqualTo(ServingStatus.SERVING);
         assertThat(told.ends.poll(3, TimeUnit.SECONDS)).isNull();
@@ -55,8 +58,8 @@ class NginxStreamsIT {
     }
 
     @Test
-    void aStreamOfBothSidesMayBeSilentOnBoth() throws InterruptedException {
-        var told = new Told<ServerReflectionResponse>();
+    void bidirectionalStreamMayBeIdleInBothDirections() throws InterruptedException {
+        var told = new StreamRecorder<ServerReflectionResponse>();
         var asking = ServerReflectionGrpc.newStub(cluster.open(SHORT).channel()).serverReflectionInfo(told);
         var question = ServerReflectionRequest.newBuilder().setListServices("").build();
         asking.onNext(question);
@@ -69,7 +72,7 @@ class NginxStreamsIT {
     }
 
     @Test
-    void aBackupWhosePiecesTakeTheirTimeArrivesWhole() {
+    void slowBackupStreamArrivesComplete() {
         var pieces = OperatorServiceGrpc.newBlockingStub(cluster.open(SHORT).channel())
                 .withDeadlineAfter(60, TimeUnit.SECONDS)
                 .backup(BackupRequest.getDefaultInstance());
@@ -82,12 +85,12 @@ class NginxStreamsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"/v1/branches/Main%20Library/live", "/notifications/stream"})
-    void eventsArriveAsTheyComeForAsLongAsTheNodeSaysAnything(String path) throws Exception {
+    void eventsArriveUnbufferedWhileTheNodeKeepsTheStreamAlive(String path) throws Exception {
         var heard = new CountDownLatch(1);
         cluster.nodes()
                 .forEach(node -> node.tell(to -> {
                     write(to, "data: first\n\n");
-                    // What nginx keeps back until there is more is never heard.
+                    // If nginx buffered the first event, the client would never receive it.
                     if (isOver(heard, 10_000)) {
                         for (int i = 0; i < 30; i++) { // longer than the read timeout
                             write(to, ":\n\n");
@@ -122,8 +125,8 @@ class NginxStreamsIT {
         }
     }
 
-    /** What a caller is told; how it ended, where it has. */
-    private static final class Told<T> implements StreamObserver<T> {
+    /** Collects the messages of a stream and, once it has ended, its status. */
+    private static final class StreamRecorder<T> implements StreamObserver<T> {
         private final BlockingQueue<T> messages = new LinkedBlockingQueue<>();
         private final BlockingQueue<String> ends = new LinkedBlockingQueue<>();
 

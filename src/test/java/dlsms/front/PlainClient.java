@@ -11,10 +11,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A client as simple as can be: no request ids, nothing is asked twice. Keeps what went wrong. */
+/** A minimal client without request ids or retries. It records the errors that it gets. */
 final class PlainClient implements AutoCloseable {
     private static final DateTimeFormatter TEXT = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
-    // Far behind the hours that a load asks for.
+    // A day well after the slots that the load reserves.
     private static final int FIRST_DAY = 300;
     private static final int SEAT = 50;
 
@@ -24,7 +24,7 @@ final class PlainClient implements AutoCloseable {
     private volatile boolean stopping;
     private volatile int answered;
 
-    /** Begins to ask. The client is closed by who gave it. */
+    /** Starts sending requests. The caller remains responsible for closing {@code client}. */
     PlainClient(NodeClient client) {
         this.client = client;
         thread.start();
@@ -58,7 +58,7 @@ final class PlainClient implements AutoCloseable {
         return answered;
     }
 
-    /** Stops it and returns the errors. */
+    /** Stops the client and returns the errors that it got. */
     List<Refused> stop() {
         close();
         return List.copyOf(refused);

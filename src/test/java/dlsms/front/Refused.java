@@ -9,7 +9,11 @@ import io.grpc.protobuf.StatusProto;
 import java.util.Map;
 import java.util.Optional;
 
-/** A call's error as a client reads it. @param reason empty where there is no ErrorInfo */
+/**
+ * A call's error as a client sees it.
+ *
+ * @param reason the reason in the ErrorInfo, or empty if there is none
+ */
 record Refused(Status.Code code, String text, String reason, Map<String, String> details) {
 
     static Refused of(StatusRuntimeException error) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the original system's clients do over HTTP, with curl, through nginx, to five nodes. */
+/** Runs the HTTP requests of the original system's clients with curl, through nginx, against five nodes. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tier.All
 class RestWalkIT {
@@ -45,7 +45,7 @@ class RestWalkIT {
             return new Events(curl, curl.inputReader());
         }
 
-        /** What the next event has, and its id. */
+        /** Reads the id and data of the next event. */
         Event next() throws IOException {
             var id = "";
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -130,7 +130,7 @@ class RestWalkIT {
     }
 
     @Test
-    void theOriginalsWalk() throws IOException {
+    void originalRestWorkflowSucceedsThroughNginx() throws IOException {
         assertThat(curl("", "/healthz").body()).hasToString("{\"service\":\"gateway\",\"status\":\"healthy\"}");
         assertThat(curl("", "/seats").status()).isEqualTo(401);
         var tokens = IntStream.rangeClosed(1, STUDENTS).mapToObj(this::logIn).toList();
@@ -149,7 +149,7 @@ class RestWalkIT {
         var entry = post(bob, "/waitlist", "{\"seat_id\":8}");
         assertThat(entry.status()).isEqualTo(201);
         assertThat(curl(bob, "/waitlist/mine").body().get("count").getAsInt()).isEqualTo(1);
-        assertTold(
+        assertNotified(
                 bob,
                 8,
                 () -> assertThat(curl(alice, path, "--request", "DELETE").text("status"))
@@ -158,8 +158,8 @@ class RestWalkIT {
                 .isEqualTo("Removed from waitlist");
     }
 
-    /** As it happens; and once more by each node, for a client that knows only the event before it. */
-    private void assertTold(String token, int seat, Runnable free) throws IOException {
+    /** Asserts that the event arrives live, and that each node replays it to a client that resumes from before it. */
+    private void assertNotified(String token, int seat, Runnable free) throws IOException {
         Event connected;
         Event told;
         try (var events = Events.of(words(token, "/notifications/stream"))) {

@@ -34,12 +34,12 @@ class StudentsPageIT {
 
     private static final int BOB = 2;
 
-    /** In the area that is shown first; the page proposes another one. */
+    /** A seat in the area that is shown first, but not the seat that the page suggests. */
     private static final int SEAT = 41;
 
     private static final int CHANGES = 40;
 
-    /** Notes each error that the page shows, however short, and whether it is still the same page. */
+    /** A script that records every error that the page shows, however briefly, and detects a reload. */
     private static final String TAKE_NOTES = """
             window.errors = [];
             new MutationObserver(() => errors.push(
@@ -47,7 +47,7 @@ class StudentsPageIT {
               .observe(document.body, { subtree: true, childList: true, characterData: true });
             """;
 
-    /** Notes when the page shows a seat as free, and when as taken. */
+    /** A script that records when the page shows a seat as free and when as taken. */
     private static final String WATCH_SEAT = """
             const number = arguments[0];
             const seat = () => document.querySelector(`li[data-seat='${number}'] .taken`) !== null;
@@ -123,8 +123,8 @@ class StudentsPageIT {
         return ask(port, request, path);
     }
 
-    /** Somebody else has the seat from now on. @return the reservation's number */
-    private int othersTake(int seat) {
+    /** Reserves the seat for another user, starting now, and returns the reservation's id. */
+    private int reserveForAnotherUser(int seat) {
         var now = Instant.now();
         var body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(BOB, seat, now, now.plusSeconds(3_600));
@@ -134,7 +134,7 @@ class StudentsPageIT {
                 .getAsInt();
     }
 
-    /** The node that tells the page of its seats leads, and dies. */
+    /** Kills the node that streams seat updates to the page, while that node is the leader. */
     private void killTheNodeOfThePage() {
         var node = Awaitility.await("one node tells the page")
                 .until(() -> cluster.nodes().stream().filter(this::isWatched).toList(), those -> those.size() == 1)
@@ -156,7 +156,7 @@ class StudentsPageIT {
     }
 
     @Test
-    void aStudentGoesOnWhereTheNodeOfThePageDies() {
+    void studentsPageKeepsWorkingWhenItsNodeIsKilled() {
         browser.ask(TAKE_NOTES);
         browser.press(".sheet .main");
         browser.await(".mine", "Check in by");
@@ -165,7 +165,7 @@ class StudentsPageIT {
         browser.press(".mine .next");
         browser.await(".mine", "Checked in");
         System.out.printf("checked in %d ms after the leader was killed%n", (System.nanoTime() - killed) / 1_000_000);
-        othersTake(SEAT);
+        reserveForAnotherUser(SEAT);
         browser.find("li[data-seat='" + SEAT + "'] .taken");
         browser.press(".options");
         browser.pressText("Leave for 30 min");
@@ -178,11 +178,11 @@ class StudentsPageIT {
     }
 
     @Test
-    void whatOthersDoIsOnTheOpenPage() {
+    void openPageShowsChangesMadeByOtherUsers() {
         browser.ask(WATCH_SEAT, SEAT);
         var millis = new ArrayList<Long>();
         for (int i = 0; i < CHANGES; i += 2) {
-            int reservation = othersTake(SEAT);
+            int reservation = reserveForAnotherUser(SEAT);
             millis.add(untilShown(i, true));
             byStaff("/v1/reservations/" + reservation + ":cancel", "{}");
             millis.add(untilShown(i + 1, false));
@@ -193,7 +193,7 @@ class StudentsPageIT {
                 millis.get(CHANGES / 2), millis.getLast());
     }
 
-    /** @return so many milliseconds after now; below zero where it was shown before the answer was read */
+    /** Returns the milliseconds from now until the page shows the change; negative if it was shown already. */
     private long untilShown(int number, boolean taken) {
         long answered = System.currentTimeMillis();
         browser.awaitThat("return shown.length > " + number);

@@ -9,12 +9,12 @@ import io.grpc.stub.StreamObserver;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Watches the health of each node in turn, as nginx picks them. */
+/** Opens health watch streams through nginx, which spreads them over the nodes. */
 final class WatchedHealth implements AutoCloseable, StreamObserver<HealthCheckResponse> {
     private final Queue<String> ends = new ConcurrentLinkedQueue<>();
     private final ManagedChannel channel;
 
-    /** @param watches how many */
+    /** @param watches the number of streams to open */
     WatchedHealth(int port, int watches) {
         channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
@@ -23,14 +23,14 @@ final class WatchedHealth implements AutoCloseable, StreamObserver<HealthCheckRe
         }
     }
 
-    /** Of the streams that are over, how they ended. */
+    /** Returns the final status of each stream that has ended. */
     Queue<String> ends() {
         return ends;
     }
 
     @Override
     public void onNext(HealthCheckResponse response) {
-        // Whatever it says: the stream lives.
+        // The content does not matter, only that the stream stays open.
     }
 
     @Override

@@ -26,12 +26,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What compose.yaml says, as processes: five nodes, nginx, PostgreSQL and Redis, called as their clients call them. */
+/** Tests the services of compose.yaml as local processes: five nodes, nginx, PostgreSQL and Redis. */
 @Tier.All
 class WholeSystemIT {
     private static final int KILLS = 2;
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(60);
-    // What nginx or a node says while a leader is missing, and a client without patience is told.
+    // The transient errors that a client without retries may get while there is no leader.
     private static final Set<Status.Code> PASSING =
             EnumSet.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.RESOURCE_EXHAUSTED);
 
@@ -76,14 +76,14 @@ class WholeSystemIT {
     }
 
     @Test
-    void theOriginalsClientIsServedThroughNginx() {
+    void originalClientWorksThroughNginx() {
         var variables = Map.of("DLSMS_SAMPLE_DATA", "true", "DLSMS_ALLOW_UNAUTHENTICATED", "true");
         system = new ComposedSystem(image, variables, System.getenv().getOrDefault("DLSMS_JAVA_OPTS", ""));
         walk(false);
     }
 
     @Test
-    void withTokensAndThenALeaderThatIsKilledUnderLoad() {
+    void systemWithTokensSurvivesLeaderKillsUnderLoad() {
         // These nodes run with exactly the JVM options of production.
         system = new ComposedSystem(image, Map.of("DLSMS_SAMPLE_DATA", "true"), "");
         await("all nodes are healthy")
@@ -97,7 +97,7 @@ class WholeSystemIT {
         assertLogged("event=login-refused user=1 from=\"127.0.0.1\" via=127.0.0.1:");
         try (var watch = new WatchedHealth(system.nginx().grpcPort(), 5)) {
             killLeaders();
-            // Of those at nodes that lived on, none.
+            // Only streams to killed nodes may have ended.
             assertThat(watch.ends()).as(watch.ends().toString()).hasSizeLessThanOrEqualTo(KILLS);
             System.out.println("streams at killed nodes ended with " + watch.ends());
         }
@@ -131,7 +131,7 @@ class WholeSystemIT {
         }
     }
 
-    // It stops here: what it writes would keep the nodes from ever having the same whole log at one moment.
+    // Stops the client first, because its writes would keep the nodes from ever having identical logs.
     private void assertRefusedWithReasons(PlainClient impatient) {
         var refused = impatient.stop();
         System.out.println("a client that asks once: " + impatient.answered() + " answered, refused: " + refused);
@@ -162,7 +162,7 @@ class WholeSystemIT {
                 .isZero();
     }
 
-    // Of the image, through nginx.
+    // Runs the image's command-line tool through nginx.
     private Tool.Result tool(String... words) {
         var arguments = new ArrayList<>(List.of(words));
         arguments.addAll(List.of("--nodes", "127.0.0.1:" + system.nginx().grpcPort()));

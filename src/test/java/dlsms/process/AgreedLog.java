@@ -7,21 +7,21 @@ import dlsms.wire.library.LogLine;
 import java.util.List;
 
 /**
- * What all running nodes hold and have committed, entry by entry: index, term, stamp, text and rolling hash. A
- * node's log may be longer (a new leader begins its term with an entry of its own, and what is not committed may be
- * cut again), so nothing is said of what lies behind. For logs that {@link #LINES_MAX} lines hold whole.
+ * The committed log entries that all running nodes hold: index, term, stamp, text and rolling hash. Later entries are
+ * ignored, because a new leader appends an entry of its own and uncommitted entries may be truncated. Works only for
+ * logs of at most {@link #LINES_MAX} entries.
  */
 record AgreedLog(List<LogLine> lines) {
     private static final int LINES_MAX = 1000;
 
-    /** Waits until all running nodes have applied the same log; fails where they differ in what they have committed. */
+    /** Waits until all running nodes have applied the same log. Fails if their committed entries differ. */
     static AgreedLog of(RealCluster cluster) {
         var views = cluster.awaitSameState();
         assertThat(views)
                 .extracting(GetStatusResponse::getStateHash)
                 .doesNotContain("")
                 .containsOnly(views.getFirst().getStateHash());
-        // Committed is never cut, so it still stands when the lines are asked for.
+        // Committed entries are never truncated, so they still exist when the log is fetched.
         long through = views.stream()
                 .mapToLong(GetStatusResponse::getCommitIndex)
                 .min()
@@ -35,7 +35,7 @@ record AgreedLog(List<LogLine> lines) {
         return logs.getFirst();
     }
 
-    /** The node's lines up to {@code through}, from the first on. */
+    /** Returns the node's log from the first entry up to index {@code through}. */
     static AgreedLog heldBy(NodeClient node, long through) {
         var lines = node.tail(LINES_MAX).stream()
                 .filter(line -> line.getIndex() <= through)
@@ -44,17 +44,17 @@ record AgreedLog(List<LogLine> lines) {
         return new AgreedLog(lines);
     }
 
-    /** The index of the last line. */
+    /** Returns the index of the last entry. */
     long through() {
         return lines.getLast().getIndex();
     }
 
-    /** Fails unless all that was agreed {@code before} still is. */
+    /** Asserts that this log starts with all entries of {@code before}. */
     void assertGoesOnFrom(AgreedLog before) {
         assertThat(lines).startsWith(before.lines().toArray(LogLine[]::new));
     }
 
-    /** Fails unless the entry that the answer names holds {@code text}. Returns the index. */
+    /** Asserts that the entry named in the answer contains {@code text}, and returns its index. */
     long assertHolds(String text, String answer) {
         assertThat(answer).matches("Executed \\Q" + text + "\\E at index \\d+ \\(term \\d+\\)");
         long index = Long.parseLong(answer.replaceAll(".* at index (\\d+) .*", "$1"));

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the packages' timer does with backups: made, tried out, and copied to a real server that speaks Amazon's S3. */
+/** Tests the packages' scheduled backup: it is created, verified and uploaded to a real S3-compatible server. */
 @Tier.Release
 class BackupStoreIT {
 
     private static final String KEYS = "library:a/secret+\"key\"";
 
-    /** More than the store names at a time. */
+    /** More objects than S3 lists on one page. */
     private static final int MANY = 1_003;
 
     @RegisterExtension
@@ -65,7 +65,7 @@ class BackupStoreIT {
         });
         variables.put("BACKUP_S3", "http://127.0.0.1:" + port + "/backups/main");
         variables.put("BACKUP_S3_KEYS", keys(KEYS));
-        // As the package and the image have them.
+        // Lay out the scripts as in the package and the image.
         for (String script : List.of("backup", "s3")) {
             Files.copy(Path.of("compose/image", script), folder.resolve(script));
         }
@@ -86,7 +86,7 @@ class BackupStoreIT {
     }
 
     @Test
-    void theNewestBackupsAreInTheStoreToo() throws IOException {
+    void newestBackupsAreUploadedToS3() throws IOException {
         var cluster = extension.cluster();
         cluster.operatorToken();
         variables.put("DLSMS_NODES", "127.0.0.1:" + cluster.node(0).grpcPort());
@@ -113,7 +113,7 @@ class BackupStoreIT {
     }
 
     @Test
-    void allNamesAreListed() throws IOException {
+    void listingReturnsObjectsOfAllPages() throws IOException {
         Path there = Files.createDirectories(folder.resolve("store/backups/main/n1"));
         for (int each = 0; each < MANY; each++) {
             Files.writeString(there.resolve("dlsms-" + (10_000 + each)), "x", UTF_8);
@@ -125,7 +125,7 @@ class BackupStoreIT {
     }
 
     @Test
-    void whatGoesWrongIsSaid() throws IOException {
+    void uploadFailuresAreReported() throws IOException {
         assertThat(run("s3", "get", "n1/none", folder.resolve("none").toString())
                         .output())
                 .contains("404");

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Gives each test a cluster of its own; where it is registered in a static field, all tests of the class one, whose
- * nodes all run when a test begins. Prints what the nodes said where a test fails.
+ * Starts a cluster for each test, and prints the nodes' logs if the test fails. If it is registered in a static field,
+ * all tests of the class share one cluster, and stopped nodes are restarted before each test.
  */
 final class ClusterExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private final int size;
@@ -31,7 +31,7 @@ final class ClusterExtension implements BeforeAllCallback, BeforeEachCallback, A
         return cluster.orElseThrow();
     }
 
-    /** Called for a static field only. */
+    /** JUnit calls this only if the extension is in a static field. */
     @Override
     public void beforeAll(ExtensionContext context) {
         shared = true;

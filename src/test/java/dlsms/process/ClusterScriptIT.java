@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's walk: five nodes by {@code bin/dlsms-cluster}, one of them killed and started again. */
+/** Follows the README: starts five nodes with {@code bin/dlsms-cluster}, then kills and restarts a node. */
 @Tier.All
 class ClusterScriptIT {
     private static final int NODES = 5;
@@ -33,7 +33,7 @@ class ClusterScriptIT {
 
     @BeforeEach
     void findPorts() {
-        // A script's node N listens on its base and N: three runs of ports that nobody else is given.
+        // Node N listens on base port + N, so reserve three ranges of consecutive ports.
         int grpc = FreePorts.takeRun(NODES) - 1;
         int peer = FreePorts.takeRun(NODES) - 1;
         int http = FreePorts.takeRun(NODES) - 1;
@@ -47,7 +47,7 @@ class ClusterScriptIT {
     }
 
     @Test
-    void fiveNodesComeUpLoseOneTakeItBackAndGoDown() throws IOException {
+    void scriptStartsFiveNodesRestartsAKilledOneAndStopsAll() throws IOException {
         String said = cluster(words("up", bases));
         assertThat(said).contains("Five nodes serve", addresses);
         assertThat(page(said)).contains("<title>").contains("app.js");
@@ -65,7 +65,7 @@ class ClusterScriptIT {
         await("the others answer in time")
                 .untilAsserted(() -> assertThat(cluster("status")).contains("unreachable", "n2", "n3", "n4", "n5"));
         assertThat(cluster("start", "1")).contains("n1 serves");
-        // It serves as soon as it knows a leader, and catches up meanwhile.
+        // A restarted node serves as soon as it knows a leader, while it is still catching up.
         await("n1 has it")
                 .atMost(Duration.ofSeconds(60))
                 .untilAsserted(
@@ -80,7 +80,7 @@ class ClusterScriptIT {
 
     @Test
     void anEmptyClusterHasNoSeatAndNoVisitors() throws IOException {
-        Files.writeString(folder.resolve("ids"), "n1\n"); // one node shows it sooner than five
+        Files.writeString(folder.resolve("ids"), "n1\n"); // one node starts faster than five
         assertThat(cluster(words("up", words("--empty", bases)))).contains("bin/dlsms staff add");
         cluster("down");
         assertThat(cluster(words("up", bases))).as("it stays empty").contains("none yet");
@@ -93,7 +93,7 @@ class ClusterScriptIT {
     }
 
     @Test
-    void whatCannotBeMeantIsSaidInALine() {
+    void invalidArgumentsGiveAOneLineError() {
         assertThat(run("bin/dlsms-cluster", List.of("kill", "6")).exitCode()).isEqualTo(2);
         assertThat(run("bin/dlsms-cluster", List.of("no-such-command")).output())
                 .contains("unknown command");
@@ -102,7 +102,7 @@ class ClusterScriptIT {
                 .contains("must be a port");
     }
 
-    /** What stands at the address that is said for finding a seat. */
+    /** Fetches the page for finding a seat, from the URL that the script printed. */
     private static String page(String said) {
         URI address = URI.create(said.replaceFirst("(?s).* seats +([^,]+),.*", "$1"));
         try (InputStream page = address.toURL().openStream()) {

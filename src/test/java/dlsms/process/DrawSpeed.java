@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures how a large allocation delays reservations, for docs/contributing/benchmarks.md. It is not part of the
- * check; run it with {@code bin/test DrawSpeed}.
+ * Measures how much a large allocation delays reservations, for docs/contributing/benchmarks.md. Not part of {@code
+ * bin/check}; run it with {@code bin/test DrawSpeed}.
  */
 class DrawSpeed {
 
@@ -57,7 +57,9 @@ class DrawSpeed {
         }
     }
 
-    /** Sends at a fixed rate, whatever the answers take. Returns the sorted milliseconds from each planned start. */
+    /**
+     * Sends requests at a fixed rate. Returns the sorted latencies in milliseconds, measured from the scheduled starts.
+     */
     private double[] reserve(NodeClient client, Duration time) {
         List<CompletableFuture<Double>> answers = new ArrayList<>();
         long begin = System.nanoTime();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Kill -9 of the leader under load: writes go on soon, and a retry with its request id never books twice. */
+/** Kills the leader under load: writes resume quickly, and a retry with the same request id never reserves twice. */
 @Tier.All
 class FailoverIT {
     private static final int ROUNDS = 3;
@@ -18,7 +18,7 @@ class FailoverIT {
     final ClusterExtension extension = ClusterExtension.ofNodes(3, "--sample-data");
 
     @Test
-    void writesGoOnAndARetryNeverBooksTwice() {
+    void writesResumeAndARetryNeverReservesTwice() {
         var cluster = extension.cluster();
         var gaps = new ArrayList<Duration>();
         try (var load = ReservationLoad.start(cluster, 8)) {

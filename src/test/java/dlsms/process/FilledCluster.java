@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Puts one of each thing that a cluster can store into one with sample data, besides what {@link LoadClient} does. */
+/** Adds one record of every kind that {@link LoadClient} does not create to a cluster with sample data. */
 final class FilledCluster {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -64,14 +64,14 @@ final class FilledCluster {
         endSomeReservations();
     }
 
-    /** One that was added and removed again. */
+    /** Adds a member and removes it again. */
     private void changeMembers() {
         var added = NewMember.newBuilder().setId("n9").setAddress("127.0.0.1:1");
         change(ChangeMemberRequest.newBuilder().setAdd(added).build(), ids -> ids.contains("n9"));
         change(ChangeMemberRequest.newBuilder().setRemove("n9").build(), ids -> !ids.contains("n9"));
     }
 
-    /** A change has no request id and only the leader takes it, so it is repeated unless it has been made. */
+    /** Retries a membership change until it has been applied. It has no request id, and only the leader accepts it. */
     private void change(ChangeMemberRequest request, Predicate<List<String>> isMade) {
         await("the members have changed")
                 .atMost(SOON)
@@ -103,7 +103,7 @@ final class FilledCluster {
                         .build());
     }
 
-    /** One that nobody came to, and one that was used; the others are the load's. */
+    /** Creates a no-show and a completed reservation. The load creates the other statuses. */
     private void endSomeReservations() {
         reserve(seat(), now.minusHours(1), now.plusHours(1));
         var used = reserve(seat(), now.minusMinutes(1), now.plusSeconds(20));
@@ -124,7 +124,7 @@ final class FilledCluster {
     private int seat() {
         return operator.operator()
                 .addSeat(AddSeatRequest.newBuilder()
-                        .setBranch("Main Library") // whose rules end a reservation for which nobody came at once
+                        .setBranch("Main Library") // this branch's rules declare a no-show immediately
                         .setArea("Upgraded Zone")
                         .setRequestId(id())
                         .build())

@@ -36,7 +36,7 @@ final class FilledLoans {
         this.operator = cluster.operator(leader);
     }
 
-    /** @param name names the area of the lockers and the new accounts; each call needs another one */
+    /** @param name the name for the lockers' area and the new accounts; must differ for each call */
     static void fill(RealCluster cluster, String name) {
         var loans = new FilledLoans(cluster);
         List<Integer> lockers = loans.addLockers(name);

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** Finds ports of loopback that nobody listens on, outside the range from which the kernel picks for outgoing calls. */
+/** Finds free loopback ports outside the kernel's ephemeral port range. */
 public final class FreePorts {
-    /** A lock ends when its channel is collected. */
+    /** Keeps the channels reachable, because a file lock is released when its channel is garbage collected. */
     private static final List<FileChannel> LOCKED = new ArrayList<>();
 
     private static final int PORTS = 2_000;
@@ -28,9 +28,9 @@ public final class FreePorts {
     private FreePorts() {}
 
     /**
-     * JVMs that run tests at the same time take their ports from different parts, so that no two choose the same port.
+     * Locks a part of the port range until this JVM exits, so that concurrent test JVMs never choose the same port.
      *
-     * @return locked by this JVM until it ends; the last one if all are
+     * @return the number of the locked part, or of the last part if all are taken
      */
     private static int part() {
         for (int part = 0; part < PARTS; part++) {
@@ -43,13 +43,13 @@ public final class FreePorts {
                 }
                 channel.close();
             } catch (IOException e) {
-                // Another user's.
+                // The lock file belongs to another user.
             }
         }
         return PARTS - 1;
     }
 
-    /** No port is given out twice by one process. Any thread. */
+    /** Returns free ports. A process never gets the same port twice. Thread-safe. */
     public static synchronized List<Integer> take(int count) {
         var random = RandomGenerator.getDefault();
         var ports = new ArrayList<Integer>();
@@ -62,12 +62,12 @@ public final class FreePorts {
         return ports;
     }
 
-    /** One on loopback. Any thread. */
+    /** Returns a loopback address with a free port. Thread-safe. */
     public static InetSocketAddress address() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), take(1).getFirst());
     }
 
-    /** The first of {@code count} free ports in a row. Any thread. */
+    /** Returns the first of {@code count} consecutive free ports. Thread-safe. */
     public static synchronized int takeRun(int count) {
         var random = RandomGenerator.getDefault();
         while (true) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class FreePortsTest {
 
     @Test
-    void anotherProcessTakesOtherPorts() {
+    void twoProcessesGetDifferentPorts() {
         int here = FreePorts.take(1).getFirst();
         Tool.Result there = Tool.run(
                 System.getProperty("java.home") + "/bin/java",

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One server with a library becomes three. docs/running/one-to-three.md has the same on machines with the package. */
+/** Grows a cluster with data from one server to three, as docs/running/one-to-three.md describes for the package. */
 @Tier.All
 class GrowthIT {
 
@@ -40,7 +40,7 @@ class GrowthIT {
     }
 
     @Test
-    void oneServerGrowsToThreeAndAnyOfThemMayBeLost() throws Exception {
+    void clusterGrowsFromOneServerToThreeAndSurvivesLosingAnyOne() throws Exception {
         ready("n1");
         dlsms("n1", "seat", "add", "--branch", "Main Library", "--area", "Reading Room");
         stop("n1");
@@ -58,11 +58,11 @@ class GrowthIT {
         }
         assertThat(rebuild("n1").exitCode()).as("while it runs").isEqualTo(4);
 
-        theFirstMayBeLost();
-        whatIsNeededIsNotEmptied();
+        assertSurvivesLosingTheFirstNode();
+        assertNeededDataIsNotEmptied();
     }
 
-    /** Repeats a change that the cluster can't take yet. After an unknown outcome, the list of members decides. */
+    /** Retries a membership change until it is accepted. After an unknown outcome, checks the list of members. */
     private void changeMember(int number, String role, String... words) {
         var command = Stream.concat(Stream.of("member"), Stream.of(words)).toArray(String[]::new);
         await("the change is taken")
@@ -75,7 +75,7 @@ class GrowthIT {
                         .containsPattern("(?m)^n" + number + " +\\S+ +" + role + " "));
     }
 
-    private void theFirstMayBeLost() throws Exception {
+    private void assertSurvivesLosingTheFirstNode() throws Exception {
         running.get("n1").destroyForcibly().waitFor();
         await("the others go on")
                 .atMost(SOON)
@@ -93,7 +93,7 @@ class GrowthIT {
                         == 3);
     }
 
-    private void whatIsNeededIsNotEmptied() throws Exception {
+    private void assertNeededDataIsNotEmptied() throws Exception {
         running.get("n2").destroyForcibly().waitFor();
         assertThat(rebuild("n3").exitCode()).as("while it runs").isEqualTo(4);
         stop("n3");
@@ -103,7 +103,7 @@ class GrowthIT {
     }
 
     @Test
-    void filesOfRootAreNamedAndToolsLeaveNone() throws Exception {
+    void rootOwnedFilesAreReportedAndToolsCreateNone() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can be root");
         Path data = data("n1");
         Files.createDirectories(data);
@@ -142,7 +142,7 @@ class GrowthIT {
         assertThat(result.exitCode()).as(result.output()).isZero();
     }
 
-    /** At that node; it must succeed. */
+    /** Runs the command-line tool against the given node and asserts that it succeeds. */
     private String dlsms(String id, String... words) {
         Tool.Result result = tried(id, words);
         assertThat(result.exitCode()).as(result.output()).isZero();

@@ -50,8 +50,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Five real nodes in which 5,200 people have applied with ten wishes each for 900 lockers. An allocation takes days
- * and the nodes use the real clock, so their logs are written beforehand with earlier stamps.
+ * Five real nodes on which 5,200 users have applied for 900 lockers, with ten wishes each. An allocation takes days and
+ * the nodes use the real clock, so their logs are written in advance with past timestamps.
  */
 final class LargeDraw implements AutoCloseable {
 
@@ -70,7 +70,10 @@ final class LargeDraw implements AutoCloseable {
     private Instant stamp = Instant.now().minus(Duration.ofHours(1));
     private final Random dice = new Random(1);
 
-    /** @param untilFreeze may be negative; the public number exists three seconds after the list is frozen */
+    /**
+     * @param untilFreeze the time until the applications are frozen; may be negative. The public random number is
+     *     available three seconds after that.
+     */
     LargeDraw(Duration untilFreeze) {
         applyUntil = Instant.now().plus(untilFreeze);
         furnish();
@@ -174,7 +177,7 @@ final class LargeDraw implements AutoCloseable {
                         .getToken()));
     }
 
-    /** Returns whether the allocation is drawn by it. */
+    /** Enters the public random number, and returns whether that triggered the draw. */
     static boolean enterNumber(NodeClient desk) {
         var request = EnterNumberRequest.newBuilder()
                 .setAllocationId(1)
@@ -188,7 +191,7 @@ final class LargeDraw implements AutoCloseable {
         return answer(() -> cluster.operator(node).allocations("").getDraw(request));
     }
 
-    /** Asks again while there is no leader, as on a busy machine. */
+    /** Retries the call while there is no leader, which can happen on a busy machine. */
     private static <T> T answer(Callable<T> call) {
         return await("an answer")
                 .atMost(Duration.ofMinutes(2))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeDrawIT {
 
     @Test
-    void allNodesAndThePythonProgramComeToTheSamePlaces(@TempDir Path folder) throws Exception {
+    void allNodesAndThePythonProgramComputeTheSameDraw(@TempDir Path folder) throws Exception {
         try (var large = new LargeDraw(Duration.ofMinutes(-1));
                 var load = ReservationLoad.start(large.cluster, 2)) {
             RealCluster cluster = large.cluster;
@@ -31,7 +31,7 @@ class LargeDrawIT {
             first.kill();
             RealNode second = cluster.awaitLeader();
             assertThat(LargeDraw.enterNumber(large.desk(2, second))).isTrue();
-            second.kill(); // it has not told all who wait yet
+            second.kill(); // it has not yet notified all waitlisted applicants
             load.untilNextWrite();
             load.stop();
             cluster.launchMissing();
@@ -41,7 +41,7 @@ class LargeDrawIT {
                     .atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(500))
                     .ignoreException(StatusRuntimeException.class)
-                    .until(() -> told(cluster.operator(first)) == LargeDraw.APPLICANTS - LargeDraw.LOCKERS);
+                    .until(() -> countWaitlistNotices(cluster.operator(first)) == LargeDraw.APPLICANTS - LargeDraw.LOCKERS);
             assertThat(cluster.awaitSameState().stream()
                             .map(GetStatusResponse::getStateHash)
                             .distinct())
@@ -55,8 +55,8 @@ class LargeDrawIT {
         }
     }
 
-    /** Counts the events that tell somebody that they wait. */
-    private static int told(NodeClient operator) {
+    /** Counts the audit events that notify an applicant of being waitlisted. */
+    private static int countWaitlistNotices(NodeClient operator) {
         var request = ListAuditEntriesRequest.newBuilder()
                 .setQuery(Cause.APPLICATION_WAITS.label())
                 .setPageSize(1_000);

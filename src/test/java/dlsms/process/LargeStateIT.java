@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A node that holds a year of a large university starts quickly. */
+/** Checks that a node starts quickly with one year of a large university's data. */
 @Tier.All
 class LargeStateIT {
     private static final int RESERVATIONS = Integer.getInteger("dlsms.large.reservations", 200_000);
@@ -24,7 +24,7 @@ class LargeStateIT {
     final ClusterExtension extension = ClusterExtension.ofNodes(1, "--sample-data");
 
     @Test
-    void servesSoonAfterAStartWithManyReservations() throws InterruptedException {
+    void nodeWithManyReservationsServesSoonAfterStarting() throws InterruptedException {
         var cluster = extension.cluster();
         var node = cluster.node(0);
         reserve(cluster.operator(node));
@@ -46,7 +46,7 @@ class LargeStateIT {
         assertThat(after.getStateHash()).isEqualTo(before.getStateHash());
     }
 
-    /** READY says that the ports are open; an answer that is up to date says more. */
+    /** Waits for an up-to-date read to succeed. READY only means that the ports are open. */
     private static void awaitServed(NodeClient client) {
         await("a read is answered")
                 .pollInterval(Duration.ofMillis(10))

@@ -16,16 +16,19 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What clients were told, to be held against what the nodes hold. Writing: any thread. Checking: once all is quiet. */
+/**
+ * Records the answers that clients received, for comparison with the nodes' state. Recording is thread-safe; compare
+ * only after the load has stopped.
+ */
 final class Ledger {
-    /** The users of the sample data. */
+    /** The number of users in the sample data. */
     static final int USERS = 10;
 
     private final Map<Integer, Reservation> reservations = new ConcurrentHashMap<>();
     private final Map<String, Integer> waits = new ConcurrentHashMap<>();
     private final ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();
 
-    /** A reservation was made; two answers with one id would be one reservation given to two callers. */
+    /** Records a new reservation. A duplicate id is a violation: two callers got the same reservation. */
     void reserved(Reservation reservation) {
         if (reservations.put(reservation.getId(), reservation) != null) {
             violation("reservation " + reservation.getId() + " was given out twice");
@@ -36,12 +39,12 @@ final class Ledger {
         reservations.put(reservation.getId(), reservation);
     }
 
-    /** Cancelled or not: nobody was told. */
+    /** Records that the outcome of a cancellation is unknown. */
     void unsure(Reservation reservation) {
         reservations.remove(reservation.getId());
     }
 
-    /** Of a waiter it is the desired time, unlike anyone else's, that tells the entry. */
+    /** Records a waitlist entry, keyed by its desired time, which is unique. */
     void waits(WaitlistEntry entry) {
         if (waits.put(entry.getDesiredTime(), entry.getId()) != null) {
             violation("a place in the waitlist was given out twice: " + entry);
@@ -56,7 +59,7 @@ final class Ledger {
         return reservations.size();
     }
 
-    /** Asks that node for everything, up to date, and compares. */
+    /** Asserts that up-to-date reads from the node match the recorded answers. */
     void assertHeldBy(NodeClient node) {
         assertThat(violations).isEmpty();
         var held = allReservations(node);
@@ -102,7 +105,7 @@ final class Ledger {
                 .toList();
     }
 
-    // The texts have one format and one zone, so their order is the order of the times.
+    // All times have the same format and zone, so they can be compared as strings.
     private static boolean overlap(ReservationDetail first, ReservationDetail second) {
         return first.getSeatId() == second.getSeatId() && second.getStartTime().compareTo(first.getEndTime()) < 0;
     }

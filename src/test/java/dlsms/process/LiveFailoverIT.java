@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Kill -9 of the node at which all watch the seats: each goes on at another one, and misses and repeats nothing. */
+/** Kills the node that serves all seat watchers. Each must resume on another node without lost or duplicate events. */
 @Tier.All
 class LiveFailoverIT {
     private static final int WATCHERS = 200;
@@ -32,7 +32,7 @@ class LiveFailoverIT {
         return URI.create("http://" + node.host() + ":" + node.httpPort() + path);
     }
 
-    /** Those of all nodes, the one that will be gone first. */
+    /** Returns the stream URLs of all nodes, starting with the node that will be killed. */
     private static List<URI> streams(RealCluster cluster, RealNode first, int watcher) {
         var others = new ArrayList<>(
                 cluster.nodes().stream().filter(node -> node != first).toList());
@@ -52,7 +52,7 @@ class LiveFailoverIT {
     }
 
     @Test
-    void eachWatcherGoesOnAtAnotherNode() throws Exception {
+    void eachWatcherResumesOnAnotherNode() throws Exception {
         var cluster = extension.cluster();
         var watched = cluster.awaitLeader();
         var token = cluster.operatorToken();

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Watches a branch live as a page does: keeps a picture of its seats, and goes on at the next node with the id of the
- * last event when a stream ends. Runs on a thread of its own.
+ * Watches the seats of a branch as the web page does. When a stream ends, it reconnects to the next node with the id of
+ * the last event. Runs on its own thread.
  */
 final class LiveWatcher implements Runnable {
     private static final long PAUSE_NANOS = 50_000_000;
@@ -32,13 +32,18 @@ final class LiveWatcher implements Runnable {
     private volatile Picture picture = new Picture(0, "");
     private volatile int begun;
 
-    /** What all watchers compare. @param pictures by index @param faults what was repeated or differs */
+    /**
+     * The observations shared by all watchers.
+     *
+     * @param pictures the seat states by log index
+     * @param faults the duplicate events and mismatches found
+     */
     record Seen(ConcurrentMap<Long, String> pictures, List<String> faults) {}
 
-    /** The seats as of an index of the log. */
+    /** The state of the seats at a log index. */
     record Picture(long index, String seats) {}
 
-    /** @param streams of each node, in the order in which they are tried */
+    /** @param streams the stream URL of each node, in the order in which they are tried */
     LiveWatcher(HttpClient client, String token, List<URI> streams, Seen seen) {
         this.client = client;
         this.token = token;
@@ -50,7 +55,7 @@ final class LiveWatcher implements Runnable {
         return picture;
     }
 
-    /** How many streams were begun. */
+    /** Returns the number of streams opened so far. */
     int begun() {
         return begun;
     }
@@ -61,7 +66,7 @@ final class LiveWatcher implements Runnable {
             try {
                 watch(streams.get(node % streams.size()));
             } catch (IOException | UncheckedIOException e) {
-                LockSupport.parkNanos(PAUSE_NANOS); // that node is away: the next one
+                LockSupport.parkNanos(PAUSE_NANOS); // the node is down; try the next node
             } catch (InterruptedException e) {
                 return;
             }

@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * One client of the load. It mixes hours that only it asks for, times that several ask for, cancellations, the
- * waitlist and reads of what it was given; a write that was sent twice with one request id must show as one.
+ * A load-generating client. It mixes uncontended and contended reservations, cancellations, waitlist entries and reads
+ * of its own writes. A write that is sent twice with the same request id must take effect once.
  */
 final class LoadClient implements Runnable {
     private static final int CONTESTED_SEATS = 5;
 
-    // All clients together stay well below what one user may have: above it an entry that was told makes room.
+    // Keeps all clients together well below the limit per user, above which a notified waitlist entry is evicted.
     private static final int WAITS_MAX = 50;
 
     private final ReservationLoad load;
@@ -31,7 +31,7 @@ final class LoadClient implements Runnable {
     private final Random random;
     private final RetryingCaller caller;
     private final List<Reservation> own = new ArrayList<>();
-    // The pool begins a day later, so contested times never meet it.
+    // The slot pool starts a day later, so it never overlaps the contended times.
     private final LocalDateTime firstContested =
             LocalDate.now(ZoneOffset.UTC).plusDays(1).atStartOfDay();
     private int requests;
@@ -68,7 +68,7 @@ final class LoadClient implements Runnable {
         }
     }
 
-    /** Nobody else asks for this hour: a conflict would be with this client's own first try. */
+    /** Reserves a slot that no other client requests. A conflict can only come from this client's own first attempt. */
     private void reserveOwnHour() {
         var hour = pool.next();
         reserve(hour.seatId(), hour.start(), hour.end());
@@ -119,7 +119,7 @@ final class LoadClient implements Runnable {
         });
     }
 
-    /** The desired time is unlike any other client's, so that a second entry of one request would be seen. */
+    /** Joins the waitlist with a unique desired time, so that a duplicate entry can be detected. */
     private void joinWaitlist() {
         waits += 1;
         var desired = firstContested.plusDays(number).plusSeconds(waits);
@@ -135,7 +135,7 @@ final class LoadClient implements Runnable {
         });
     }
 
-    /** A read on any node sees what this client was told before. */
+    /** Checks that a read on any node sees this client's acknowledged writes. */
     private void readOne() {
         if (own.isEmpty()) {
             return;

@@ -30,8 +30,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The state and its histories as lines of text, one for each row, event and notification, once from a node's disk and
- * once from PostgreSQL: the same lines, or one of the two is wrong. Shares no code with the projection.
+ * The state as text, with one line for each row, event and notice. Tests build it from a node's disk and from
+ * PostgreSQL and compare the two. Shares no code with the projection.
  */
 record Mirror(List<String> rows, List<String> events, List<String> notifications) {
     private static final DateTimeFormatter TIME =
@@ -39,7 +39,7 @@ record Mirror(List<String> rows, List<String> events, List<String> notifications
     private static final int CHUNK = 500;
     private static final int BATCH_BYTES_MAX = 8 << 20;
 
-    /** Of each kind of row a query for one text column. */
+    /** One query for each kind of row. Each returns a single text column. */
     private static final List<String> ROWS = List.of(
             "concat_ws('|', 'user', id, student_id, name, staff, TIME(created_at)) FROM users",
             "concat_ws('|', 'seat', id, branch, area, has_power, has_monitor, maintenance) FROM seats",
@@ -58,7 +58,7 @@ record Mirror(List<String> rows, List<String> events, List<String> notifications
             "concat_ws('|', log_index, ordinal, TIME(at), waitlist_id, user_id, seat_id, message) FROM notifications"
                     + " ORDER BY log_index, ordinal";
 
-    /** All nodes agree, PostgreSQL has all: then kills the nodes and compares each one's disk with PostgreSQL. */
+    /** Waits until the nodes and PostgreSQL have caught up, kills the nodes and compares each disk with PostgreSQL. */
     static Mirror assertSame(Stack stack) {
         stack.cluster().awaitSameState();
         stack.awaitProjected();
@@ -127,8 +127,8 @@ record Mirror(List<String> rows, List<String> events, List<String> notifications
             case Seat seat -> lines(seat);
             case Reservation reservation -> List.of(line(reservation));
             case WaitlistEntry entry -> List.of(line(entry));
-            case PlaceRecord set -> List.of(); // no load sets any
-            case LoanRecord lending -> List.of(); // no load makes any
+            case PlaceRecord set -> List.of(); // the load sets no places
+            case LoanRecord lending -> List.of(); // the load creates no loans
         };
     }
 

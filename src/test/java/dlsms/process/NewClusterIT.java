@@ -8,18 +8,18 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A new cluster as its first users find it. */
+/** Tests the state of a new cluster right after its first start. */
 @Tier.All
 class NewClusterIT {
 
     @Test
-    void whenItsNodesSayReadyItHasTheNewestLevelAndTheirTokensExist() {
+    void newClusterHasTheNewestLevelAndTokenFilesAtReady() {
         await("a start in which no node gives up waiting for the others")
                 .atMost(Duration.ofMinutes(3))
                 .until(NewClusterIT::startsAndIsComplete);
     }
 
-    /** Returns false if a node printed READY without a leader, as it may when the others start seconds after it. */
+    /** Returns false if a node printed READY without a leader, which can happen if its peers start seconds later. */
     private static boolean startsAndIsComplete() {
         try (var cluster = RealCluster.prepare("new-cluster", 3, List.of())) {
             cluster.launchMissing();

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two of three nodes are down, and an operator types what operators type. */
+/** Tests the operator's commands while two of three nodes are down. */
 @Tier.All
 class NoMajorityIT {
 
@@ -23,7 +23,7 @@ class NoMajorityIT {
     static final ClusterExtension extension = ClusterExtension.ofNodes(3);
 
     @Test
-    void allCommandsSayTheSameAndNobodyWaitsForTheEndOfHisTime() {
+    void allCommandsReportTheMissingMajorityWithoutWaitingForTheirTimeout() {
         var cluster = extension.cluster();
         awaitGoodStatus();
         var left = cluster.node(2);
@@ -37,7 +37,7 @@ class NoMajorityIT {
         awaitRefused("member remove", "n1");
         awaitRefused("retention");
 
-        // On a busy machine the node may not answer in the time that status gives it: that is another exit code.
+        // Retry on exit code 9: on a busy machine, the node may not answer within the status command's timeout.
         var status = await().atMost(SOON).until(() -> dlsms("status"), said -> said.exitCode() != 9);
         assertThat(status.exitCode()).isEqualTo(15);
         assertThat(status.output()).endsWith("dlsms status: " + SENTENCE + " (away: n1, n2)\n");
@@ -63,11 +63,11 @@ class NoMajorityIT {
                 .untilAsserted(() -> assertThat(dlsms("status").exitCode()).isZero());
     }
 
-    /** Repeats the command, because the tool rightly says "may have been done" if the node answers too late. */
+    /** Retries the command, because the tool correctly reports "may have been done" if the node answers too late. */
     private static void awaitRefused(String command, String... arguments) {
         var words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(List.of(arguments));
-        words.addAll(List.of("--timeout", "3600")); // a tool that waits for this time fails the test
+        words.addAll(List.of("--timeout", "3600")); // the test fails if the tool waits for this timeout
         var said = await().atMost(SOON)
                 .until(
                         () -> dlsms(words.toArray(String[]::new)),

@@ -47,7 +47,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Calls one node's public port and waits for the answer. Any thread. */
+/** A blocking client for the public port of one node. Thread-safe. */
 public final class NodeClient implements AutoCloseable {
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -86,7 +86,7 @@ public final class NodeClient implements AutoCloseable {
         return headers;
     }
 
-    /** The same connection; each call ends after {@code other} at the latest. */
+    /** Returns a client on the same connection whose calls time out after {@code other}. */
     public NodeClient within(Duration other) {
         return new NodeClient(connection, channel, other);
     }
@@ -103,7 +103,11 @@ public final class NodeClient implements AutoCloseable {
         return ReservationServiceGrpc.newBlockingStub(channel).withDeadlineAfter(deadline);
     }
 
-    /** Today's API of reservations. @param requestId of a write */
+    /**
+     * Returns a stub of the v1 reservation API.
+     *
+     * @param requestId the request id for a write
+     */
     public dlsms.wire.v1.ReservationServiceGrpc.ReservationServiceBlockingStub timetable(String requestId) {
         return dlsms.wire.v1.ReservationServiceGrpc.newBlockingStub(channel)
                 .withInterceptors(repeatable(requestId))
@@ -116,14 +120,14 @@ public final class NodeClient implements AutoCloseable {
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
-    /** @param requestId of a write */
+    /** @param requestId the request id for a write */
     public AllocationServiceBlockingStub allocations(String requestId) {
         return AllocationServiceGrpc.newBlockingStub(channel)
                 .withInterceptors(repeatable(requestId))
                 .withDeadlineAfter(deadline);
     }
 
-    /** @param requestId of a write */
+    /** @param requestId the request id for a write */
     LoanServiceBlockingStub loans(String requestId) {
         return LoanServiceGrpc.newBlockingStub(channel)
                 .withInterceptors(repeatable(requestId))
@@ -142,7 +146,7 @@ public final class NodeClient implements AutoCloseable {
         return OperatorServiceGrpc.newBlockingStub(channel).withDeadlineAfter(deadline);
     }
 
-    /** With a request id of its own, so that the node may try again where a leader goes meanwhile. */
+    /** Submits the text with a new request id, so that the node can retry if the leader changes. */
     public OperationResponse submit(String text) {
         var request = OperationRequest.newBuilder()
                 .setOperation(text)
@@ -153,7 +157,7 @@ public final class NodeClient implements AutoCloseable {
                 .submitOperation(request);
     }
 
-    /** Does not wait: completes on a thread of the connection. */
+    /** Sends the request asynchronously. The future completes on a gRPC thread. */
     public CompletableFuture<Reservation> reserveLater(CreateReservationRequest request) {
         var result = new CompletableFuture<CreateReservationResponse>();
         ReservationServiceGrpc.newStub(channel)
@@ -162,7 +166,7 @@ public final class NodeClient implements AutoCloseable {
         return result.thenApply(CreateReservationResponse::getReservation);
     }
 
-    /** Does not wait: completes on a thread of the connection. */
+    /** Sends the request asynchronously. The future completes on a gRPC thread. */
     public CompletableFuture<Reservation> cancelLater(CancelReservationRequest request) {
         var result = new CompletableFuture<CancelReservationResponse>();
         ReservationServiceGrpc.newStub(channel)
@@ -184,11 +188,11 @@ public final class NodeClient implements AutoCloseable {
 
         @Override
         public void onCompleted() {
-            // The one answer has been seen already.
+            // onNext has already delivered the only answer.
         }
     }
 
-    /** The node's own view of itself. */
+    /** Returns the status that the node reports for itself. */
     public GetStatusResponse status() {
         return operator().getStatus(GetStatusRequest.getDefaultInstance());
     }
@@ -198,14 +202,14 @@ public final class NodeClient implements AutoCloseable {
                 .getStatus(GetStatusRequest.newBuilder().setWithStateHash(true).build());
     }
 
-    /** The newest {@code count} entries of the node's log, oldest first. */
+    /** Returns the newest {@code count} entries of the node's log, oldest first. */
     public List<LogLine> tail(int count) {
         return operator()
                 .tailLog(TailLogRequest.newBuilder().setCount(count).build())
                 .getLinesList();
     }
 
-    /** Waits for the last user of the sample data, which the first leader adds record by record. */
+    /** Waits until the sample data is complete. The first leader adds it record by record, ending with this user. */
     public void awaitSampleData() {
         var request = LoginRequest.newBuilder()
                 .setStudentId("S2021010")
@@ -218,7 +222,7 @@ public final class NodeClient implements AutoCloseable {
                 .until(() -> !accounts().login(request).getToken().isEmpty());
     }
 
-    /** Calls again without waiting out the back-off that a dead node has earned. */
+    /** Resets the connection backoff, so that a restarted node can be called immediately. */
     public void reconnect() {
         connection.resetConnectBackoff();
     }

@@ -7,17 +7,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where a node runs.
+ * The environment in which a node runs.
  *
- * @param host that its ports listen on
- * @param prefix of its command; empty: none
- * @param environment besides this process's own
- * @param folder below which each node that runs there has one named like itself, for its data
- * @param logs where the nodes' output goes
+ * @param host the address that the node listens on
+ * @param prefix the words put before the node's command; may be empty
+ * @param environment variables added to those of this process
+ * @param folder the parent of the nodes' data folders, which are named after the nodes
+ * @param logs the folder for the nodes' output
  */
 public record NodePlace(
         String host, List<String> prefix, SortedMap<String, String> environment, Path folder, Path logs) {
-    /** On this machine, as anybody would start it. */
+    /** Returns a place on this machine's loopback address, with no special environment. */
     public static NodePlace onLoopback(Path folder) {
         return new NodePlace("127.0.0.1", List.of(), new TreeMap<>(), folder, folder);
     }

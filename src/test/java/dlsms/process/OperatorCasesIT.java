@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What an operator has always tried by hand: leader down, follower down, forwarding, recovery, equal logs. */
+/** The classic manual checks: leader down, follower down, forwarding, recovery and identical logs. */
 class OperatorCasesIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -20,7 +20,7 @@ class OperatorCasesIT {
     static final ClusterExtension extension = ClusterExtension.ofNodes(5, "--sample-data");
 
     @Test
-    void leaderDownANewOneTakesOverAndWritesGoOn() {
+    void newLeaderTakesOverAndAcceptsWritesWhenTheLeaderFails() {
         var cluster = extension.cluster();
         cluster.awaitLeader();
         var before = cluster.operator(cluster.node(0)).submit("before");
@@ -40,7 +40,7 @@ class OperatorCasesIT {
     }
 
     @Test
-    void followerDownTheClusterGoesOnAsNormal() {
+    void clusterKeepsWorkingWhenAFollowerFails() {
         var cluster = extension.cluster();
         var follower = anotherThan(cluster.awaitLeader());
 
@@ -97,7 +97,7 @@ class OperatorCasesIT {
     }
 
     @Test
-    void aNodeAloneStillHoldsItsLog() {
+    void nodeWithoutPeersStillHasItsLog() {
         var cluster = extension.cluster();
         var leader = cluster.awaitLeader();
         IntStream.range(0, 20).forEach(i -> cluster.operator(leader).submit("kept " + i));

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What an operator types: {@code bin/dlsms status}, {@code log tail}, {@code submit}, {@code seat list}. */
+/** Tests {@code bin/dlsms status}, {@code log tail}, {@code submit} and {@code seat list}. */
 @Tier.All
 class OperatorToolIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -20,7 +20,7 @@ class OperatorToolIT {
     static final ClusterExtension extension = ClusterExtension.ofNodes(3, "--sample-data");
 
     @Test
-    void statusTailAndSubmitTellWhatTheClusterDoes() {
+    void statusLogTailAndSubmitReportTheClusterState() {
         extension.cluster().awaitLeader();
 
         var submitted = dlsms("submit", "lights out at ten");
@@ -35,7 +35,7 @@ class OperatorToolIT {
                     .containsPattern("(?m)^" + extension.cluster().awaitLeader().id() + " +\\S+ +leader ");
         });
 
-        // The first node's log is shown, and a follower may come a moment after the leader.
+        // The tool shows the first node's log, which may lag behind the leader's.
         await("the entry is there").atMost(SOON).untilAsserted(() -> {
             var tail = dlsms("log", "tail", "-n", "50");
             assertThat(tail.exitCode()).as(tail.output()).isZero();

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Reservations for which nobody came, and some that end soon: what the leader sweeps up, whoever that is. */
+/** Creates no-shows and reservations that end soon, which the current leader must sweep. */
 final class Overdue {
     private static final Duration SWEPT_WITHIN = Duration.ofSeconds(60);
     private static final Duration LATE = Duration.ofMinutes(20);
     private static final Duration STAY = Duration.ofSeconds(15); // the check-in must arrive within this time
-    // Nobody else asks for these at this time.
+    // A seat that no other client requests at this time.
     private static final int ABSENT_SEAT = 6;
     private static final int PRESENT_SEAT = 7;
     private static final int USER = 9;
@@ -35,7 +35,7 @@ final class Overdue {
         this.caller = load.caller(new Random(0));
     }
 
-    /** One that is a no-show from the start, and one that ends within seconds. Waits for the ones before. */
+    /** Waits until earlier reservations are swept, then creates a no-show and a reservation that ends in seconds. */
     void make() {
         awaitSwept();
         var now = LocalDateTime.now(ZoneOffset.UTC);
@@ -83,7 +83,7 @@ final class Overdue {
         return "overdue-" + requests;
     }
 
-    /** All of them, each once. */
+    /** Asserts that each reservation was swept exactly once. */
     void assertSweptOnce(RealPostgres postgres) {
         assertEachOnce(postgres, "NoShow", absent);
         assertEachOnce(postgres, "Completed", present);

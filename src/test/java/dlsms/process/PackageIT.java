@@ -12,19 +12,19 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code bin/package} makes, as somebody without Java gets it. */
+/** Tests the output of {@code bin/package} as a user without Java would run it. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Tier.Packaging
 class PackageIT {
 
-    /** For gzip and dpkg-deb: nobody downloads these packages, so packing them well would be wasted time. */
+    /** Selects the fastest compression for gzip and dpkg-deb, because these packages are never distributed. */
     private static final Map<String, String> PACKED_QUICKLY = Map.of("GZIP", "-1", "DPKG_DEB_COMPRESSOR_LEVEL", "1");
 
     @TempDir
     private Path folder;
 
     @Test
-    void oneCommitGivesTheSameBytesTwiceAndTheyNeedNoJava() throws Exception {
+    void packagesAreReproducibleAndRunWithoutInstalledJava() throws Exception {
         assertThat(make("first")).isEqualTo(make("second")).contains("-linux-x64.tar.gz");
 
         Path empty = Files.createDirectory(folder.resolve("empty"));
@@ -37,7 +37,7 @@ class PackageIT {
         readsTables(unpacked + "/runtime/bin/java");
     }
 
-    /** Encodings and names of days are parts of Java that a package can lack. */
+    /** Checks that the bundled Java runtime has the charsets and day names that importing spreadsheets needs. */
     private static void readsTables(String java) {
         succeeds(
                 java,

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A commit of this repository's history, whose nodes can run beside today's.
+ * An earlier commit of this repository, whose nodes can run alongside current nodes.
  *
- * @param commit its full hash
+ * @param commit the full hash
  */
 public record PastVersion(String commit) {
 
-    /** Builds with the version's own scripts. Released ones start a training run by one of these two functions. */
+    /** Builds a version with its own scripts. Releases start their AOT training run from one of two shell functions. */
     private static final String BUILD = """
             . "$0/bin/lib/run.sh"; home=$0; find_jdk
             build_cache() { :; }; build_archives() { :; }
@@ -30,7 +30,10 @@ public record PastVersion(String commit) {
             elif declare -F build_cache; then build_cache
             else build_archives; fi""";
 
-    /** @param name any that git knows, such as a branch @return empty if this clone doesn't have that commit */
+    /**
+     * @param name any revision that git knows, such as a branch
+     * @return the version, or empty if this clone lacks the commit
+     */
     public static Optional<PastVersion> find(String name) {
         Tool.Result found = git("rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}");
         return found.exitCode() == 0
@@ -38,20 +41,20 @@ public record PastVersion(String commit) {
                 : Optional.empty();
     }
 
-    /** Its short hash and subject. */
+    /** Returns the commit's short hash and subject. */
     public String title() {
         return git("log", "-1", "--format=%h (%s)", commit).output().strip();
     }
 
-    /** The commit that is checked out, and whether files differ from it: these are built and run too. */
+    /** Describes the checked-out commit and says whether there are uncommitted changes, which are built and run too. */
     public static String describeCheckout() {
         String title = find("HEAD").map(PastVersion::title).orElse("without a commit");
         return git("status", "--porcelain").output().isBlank() ? title : title + " with uncommitted changes";
     }
 
     /**
-     * Returns its checkout, whose scripts run it. The first call on a machine extracts and builds it in the user's
-     * cache folder, which all clones share.
+     * Returns the checkout of this version. The first call on a machine extracts and builds it in the user's cache
+     * folder, which all clones share.
      */
     public Path home() {
         Tier.requireSlowTier("the build of another version");
@@ -61,7 +64,7 @@ public record PastVersion(String commit) {
         return home;
     }
 
-    /** Returns its checkout after the training run, which a fair comparison of speed needs. */
+    /** Returns the checkout after its AOT training run, which is needed for a fair speed comparison. */
     public Path trainedHome() {
         Path home = home();
         run("/usr/bin/env", "bash", "-euc", TRAIN, home.toString());
@@ -75,13 +78,13 @@ public record PastVersion(String commit) {
                 : Path.of(configured);
     }
 
-    /** Two JVMs may come at once. */
+    /** Extracts the version under a file lock, because two JVMs may do so concurrently. */
     private void unpack(Path home) {
         try (var channel = FileChannel.open(
                 Files.createDirectories(home.getParent()).resolve("lock"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE)) {
-            channel.lock(); // until the channel is closed
+            channel.lock(); // held until the channel is closed
             if (Files.exists(home)) {
                 return;
             }

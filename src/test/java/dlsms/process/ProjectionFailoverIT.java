@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** PostgreSQL dies under load and its streaming standby is promoted: the projection goes on there by itself. */
+/** Kills PostgreSQL under load and promotes its streaming standby. The projection must resume automatically. */
 @Tier.All
 class ProjectionFailoverIT {
     private static final int WRITES = 200;
@@ -16,9 +16,9 @@ class ProjectionFailoverIT {
     @RegisterExtension
     final StackExtension extension = StackExtension.withStandby();
 
-    /** The standby never got the newest commits, as may be where replication is asynchronous. */
+    /** The standby misses the newest commits, as can happen with asynchronous replication. */
     @Test
-    void theStandbyGetsWhatOnlyTheLostPrimaryHad() {
+    void promotedStandbyReceivesTheCommitsItMissed() {
         var stack = extension.stack();
         try (var load = ReservationLoad.start(stack.cluster(), 6)) {
             load.awaitAcknowledged(WRITES);

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What goes wrong between the nodes and their PostgreSQL and Redis under load: reservations go on, no list of seats is
- * old, and in the end PostgreSQL equals each node. How long PostgreSQL is stopped: {@code -Ddlsms.outage.seconds}.
+ * Injects PostgreSQL and Redis faults under load. Reservations must continue, no seat list may be stale, and PostgreSQL
+ * must finally match each node. {@code -Ddlsms.outage.seconds} sets how long PostgreSQL is stopped.
  */
 @Tier.All
 class ProjectionFaultsIT {
@@ -24,7 +24,7 @@ class ProjectionFaultsIT {
     private static final int TRANSACTION_BYTES = 20_000;
     private static final int READS = 10;
 
-    /** Every key of ours is there, holds something else, and is of another kind than it was. */
+    /** A Redis script that overwrites all our keys with a value of the wrong type. */
     private static final String SPOIL =
             "for _, k in ipairs(redis.call('keys', 'dlsms:*')) do redis.call('set', k, 'spoilt') end";
 
@@ -35,7 +35,7 @@ class ProjectionFaultsIT {
     private final Random random = new Random(seed);
 
     @Test
-    void reservationsGoOnAndPostgresCatchesUp() {
+    void reservationsContinueDuringFaultsAndPostgresCatchesUp() {
         System.out.println("-Ddlsms.seed=" + seed);
         var stack = extension.stack();
         try (var load = ReservationLoad.start(stack.cluster(), 6);
@@ -56,7 +56,7 @@ class ProjectionFaultsIT {
     private static void stopPostgres(Stack stack, ReservationLoad load) {
         stack.awaitProgress();
         stack.postgres().stop();
-        goOnFor(OUTAGE, load);
+        runLoadFor(OUTAGE, load);
         long missed = stack.applied();
         stack.postgres().launch();
         long behind = missed - stack.position();
@@ -71,14 +71,14 @@ class ProjectionFaultsIT {
     private static void killPostgres(Stack stack, ReservationLoad load) {
         stack.awaitProgress();
         stack.postgres().kill();
-        goOnFor(AWAY, load);
+        runLoadFor(AWAY, load);
         stack.postgres().launch();
         stack.awaitProjected();
         stack.verifyAtLeader();
     }
 
-    /** Writes are acknowledged all the time. */
-    private static void goOnFor(Duration duration, ReservationLoad load) {
+    /** Runs the load for the given time and checks that writes keep being acknowledged. */
+    private static void runLoadFor(Duration duration, ReservationLoad load) {
         long until = System.nanoTime() + duration.toNanos();
         while (System.nanoTime() - until < 0) {
             load.awaitAcknowledged(load.acknowledged() + 5);
@@ -97,7 +97,7 @@ class ProjectionFaultsIT {
         }
     }
 
-    /** It wakes as a leader that is none any more, and goes on where it was, with half a transaction open. */
+    /** Pauses the leader in the middle of a transaction. It resumes that transaction after losing its leadership. */
     private void pauseTheLeaderInMidTransaction(Stack stack, ReservationLoad load) {
         stack.awaitProgress();
         assertThat(stack.toPostgres().holdAfter(Way.TO_SERVER, random.nextInt(TRANSACTION_BYTES)))
@@ -119,31 +119,31 @@ class ProjectionFaultsIT {
         var redis = stack.redis();
         await("Redis holds something").atMost(SOON).until(() -> redis.keys() > 0);
         redis.flush();
-        goOn(stack, load, watcher);
+        assertProgress(stack, load, watcher);
         redis.command("EVAL", SPOIL, "0");
-        goOn(stack, load, watcher);
+        assertProgress(stack, load, watcher);
         redis.pause();
-        goOn(stack, load, watcher);
+        assertProgress(stack, load, watcher);
         redis.resume();
         stack.toRedis().delay(Duration.ofMillis(100));
-        goOn(stack, load, watcher);
+        assertProgress(stack, load, watcher);
         stack.toRedis().delay(Duration.ZERO);
         redis.limit(1);
-        goOn(stack, load, watcher);
+        assertProgress(stack, load, watcher);
         redis.limit(0);
         redis.stop();
-        goOn(stack, load, watcher);
+        assertProgress(stack, load, watcher);
         redis.launch();
         stack.toRedis().cut();
-        goOn(stack, load, watcher);
+        assertProgress(stack, load, watcher);
         stack.toRedis().heal();
         await("Redis holds something again").atMost(SOON).until(() -> redis.keys() > 0);
     }
 
-    /** Reads and writes both, and what was written comes to PostgreSQL. */
-    private static void goOn(Stack stack, ReservationLoad load, SeatWatcher watcher) {
+    /** Checks that reads and writes continue, and that the writes reach PostgreSQL. */
+    private static void assertProgress(Stack stack, ReservationLoad load, SeatWatcher watcher) {
         long before = watcher.reads();
-        goOnFor(Duration.ofMillis(500), load);
+        runLoadFor(Duration.ofMillis(500), load);
         await("lists of seats are read").atMost(SOON).until(() -> watcher.reads() > before + READS);
         stack.verifyAtLeader();
     }

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Kill -9 of the leader at moments between two bytes of what it says to PostgreSQL and Redis: each event comes to
- * PostgreSQL once, and nobody reads an old list of seats. Points: {@code -Ddlsms.seed}; how many: {@code
- * -Ddlsms.projection.kills}.
+ * Kills the leader at random byte offsets of its traffic with PostgreSQL and Redis. Each event must reach PostgreSQL
+ * exactly once, and no client may read a stale seat list. {@code -Ddlsms.seed} selects the offsets and {@code
+ * -Ddlsms.projection.kills} their number.
  */
 @Tier.All
 class ProjectionKillsIT {
@@ -25,7 +25,7 @@ class ProjectionKillsIT {
     private static final Duration REACHED_WITHIN = Duration.ofSeconds(2);
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** A projector's transaction waits in its commit for as long as another session holds the lock. */
+    /** SQL that blocks the projector's commit while another session holds a lock. */
     private static final String[] HELD_COMMITS = {
         "CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = '60s'"
                 + " AS 'BEGIN PERFORM pg_advisory_xact_lock_shared(1); RETURN NULL; END'",
@@ -42,12 +42,16 @@ class ProjectionKillsIT {
     private final long seed = Long.getLong("dlsms.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
-    /** A moment on the way between the leader and a server. @param bytes that still pass before it */
+    /**
+     * A point in the traffic between the leader and a server.
+     *
+     * @param bytes the number of bytes that pass before the kill
+     */
     private record Point(String server, Way way, long bytes) {
         private static final int REQUEST_BITS = 15;
         private static final int ANSWER_BITS = 11;
 
-        // Each size class is as likely as the next: the first bytes of a batch matter as much as its many rows.
+        // Picks a point with a log-uniform offset, so the first bytes of a batch are hit as often as its many rows.
         static Point draw(Random random) {
             var way = random.nextInt(3) == 0 ? Way.TO_CLIENT : Way.TO_SERVER;
             int bits = 1 + random.nextInt(way == Way.TO_SERVER ? REQUEST_BITS : ANSWER_BITS);
@@ -60,7 +64,7 @@ class ProjectionKillsIT {
     }
 
     @Test
-    void whereverTheLeaderDiesEachEventReachesPostgresOnce() throws SQLException {
+    void eachEventReachesPostgresOnceWheneverTheLeaderIsKilled() throws SQLException {
         System.out.println("points of -Ddlsms.seed=" + seed);
         var stack = extension.stack();
         try (var load = ReservationLoad.start(stack.cluster(), 6);
@@ -86,7 +90,7 @@ class ProjectionKillsIT {
         }
     }
 
-    /** What PostgreSQL has committed is never said to Redis by the leader that committed it. */
+    /** Kills the leader after it has committed to PostgreSQL but before it invalidates Redis. */
     private static void killBetweenCommitAndInvalidation(Stack stack, ReservationLoad load) {
         stack.awaitProgress();
         load.hurry();
@@ -95,7 +99,7 @@ class ProjectionKillsIT {
         killLeader(stack, load);
     }
 
-    /** PostgreSQL has committed, but the leader has not heard so. */
+    /** Kills the leader after PostgreSQL has committed but before the confirmation arrives. */
     private static void killBetweenCommitAndItsAnswer(Stack stack, ReservationLoad load) throws SQLException {
         var postgres = stack.postgres();
         try (var lock = postgres.connect();

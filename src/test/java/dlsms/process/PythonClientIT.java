@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The original's client, in its own language, with stubs made from proto/, against five nodes. */
+/** Runs the original system's Python client, with stubs generated from proto/, against five nodes. */
 @Tier.All
 class PythonClientIT {
     @TempDir
@@ -32,7 +32,7 @@ class PythonClientIT {
     }
 
     @Test
-    void theOriginalsClientIsServedWithoutAToken() {
+    void originalPythonClientWorksWithoutAToken() {
         walk(Map.of(NodeOption.ALLOW_UNAUTHENTICATED, "true"), false);
     }
 

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A program in Python can speak with the original system's methods and with v1. */
+/** Checks that one Python program can use both the original system's API and the v1 API. */
 @Tier.All
 class PythonStubsTest {
 
     private static final Path PROTO = Path.of("proto");
 
     @Test
-    void bothAreLoadedInOneProcess(@TempDir Path folder) throws IOException {
+    void originalAndV1StubsLoadInOnePythonProcess(@TempDir Path folder) throws IOException {
         Path original = Files.createDirectory(folder.resolve("original"));
         Path v1 = Files.createDirectory(folder.resolve("v1"));
         List<String> files = new ArrayList<>(files("dlsms/v1"));

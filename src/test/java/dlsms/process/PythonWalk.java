@@ -9,18 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The original's client, in its own language: goes through all that it can do. @param stubs made from proto/ */
+/**
+ * Runs every function of the original system's Python client.
+ *
+ * @param stubs the folder of the stubs generated from proto/
+ */
 public record PythonWalk(Path stubs) {
     static final String PYTHON = "/usr/bin/python3";
 
-    /** Makes the stubs; empty where grpc for Python is missing, which it must not be on CI. */
+    /** Generates the stubs. Returns empty if gRPC for Python is not installed, which is an error on CI. */
     public static Optional<PythonWalk> prepare(Path stubs) {
         return makeStubs(stubs, List.of("library.proto", "raft.proto"))
                 ? Optional.of(new PythonWalk(stubs))
                 : Optional.empty();
     }
 
-    /** Whether there are stubs of these files of proto/ now, made as its users make them. */
+    /** Generates Python stubs for the given files of proto/, as a user would. Returns whether it could. */
     static boolean makeStubs(Path folder, List<String> files) {
         var plugin = onPath("grpc_python_plugin");
         var protoc = onPath("protoc");
@@ -50,7 +54,10 @@ public record PythonWalk(Path stubs) {
         return true;
     }
 
-    /** @param addresses HOST:PORT,HOST:PORT,... each of which gets its turn @return what it printed */
+    /**
+     * @param addresses comma-separated HOST:PORT pairs, which are used in turn
+     * @return the client's output and exit code
+     */
     public Tool.Result walk(String addresses, String operatorToken, boolean sendsToken) {
         var all = new ArrayList<>(List.of(
                 Path.of("src/test/python/original_client.py").toAbsolutePath().toString(),

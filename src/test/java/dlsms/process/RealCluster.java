@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Nodes as real processes on loopback, with their data in a folder of target/. Ends every process that it started,
- * also when this JVM is told to stop. For one thread, but for the clients that it hands out.
+ * A cluster of real node processes on loopback, with data under target/. Kills its processes on close and on JVM
+ * shutdown. Not thread-safe, but the clients that it returns are.
  */
 public final class RealCluster implements AutoCloseable {
     private static final Duration AGREES_WITHIN = Duration.ofSeconds(60);
@@ -50,7 +50,7 @@ public final class RealCluster implements AutoCloseable {
         return prepare(name, size, options).started();
     }
 
-    /** Starts all and waits until they serve; closes itself where that fails. */
+    /** Starts all nodes and waits until they serve. Closes the cluster on failure. */
     public RealCluster started() {
         try {
             nodes.forEach(RealNode::launch);
@@ -67,7 +67,7 @@ public final class RealCluster implements AutoCloseable {
         }
     }
 
-    /** Starts those that don't run, and waits until they serve. */
+    /** Starts the stopped nodes and waits until they serve. */
     void launchMissing() {
         if (isShuttingDown) {
             throw new IllegalStateException("the JVM is shutting down, and nothing would stop new nodes");
@@ -77,13 +77,17 @@ public final class RealCluster implements AutoCloseable {
         missing.forEach(RealNode::awaitReady);
     }
 
-    /** As {@link #start}, but starts none. */
+    /** Creates a cluster like {@link #start}, without starting its nodes. */
     public static RealCluster prepare(String name, int size, List<String> options) {
         var folder = newFolder(name);
         return prepare(folder, Collections.nCopies(size, NodePlace.onLoopback(folder)), options);
     }
 
-    /** One node for each place; starts none. @param folder named where a test fails */
+    /**
+     * Creates a cluster with one node for each place, without starting the nodes.
+     *
+     * @param folder the folder that is reported if a test fails
+     */
     public static RealCluster prepare(Path folder, List<NodePlace> places, List<String> options) {
         var plans = IntStream.range(0, places.size())
                 .mapToObj(i -> plan("n" + (i + 1), places.get(i)))
@@ -95,7 +99,11 @@ public final class RealCluster implements AutoCloseable {
         return new RealCluster(folder, options, nodes);
     }
 
-    /** Those nodes, however they are started; starts none. @param sampleData whether they make it */
+    /**
+     * Creates a cluster of the given nodes, without starting them.
+     *
+     * @param sampleData whether the nodes create sample data
+     */
     public static RealCluster of(Path folder, List<RealNode> nodes, boolean sampleData) {
         return new RealCluster(folder, sampleData ? List.of("--sample-data") : List.of(), nodes);
     }
@@ -105,14 +113,14 @@ public final class RealCluster implements AutoCloseable {
         return new RealNode.NodePlan(id, place, new RealNode.Ports(ports.get(0), ports.get(1), 0), List.of());
     }
 
-    /** Ends that node for good, and has a new one with a new name in its place; the new one does not run yet. */
+    /** Stops a node permanently and replaces it with a node with a new id, which is not started yet. */
     public synchronized RealNode replace(RealNode old, String id) {
         return replace(old, plan(id, old.plan().place()));
     }
 
     /**
-     * Ends that node, takes its data away, and has it start anew with the peers of today: of those that it was first
-     * told all may have been replaced. It does not run yet.
+     * Stops a node and deletes its data. Returns it unstarted and configured with the current peers, because all its
+     * original peers may have been replaced.
      */
     public synchronized RealNode empty(RealNode old) {
         var emptied = replace(old, old.plan());
@@ -120,7 +128,7 @@ public final class RealCluster implements AutoCloseable {
         return emptied;
     }
 
-    /** Has another checkout run that node, which has ended or was never started, on its data. It does not run yet. */
+    /** Switches a stopped node to the version in another checkout, keeping its data. Does not start the node. */
     public synchronized RealNode exchange(RealNode old, Path home) {
         var other = new RealNode(old.plan().from(home));
         nodes.set(nodes.indexOf(old), other);
@@ -138,7 +146,7 @@ public final class RealCluster implements AutoCloseable {
         return replacement;
     }
 
-    /** Below target/process. */
+    /** Creates a folder under target/process. */
     public static Path newFolder(String name) {
         try {
             var parent = Files.createDirectories(Path.of("target", "process").toAbsolutePath());
@@ -152,23 +160,23 @@ public final class RealCluster implements AutoCloseable {
         return nodes;
     }
 
-    /** Counted from 0. */
+    /** Returns the node with the given zero-based index. */
     public RealNode node(int number) {
         return nodes.get(number);
     }
 
-    /** An operator's client of that node, the same at each call; closed along with the cluster. */
+    /** Returns a cached operator client for the node. The cluster closes the client. */
     public synchronized NodeClient operator(RealNode node) {
         return operators.computeIfAbsent(
                 node.id(), id -> keep(NodeClient.of(node.host(), node.grpcPort(), Optional.of(operatorToken()))));
     }
 
-    /** An operator's client of each node. */
+    /** Returns an operator client for each node. */
     public List<NodeClient> operators() {
         return nodes.stream().map(this::operator).toList();
     }
 
-    /** A client with that token, or with none; closed along with the cluster. */
+    /** Returns a client that sends the given token, if any. The cluster closes the client. */
     public synchronized NodeClient client(RealNode node, Optional<String> token) {
         return keep(NodeClient.of(node.host(), node.grpcPort(), token));
     }
@@ -178,7 +186,7 @@ public final class RealCluster implements AutoCloseable {
         return client;
     }
 
-    /** Written by the nodes; good on all of them. */
+    /** Returns an operator token that a node has written. It is valid on all nodes. */
     public String operatorToken() {
         return await("an operator's token")
                 .atMost(AGREES_WITHIN)
@@ -217,7 +225,7 @@ public final class RealCluster implements AutoCloseable {
         return nodes.stream().filter(RealNode::isRunning).toList();
     }
 
-    // A leader that has died is still the others' leader for a moment, so it must be among those who run.
+    // Returns the leader that all running nodes name. It must be running, as followers briefly name a dead leader.
     private Optional<RealNode> agreedLeader(List<RealNode> running) {
         var leaders = views(running).stream()
                 .map(view -> view.map(GetStatusResponse::getLeaderId).orElse(""))
@@ -244,8 +252,8 @@ public final class RealCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until one leads and all running nodes have applied the same whole log. Returns each one's view with its
-     * state hash, all of one applied index; later a node may have more.
+     * Waits until there is a leader and all running nodes have applied the same complete log. Returns each node's
+     * status and state hash at the same applied index.
      */
     public List<GetStatusResponse> awaitSameState() {
         var running = running();
@@ -257,8 +265,8 @@ public final class RealCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    // Hashing a large state takes a while, so it is asked for only when the rest looks well; an entry may come
-    // between.
+    // Compares the state hashes only once the applied indexes match, because hashing a large state is slow. A new entry
+    // may arrive between the two steps.
     private Optional<List<GetStatusResponse>> sameState(List<RealNode> running) {
         if (!haveAppliedTheSame(views(running))) {
             return Optional.empty();
@@ -283,7 +291,7 @@ public final class RealCluster implements AutoCloseable {
                         == 1;
     }
 
-    /** What each node last wrote to stderr: printed where a test fails. */
+    /** Returns the end of each node's stderr, for printing when a test fails. */
     public String tailOfLogs() {
         return nodes.stream()
                 .map(node -> "---- " + node.id() + " (stderr, last lines; all of it in " + folder + ")\n"
@@ -300,7 +308,7 @@ public final class RealCluster implements AutoCloseable {
         nodes.forEach(RealNode::kill);
     }
 
-    /** Ends all nodes and removes their data; their output stays. */
+    /** Kills all nodes and deletes their data, but keeps their output. */
     @Override
     public synchronized void close() {
         clients.forEach(NodeClient::close);
@@ -310,11 +318,11 @@ public final class RealCluster implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The JVM is ending already, and the hook has run or is running.
+            // The JVM is already shutting down, so the hook has run or is running.
         }
     }
 
-    /** All that lies in a folder, but not the folder: something may be mounted there. */
+    /** Deletes the contents of a folder. The folder itself stays, because it may be a mount point. */
     public static void removeBelow(Path folder) {
         if (!Files.exists(folder)) {
             return;

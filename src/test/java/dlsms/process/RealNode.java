@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One node as a process of its own, started by {@code bin/dlsms-node}. Not thread-safe, but for the accessors. */
+/** A node process started by {@code bin/dlsms-node}. Only the accessors are thread-safe. */
 public final class RealNode {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(180);
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(30);
@@ -28,13 +28,17 @@ public final class RealNode {
     private final NodePlan plan;
     private volatile Optional<Process> process = Optional.empty();
 
-    /** What does not change from one start to the next. @param command all of its words, behind those of the place */
+    /**
+     * The settings of a node that stay the same across restarts.
+     *
+     * @param command the command line, without the prefix of the place
+     */
     public record NodePlan(String id, NodePlace place, Ports ports, List<String> command) {
         Path folder() {
             return place.folder().resolve(id);
         }
 
-        /** As the other nodes find it. */
+        /** Returns the node's entry in the list of peers. */
         String peer() {
             return id + "@" + peerAddress();
         }
@@ -47,14 +51,18 @@ public final class RealNode {
             return folder().resolve("data");
         }
 
-        /** The same, started by the scripts of another checkout. */
+        /** Returns a copy of this plan that uses the scripts of another checkout. */
         NodePlan from(Path home) {
             var words = new ArrayList<>(command);
             words.set(0, home.resolve("bin/dlsms-node").toString());
             return new NodePlan(id, place, ports, List.copyOf(words));
         }
 
-        /** Started by the script that everybody uses. @param peers as in the option */
+        /**
+         * Returns a copy of this plan that starts the node with the standard script.
+         *
+         * @param peers the value of {@code --peers}
+         */
         NodePlan withScript(String peers, List<String> options) {
             var words = new ArrayList<String>();
             words.add(Path.of("bin/dlsms-node").toAbsolutePath().toString());
@@ -67,7 +75,7 @@ public final class RealNode {
         }
     }
 
-    /** Of the clients, the other nodes, and HTTP; 0: a free one. */
+    /** A node's ports for clients, peers and HTTP. 0 selects a free port. */
     public record Ports(int grpc, int peer, int http) {}
 
     public RealNode(NodePlan plan) {
@@ -82,7 +90,7 @@ public final class RealNode {
         return plan.ports().grpc();
     }
 
-    /** As it says itself, once it is ready. */
+    /** Returns the HTTP port that the node printed when it became ready. */
     public int httpPort() {
         return outLines().stream()
                 .map(HTTP_PORT::matcher)
@@ -92,12 +100,12 @@ public final class RealNode {
                 .orElseThrow(() -> new IllegalStateException(id() + " is not ready"));
     }
 
-    /** Where its ports listen. */
+    /** Returns the address that the node listens on. */
     public String host() {
         return plan.place().host();
     }
 
-    /** HOST:PORT for the other nodes. */
+    /** Returns the HOST:PORT that other nodes connect to. */
     public String peerAddress() {
         return plan.peerAddress();
     }
@@ -110,14 +118,14 @@ public final class RealNode {
         return plan.data();
     }
 
-    /** Of the process that runs. */
+    /** Returns the id of the running process. */
     public long pid() {
         return process.filter(Process::isAlive)
                 .orElseThrow(() -> new IllegalStateException(id() + " doesn't run"))
                 .pid();
     }
 
-    /** Written by the node itself; whoever can read the file is an operator. */
+    /** Returns the token file that the node writes. Anyone who can read it has operator rights. */
     public Path operatorTokenFile() {
         return data().resolve("operator-token");
     }
@@ -126,7 +134,7 @@ public final class RealNode {
         return process.map(Process::isAlive).orElse(false);
     }
 
-    /** Returns at once; {@link #awaitReady} waits. */
+    /** Starts the process without waiting; see {@link #awaitReady}. */
     public void launch() {
         if (isRunning()) {
             throw new IllegalStateException(id() + " runs already");
@@ -139,7 +147,7 @@ public final class RealNode {
             var builder = new ProcessBuilder(command)
                     .redirectOutput(out().toFile())
                     .redirectError(ProcessBuilder.Redirect.appendTo(err().toFile()));
-            // What the caller has set for a node of their own must not reach this one.
+            // Don't inherit node options from the developer's environment.
             builder.environment().keySet().removeIf(RealNode::setsAnOption);
             builder.environment().putAll(plan.place().environment());
             process = Optional.of(builder.start());
@@ -152,7 +160,7 @@ public final class RealNode {
         return variable.startsWith("DLSMS_") && !ABOUT_THE_JVM.contains(variable);
     }
 
-    /** Until the node has said READY; fails as soon as the process ends. */
+    /** Waits until the node prints READY. Fails immediately if the process exits. */
     public void awaitReady() {
         await(id() + " says READY")
                 .atMost(STARTS_WITHIN)
@@ -169,12 +177,12 @@ public final class RealNode {
         return outLines().stream().anyMatch(line -> line.startsWith("READY"));
     }
 
-    /** Since its start, as the operating system counts it. */
+    /** Returns the CPU time that the process has used since it started. */
     Duration cpuTime() {
         return process.flatMap(running -> running.info().totalCpuDuration()).orElse(Duration.ZERO);
     }
 
-    /** As a power cut would: nothing is flushed, nobody is told. */
+    /** Kills the process with SIGKILL, so that it cannot flush data or notify its peers. */
     public void kill() {
         process.ifPresent(running -> {
             running.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -190,12 +198,12 @@ public final class RealNode {
         return awaitEnd(running);
     }
 
-    /** The exit code of a node that ends by itself. */
+    /** Waits for the node to exit by itself and returns its exit code. */
     public int awaitExit() {
         return awaitEnd(process.orElseThrow(() -> new IllegalStateException(id() + " was never started")));
     }
 
-    /** @param name as kill(1) has it, without a dash */
+    /** @param name the signal name as in kill(1), without a dash */
     public void signal(String name) {
         var result = Tool.run("/bin/kill", List.of("-s", name, Long.toString(pid())));
         if (result.exitCode() != 0) {
@@ -215,7 +223,7 @@ public final class RealNode {
         return running.exitValue();
     }
 
-    /** The last lines that the node wrote to stderr, over all its starts. */
+    /** Returns the last lines of the node's stderr, including earlier runs. */
     public String tailOfLog(int lines) {
         var all = lines(err());
         return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));

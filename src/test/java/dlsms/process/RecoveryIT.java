@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** An administrator's bad nights, with the commands of docs/runbook.md, word for word. */
+/** Tests disaster recovery with the exact commands of docs/runbook.md. */
 @Tier.All
 class RecoveryIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -23,13 +23,13 @@ class RecoveryIT {
 
     private final Path folder = RealCluster.newFolder("Recovery");
 
-    /** Nodes that find their data where those before them left it, on ports of their own. */
+    /** Creates nodes that use the data folders of the previous nodes but new ports. */
     private RealCluster cluster(int size) {
         return RealCluster.prepare(folder, Collections.nCopies(size, NodePlace.onLoopback(folder)), OPTIONS);
     }
 
     @Test
-    void allNodesGetNewAddressesAndAreStartedWithTheNewPeers() {
+    void clusterRestartsAfterAllNodesChangeAddress() {
         try (var before = cluster(3).started()) {
             String answer =
                     before.operator(before.node(0)).submit("before the move").getResult();
@@ -46,7 +46,7 @@ class RecoveryIT {
     }
 
     @Test
-    void oneNodeMovesWhileTheOthersRunAsTheyDid() {
+    void oneNodeChangesAddressWhileTheOthersKeepRunning() {
         try (var cluster = cluster(3).started();
                 var elsewhere = cluster(3)) {
             var follower = cluster.nodes().stream()
@@ -91,7 +91,7 @@ class RecoveryIT {
     }
 
     @Test
-    void twoOfFiveGoOnAndTheOthersDisturbNobodyWhenTheyWakeUp() throws IOException {
+    void twoOfFiveNodesRecoverAndReturningOldNodesDoNotDisruptThem() throws IOException {
         try (var cluster = cluster(5).started()) {
             var leader = cluster.awaitLeader();
             var dead = cluster.nodes().stream()
@@ -157,7 +157,7 @@ class RecoveryIT {
                         .equals(voters.stream().map(RealNode::id).toList()));
     }
 
-    /** As the runbook has it: ask each, then tell each. */
+    /** Follows the runbook: queries each surviving node, then runs the recovery on each. */
     private static void recover(List<RealNode> left) throws IOException {
         List<String> commands = runbook();
         assertThat(commands).hasSize(2);

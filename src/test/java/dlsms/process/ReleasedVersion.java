@@ -12,10 +12,10 @@ public enum ReleasedVersion {
 
     private final String commit;
 
-    /** The highest level that it knows. */
+    /** The highest level that this version supports. */
     public final int level;
 
-    /** How its nodes end when they find data of a later level. */
+    /** The exit code of this version's nodes when they find data of a higher level. */
     final ExitCode tooOld;
 
     ReleasedVersion(String commit, int level, ExitCode tooOld) {
@@ -24,7 +24,7 @@ public enum ReleasedVersion {
         this.tooOld = tooOld;
     }
 
-    /** Its checkout, whose scripts run it; empty where this clone doesn't have that commit. */
+    /** Returns the checkout of this version, or empty if this clone lacks the commit. */
     public Optional<Path> home() {
         return PastVersion.find(commit).map(PastVersion::home);
     }

@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Clients that reserve, cancel, wait and read at the same time, each on its own thread. A cluster has one load. It is
- * fast while a test waits for its writes and shortly after, so that the next fault hits calls on their way. Otherwise
- * it is slow, because it would take the processors from the nodes that the test waits for.
+ * Concurrent clients that reserve, cancel, join waitlists and read, each on its own thread. Use one load per cluster.
+ * The load is fast while a test waits for its writes and shortly afterwards, so that the next fault hits calls in
+ * flight. Otherwise it is slow, to leave the CPU to the nodes.
  */
 public final class ReservationLoad implements AutoCloseable {
     private static final int SEATS = 50;
@@ -37,7 +37,7 @@ public final class ReservationLoad implements AutoCloseable {
     private volatile long givesUpAt = Long.MAX_VALUE;
     private volatile long fastUntil = System.nanoTime();
 
-    /** Completed by the first write that is sent after {@code since} and acknowledged, with the nanoseconds it took. */
+    /** A future for the nanoseconds until the first write that is sent after {@code since} is acknowledged. */
     private record Mark(long since, CompletableFuture<Long> nanos) {}
 
     private ReservationLoad(List<NodeClient> called, List<NodeClient> nodes) {
@@ -45,12 +45,15 @@ public final class ReservationLoad implements AutoCloseable {
         this.nodes = nodes;
     }
 
-    /** The seed is that of the system property {@code dlsms.seed}, else a new one; it is printed. */
+    /** Starts the load and prints its seed, which is random unless the system property {@code dlsms.seed} is set. */
     static ReservationLoad start(RealCluster cluster, int clients) {
         return start(cluster.operators(), cluster.operators(), clients);
     }
 
-    /** @param called whom the clients call, one or more @param nodes that must hold what was acknowledged */
+    /**
+     * @param called the endpoints that the clients call; at least one
+     * @param nodes the nodes that must hold all acknowledged writes
+     */
     public static ReservationLoad start(List<NodeClient> called, List<NodeClient> nodes, int clients) {
         long seed = Long.getLong("dlsms.seed", System.nanoTime());
         System.out.println("load of " + clients + " clients, -Ddlsms.seed=" + seed);
@@ -71,7 +74,7 @@ public final class ReservationLoad implements AutoCloseable {
         return ledger;
     }
 
-    /** Makes the load fast for the next moments. */
+    /** Speeds up the load for a short time. */
     void hurry() {
         fastUntil = System.nanoTime() + STAYS_FAST.toNanos();
     }
@@ -86,7 +89,7 @@ public final class ReservationLoad implements AutoCloseable {
         return stopping;
     }
 
-    /** A write whose last call began at {@code begun} was acknowledged just now. */
+    /** Records the acknowledgement of a write whose last attempt started at {@code begun}. */
     void acknowledge(long begun) {
         acknowledged.incrementAndGet();
         var current = mark.get();
@@ -95,12 +98,12 @@ public final class ReservationLoad implements AutoCloseable {
         }
     }
 
-    /** Writes that were acknowledged so far. */
+    /** Returns the number of writes acknowledged so far. */
     public long acknowledged() {
         return acknowledged.get();
     }
 
-    /** Until there are so many. */
+    /** Waits until {@code count} writes have been acknowledged in total. */
     public void awaitAcknowledged(long count) {
         awaitInHurry(count + " acknowledged writes", () -> acknowledged() >= count);
     }
@@ -125,7 +128,7 @@ public final class ReservationLoad implements AutoCloseable {
         });
     }
 
-    /** Lets each client finish what it has begun. */
+    /** Stops the load after each client has finished its current request. */
     public void stop() {
         givesUpAt = System.nanoTime() + LAST_ANSWERS_WITHIN.toNanos();
         stopping = true;
@@ -139,7 +142,7 @@ public final class ReservationLoad implements AutoCloseable {
         }
     }
 
-    /** Once stopped: whatever was acknowledged is on each node, once, and nothing overlaps. */
+    /** Asserts that each node holds every acknowledged write once and no overlaps. Call it after {@link #stop}. */
     public void assertEachIsThereOnce() {
         System.out.println("acknowledged: " + acknowledged() + " writes, " + ledger.size() + " reservations");
         nodes.forEach(node -> {

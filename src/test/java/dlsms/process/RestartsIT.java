@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What READY promises to whoever restarts nodes by it, and that it never waits for a node that waits for it. Whether
- * the leader stays meanwhile depends on the machine's load, so {@code ReturningNodeTest} checks that in simulated time.
+ * Checks that READY is a safe signal for rolling restarts, and that starting nodes never wait for each other forever.
+ * Whether the leader changes depends on the machine's load, so {@code ReturningNodeTest} checks that in simulated time.
  */
 @Tier.All
 class RestartsIT {
@@ -25,7 +25,7 @@ class RestartsIT {
     }
 
     @Test
-    void nodesThatRestartInTurnHearALeaderAtReadyAndLoseNoWrite() {
+    void rollingRestartLosesNoWriteAndEachNodeKnowsALeaderAtReady() {
         var cluster = extension.cluster();
         try (var load = ReservationLoad.start(cluster, 4)) {
             for (RealNode node : cluster.nodes()) {
@@ -44,7 +44,7 @@ class RestartsIT {
     }
 
     @Test
-    void aWholeClusterStartsOneAfterAnotherByReady() {
+    void clusterStartsIfEachNodeIsLaunchedAfterThePreviousIsReady() {
         var cluster = extension.cluster();
         cluster.nodes().forEach(RealNode::terminate);
 

@@ -12,13 +12,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** Calls any node and, while it gets no answer, another one with the same request: a careful client. One thread. */
+/** Sends a request to any node and retries it on other nodes until it gets an answer. Not thread-safe. */
 final class RetryingCaller {
     private static final Duration EACH_CALL = Duration.ofSeconds(3);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
-    // Without this back-off, clients of a cluster that is down would take the processors from the nodes that start.
+    // The maximum backoff. Without a backoff, retrying clients would take the CPU from starting nodes.
     private static final Duration PAUSE_MAX = Duration.ofMillis(100);
-    // UNKNOWN is what a connection says that was cut in the middle of a call.
+    // The statuses that cause a retry. gRPC reports UNKNOWN if a connection breaks during a call.
     private static final Set<Status.Code> NO_ANSWER = EnumSet.of(
             Status.Code.UNAVAILABLE,
             Status.Code.DEADLINE_EXCEEDED,
@@ -38,7 +38,7 @@ final class RetryingCaller {
         this.givesUp = givesUp;
     }
 
-    /** The answer, or empty where the caller gave up waiting for one. An answer that is an error is thrown. */
+    /** Returns the answer, or empty if the caller gave up. Throws if the answer is an error. */
     <T> Optional<T> call(Function<NodeClient, T> request) {
         long pauseNanos = FIRST_PAUSE.toNanos();
         while (!givesUp.getAsBoolean()) {
@@ -59,7 +59,7 @@ final class RetryingCaller {
         return Optional.empty();
     }
 
-    /** When the last call of a node began, as {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} at which the last attempt started. */
     long begun() {
         return begun;
     }

@@ -23,11 +23,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Reserves a seat for which nobody else asks and cancels it again, and asks any node for the seats of its branch after
- * each answer: who remembers an older list is found out. The same few questions are asked again and again, so what a
- * node or Redis remembers is always there to be wrong. Every other seat is one of a branch where nobody else comes:
- * Redis is left out for branches that change all the time, so there it rests between two changes. Runs on a thread of
- * its own.
+ * Detects stale seat lists. It reserves and cancels an uncontended seat, and after each answer asks any node for the
+ * seats of the branch. It repeats the same few queries, so that the nodes and Redis always have them cached. Every
+ * second seat is in an otherwise idle branch, where the watcher sleeps between changes, because frequently changing
+ * branches bypass Redis. Runs on its own thread.
  */
 final class SeatWatcher implements AutoCloseable {
     private static final int FIRST_SEAT = 8;
@@ -38,7 +37,7 @@ final class SeatWatcher implements AutoCloseable {
     private static final int USER = 10;
     private static final int OWN_SEATS = 5;
 
-    /** Long enough for Redis to be asked about a branch that has changed before. */
+    /** How long to sleep after a change so that the branch is looked up in Redis again. */
     private static final Duration REST = Duration.ofMillis(70);
 
     private final ReservationLoad load;
@@ -52,17 +51,22 @@ final class SeatWatcher implements AutoCloseable {
     private volatile long reads;
     private int requests;
 
-    /** In the texts of the public interface; both empty: now. */
+    /** A time range in the format of the public API. Two empty strings mean now. */
     private record Window(String start, String end) {}
 
-    /** What nobody else asks for. @param asked in the question; @param taken by the reservation */
+    /**
+     * A seat that no other client requests.
+     *
+     * @param asked the time range of the query
+     * @param taken the time range of the reservation
+     */
     private record WatchedSeat(int seat, Window asked, Window taken) {}
 
     private SeatWatcher(ReservationLoad load, Random random) {
         this.load = load;
         this.caller = load.caller(random);
         this.random = random;
-        // Tomorrow's last hours: those of now are never near, and the load's own ones begin after them.
+        // Use the last hours of tomorrow: they are far from the current time and before the load's slots.
         var first = LocalDate.now(ZoneOffset.UTC).plusDays(1).atTime(FIRST_HOUR, 0);
         this.windows = IntStream.range(0, WINDOWS)
                 .mapToObj(i -> first.plusMinutes((long) i * WINDOW_MINUTES))
@@ -70,7 +74,7 @@ final class SeatWatcher implements AutoCloseable {
                 .toList();
     }
 
-    /** It begins at once, and tells the load's ledger what is wrong. */
+    /** Starts a watcher that reports violations to the load's ledger. */
     static SeatWatcher start(ReservationLoad load, long seed) {
         var watcher = new SeatWatcher(load, new Random(seed));
         watcher.thread.start();
@@ -87,7 +91,7 @@ final class SeatWatcher implements AutoCloseable {
         }
         while (!over && !ownSeats.isEmpty()) {
             try {
-                comeAndGo(place());
+                reserveAndCancel(place());
             } catch (StatusRuntimeException e) {
                 load.ledger().violation("the watcher's request " + requests + ": " + e.getMessage());
             }
@@ -116,7 +120,7 @@ final class SeatWatcher implements AutoCloseable {
         return new WatchedSeat(seat, window, window);
     }
 
-    private void comeAndGo(WatchedSeat place) {
+    private void reserveAndCancel(WatchedSeat place) {
         expect(place, true);
         var reserved = reserve(place);
         if (reserved.isEmpty()) {
@@ -154,7 +158,7 @@ final class SeatWatcher implements AutoCloseable {
         return cancelled;
     }
 
-    /** Whichever node is asked must have what this client was told before. */
+    /** Checks that a random node's seat list reflects this client's acknowledged writes. */
     private void expect(WatchedSeat place, boolean available) {
         var request = GetSeatsRequest.newBuilder()
                 .setBranch(branch(place.seat()))
@@ -195,12 +199,12 @@ final class SeatWatcher implements AutoCloseable {
         return "watcher-" + requests;
     }
 
-    /** How many lists it has looked at. */
+    /** Returns the number of seat lists checked so far. */
     long reads() {
         return reads;
     }
 
-    /** Lets it finish what it has begun. */
+    /** Stops the watcher after its current step. */
     void stop() {
         over = true;
         try {

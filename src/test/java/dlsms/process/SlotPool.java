@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Hands out hours of seats, each once, from the day after tomorrow for most of a year. Any thread. */
+/** Hands out unique one-hour seat slots, from the day after tomorrow for most of a year. Thread-safe. */
 public final class SlotPool {
     private static final DateTimeFormatter TEXT = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
     private static final int DAYS = 360;
@@ -18,11 +18,11 @@ public final class SlotPool {
     private final List<String> hours;
     private final AtomicLong given = new AtomicLong();
 
-    /** An hour of a seat, in the texts of the public interface. */
+    /** A one-hour slot of a seat, with times in the format of the public API. */
     public record Hour(int seatId, String start, String end) {
         private static final int USERS = 10;
 
-        /** To reserve it for one of the sample data's users, always the same one for a seat. */
+        /** Returns a request to reserve this slot. Each seat always gets the same user of the sample data. */
         public CreateReservationRequest.Builder reservation() {
             return CreateReservationRequest.newBuilder()
                     .setUserId(1 + seatId % USERS)
@@ -40,7 +40,7 @@ public final class SlotPool {
                 .toList();
     }
 
-    /** As the public interface writes and reads times, in UTC. */
+    /** Formats a UTC time for the public API. */
     static String text(LocalDateTime time) {
         return TEXT.format(time);
     }
@@ -49,7 +49,7 @@ public final class SlotPool {
         return (long) seats.size() * (hours.size() - 1);
     }
 
-    /** Fails when there are none left. */
+    /** Returns an unused slot, or fails if none is left. */
     public Hour next() {
         long number = given.getAndIncrement();
         if (number >= size()) {

@@ -17,7 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Real nodes with their own PostgreSQL and Redis, each behind a relay. For one thread. */
+/** Real nodes with their own PostgreSQL and Redis servers, each behind a TCP relay. Not thread-safe. */
 public final class Stack implements AutoCloseable {
     private static final Duration PROJECTED_WITHIN = Duration.ofSeconds(120);
     private static final Duration VERIFIES_WITHIN = Duration.ofSeconds(30);
@@ -32,7 +32,7 @@ public final class Stack implements AutoCloseable {
     private final RealCluster cluster;
     private RealPostgres postgres;
 
-    /** @param replication through which it hears of the primary */
+    /** @param replication the relay through which the standby replicates from the primary */
     private record Standby(RealPostgres postgres, TcpRelay replication) {}
 
     private Stack(String name, int size, boolean withStandby) {
@@ -82,7 +82,7 @@ public final class Stack implements AutoCloseable {
         return new Stack(name, size, false);
     }
 
-    /** As {@link #start}, and the nodes know of a standby that follows PostgreSQL. */
+    /** Like {@link #start}, but also starts a PostgreSQL standby and configures the nodes with it. */
     static Stack startWithStandby(String name, int size) {
         return new Stack(name, size, true);
     }
@@ -91,7 +91,7 @@ public final class Stack implements AutoCloseable {
         return cluster;
     }
 
-    /** The one that takes writes. */
+    /** Returns the current PostgreSQL primary. */
     public RealPostgres postgres() {
         return postgres;
     }
@@ -112,14 +112,14 @@ public final class Stack implements AutoCloseable {
         return standby.orElseThrow().replication();
     }
 
-    /** Kill -9 of PostgreSQL; its standby is the primary from now on. */
+    /** Kills PostgreSQL and promotes its standby. */
     void failOver() {
         postgres.kill();
         postgres = standby.orElseThrow().postgres();
         postgres.promote();
     }
 
-    /** The index up to which PostgreSQL has all; 0 where it has nothing yet. */
+    /** Returns the log index up to which PostgreSQL is complete, or 0 if it is empty. */
     public long position() {
         return postgres.value("SELECT to_regclass('public.projection')")
                 .flatMap(there -> postgres.value("SELECT applied_index FROM projection"))
@@ -127,7 +127,7 @@ public final class Stack implements AutoCloseable {
                 .orElse(0L);
     }
 
-    /** Waits until PostgreSQL has what the nodes have now. Returns its index then. */
+    /** Waits until PostgreSQL has caught up with the nodes' current state, and returns the index it has reached. */
     public long awaitProjected() {
         long wanted = applied();
         return await("PostgreSQL has all up to " + wanted)
@@ -136,12 +136,12 @@ public final class Stack implements AutoCloseable {
                 .until(this::position, position -> position >= wanted);
     }
 
-    /** Waits until PostgreSQL has more than it has now. Under load. */
+    /** Waits until the projection advances. Requires a running load. */
     void awaitProgress() {
         awaitProgress(position());
     }
 
-    /** Waits until PostgreSQL has more than that. */
+    /** Waits until the projection is past the index {@code before}. */
     void awaitProgress(long before) {
         await("PostgreSQL gets more than " + before)
                 .atMost(PROJECTED_WITHIN)
@@ -154,7 +154,7 @@ public final class Stack implements AutoCloseable {
         cluster.nodes().stream().filter(RealNode::isRunning).forEach(this::verify);
     }
 
-    /** As {@link #verify}, but only the leader does, which is quick: it has been talking to PostgreSQL. */
+    /** Like {@link #verify}, but only on the leader, which is faster because it is already connected to PostgreSQL. */
     public void verifyAtLeader() {
         verify(cluster.awaitLeader());
     }
@@ -176,7 +176,7 @@ public final class Stack implements AutoCloseable {
         return node.within(VERIFIES_WITHIN).operator().verifyProjection(VerifyProjectionRequest.getDefaultInstance());
     }
 
-    /** The newest index that a running node has applied. */
+    /** Returns the highest index that a running node has applied. */
     public long applied() {
         return cluster.nodes().stream()
                 .filter(RealNode::isRunning)

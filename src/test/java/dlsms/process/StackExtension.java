@@ -5,7 +5,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Gives each test three nodes with PostgreSQL and Redis, and prints what the nodes said where the test fails. */
+/** Gives each test three nodes with PostgreSQL and Redis, and prints the nodes' logs if the test fails. */
 final class StackExtension implements BeforeEachCallback, AfterEachCallback {
     private static final int SIZE = 3;
 

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** How a process of ours gets under way, and what it says. */
+/** Tests how nodes and tools start, and what they print. */
 @Tier.All
 class StartIT {
 
-    /** 127.0.0.1, also inside an IPv6 address. */
+    /** 127.0.0.1 in the kernel's hex notation; also matches inside an IPv6 address. */
     private static final String LOOPBACK = "0100007F";
 
     @BeforeAll
@@ -28,9 +28,9 @@ class StartIT {
     }
 
     @Test
-    void theJvmTakesTheArchiveThatTheBuildHasMade() {
+    void jvmUsesTheAotArchiveFromTheBuild() {
         assertThat(version("-XX:AOTMode=on").output()).startsWith("DL-SMS ");
-        // What was made for other objects it can't take: so it would say so.
+        // Control: with a different object layout, the JVM must refuse the archive.
         assertThat(version("-XX:AOTMode=on -XX:-UseCompactObjectHeaders").exitCode())
                 .isNotZero();
     }
@@ -45,7 +45,7 @@ class StartIT {
                 .allMatch(line -> line.contains("shared objects file"));
     }
 
-    /** Those that the JVM has to find, read, check and link keep everybody waiting who waits for READY. */
+    /** Each class that is missing from the archive must be loaded, verified and linked, which delays READY. */
     @Test
     void theArchiveHasTheClassesThatANodeNeedsToStart() throws IOException {
         Path classes = RealCluster.newFolder("start-classes").resolve("classes");
@@ -55,11 +55,11 @@ class StartIT {
                 node -> assertThat(Files.readAllLines(classes))
                         .anyMatch(line -> line.contains(" dlsms.server.Server source: shared objects file"))
                         .filteredOn(line -> line.contains("source: file:"))
-                        .hasSizeLessThan(10)); // what only a busy machine needs
+                        .hasSizeLessThan(10)); // allows for classes that load only on a busy machine
     }
 
     @Test
-    void aNodeWithTheOtherCollectorTakesTheSameArchive() throws IOException {
+    void bothGarbageCollectorsUseTheSameAotArchive() throws IOException {
         Path log = RealCluster.newFolder("start-collector").resolve("gc");
         String options = "DLSMS_JAVA_OPTS=-XX:AOTMode=on -Xlog:gc:file=" + log;
         startAlone(
@@ -77,12 +77,12 @@ class StartIT {
     }
 
     @Test
-    void theScriptsAreFoundFromWithinTheirFolderToo() {
+    void scriptsWorkWhenRunFromTheirOwnFolder() {
         var inside = Tool.run("/usr/bin/env", List.of("--chdir=bin", "bash", "dlsms", "--version"));
         assertThat(inside.output()).startsWith("DL-SMS ");
     }
 
-    // It builds, where nobody has.
+    // Returns whether the line comes from the start script, which builds the project if necessary.
     private static boolean isOfTheScript(String line) {
         return !line.startsWith("time=");
     }
@@ -91,17 +91,17 @@ class StartIT {
         return Tool.run("bin/dlsms", List.of("--version"), Map.of("DLSMS_JAVA_OPTS", javaOptions));
     }
 
-    /** Others reach it only where somebody has said so. */
+    /** Other machines can reach a node only if it is configured for that. */
     @Test
-    void aNodeWithoutOptionsListensOnThisMachineAlone() throws IOException {
+    void nodeListensOnlyOnLoopbackByDefault() throws IOException {
         startAlone(
                 "start-alone",
                 List.of(),
                 node -> assertThat(listening(node.pid())).hasSize(2).allMatch(address -> address.endsWith(LOOPBACK)));
     }
 
-    /** @param before words of the command */
-    private static void startAlone(String name, List<String> before, Look look) throws IOException {
+    /** @param before the words put before the node's command */
+    private static void startAlone(String name, List<String> before, NodeCheck nodeCheck) throws IOException {
         var place = NodePlace.onLoopback(RealCluster.newFolder(name));
         String data = place.folder().resolve("n1/data").toString();
         var command = new ArrayList<>(before);
@@ -111,18 +111,18 @@ class StartIT {
         try {
             node.launch();
             node.awaitReady();
-            look.at(node);
+            nodeCheck.at(node);
         } finally {
             node.kill();
         }
     }
 
-    /** At a node that is ready. */
-    private interface Look {
+    /** A check that runs against a ready node. */
+    private interface NodeCheck {
         void at(RealNode node) throws IOException;
     }
 
-    /** The addresses of a process's open ports, as the kernel writes them. */
+    /** Returns the addresses that a process listens on, in the kernel's notation. */
     private static List<String> listening(long pid) throws IOException {
         Set<String> own;
         try (var files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
@@ -144,12 +144,12 @@ class StartIT {
         try {
             return Files.readSymbolicLink(link).toString();
         } catch (IOException e) {
-            return ""; // closed meanwhile
+            return ""; // the descriptor was closed in the meantime
         }
     }
 
     @Test
-    void whatANodeSaysIsOneLineAnEvent() {
+    void nodeLogsOneLinePerEvent() {
         try (var cluster = RealCluster.start("start", 1, List.of())) {
             assertThat(cluster.node(0).outLines()).singleElement().asString().startsWith("READY node=n1 ");
             assertThat(cluster.node(0).tailOfLog(100).strip().lines().dropWhile(StartIT::isOfTheScript))

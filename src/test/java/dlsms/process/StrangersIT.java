@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** 20,000 broken calls and 20,000 watches from one address: another one is served all the time, by the same node. */
+/** Checks that a node keeps serving other clients while one address sends 20,000 malformed calls and 20,000 watches. */
 @Tier.All
 class StrangersIT {
 
@@ -56,7 +56,7 @@ class StrangersIT {
     private RealNode node;
     private NodeClient other;
 
-    /** What a phase cost the other caller, and the node. */
+    /** The well-behaved client's latencies and the node's memory use during one phase. */
     private record Phase(String name, List<Long> micros, long residentBytes, double heapBytes) {
 
         long at(double part) {
@@ -83,11 +83,11 @@ class StrangersIT {
     }
 
     @Test
-    void anotherAddressIsServedAsBefore() throws Exception {
+    void floodFromOneAddressDoesNotAffectOtherClients() throws Exception {
         var strangers =
                 IntStream.range(0, CONNECTIONS).mapToObj(i -> stranger()).toList();
         try {
-            strangers.forEach(this::malformed); // they are connected before anything is timed
+            strangers.forEach(this::malformed); // open the connections before measuring
             await().atMost(CONNECTED_WITHIN).until(() -> ended.get() == CONNECTIONS);
             phase("warm-up", () -> ask(3_000));
             var before = phase("before", () -> ask(3_000));
@@ -117,7 +117,7 @@ class StrangersIT {
         return phase;
     }
 
-    /** The other caller's calls, one after another. Each must be answered. @return how long each took */
+    /** Makes the well-behaved client's calls in sequence, and returns their latencies. Each call must succeed. */
     private List<Long> ask(int calls) {
         var micros = new ArrayList<Long>();
         for (int i = 0; i < calls; i++) {
@@ -136,7 +136,7 @@ class StrangersIT {
         void send(int number);
     }
 
-    /** Sends at a fixed rate, while the other one goes on asking. */
+    /** Sends the flood at a fixed rate while the well-behaved client keeps calling. */
     private List<Long> send(Sending sending) {
         var sender = Thread.ofPlatform().start(() -> {
             long start = System.nanoTime();

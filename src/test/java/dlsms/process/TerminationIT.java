@@ -9,14 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** SIGTERM ends a node with exit code 0: idle, leading under load, while it starts, without a quorum. */
+/** Checks that SIGTERM stops a node with exit code 0: when idle, leading under load, starting or without a quorum. */
 @Tier.All
 class TerminationIT {
     @RegisterExtension
     final ClusterExtension extension = ClusterExtension.ofNodes(3, "--sample-data");
 
     @Test
-    void aFollowerALeaderAndANodeWithoutAQuorumEndWithZero() {
+    void followerLeaderAndNodeWithoutQuorumExitWithZeroOnSigterm() {
         var cluster = extension.cluster();
         var leader = cluster.awaitLeader();
         try (var load = ReservationLoad.start(cluster, 4)) {
@@ -31,7 +31,7 @@ class TerminationIT {
     }
 
     @Test
-    void aNodeThatIsAskedToEndWhileItStartsEndsWithZero() {
+    void nodeExitsWithZeroOnSigtermDuringStartup() {
         var node = extension.cluster().node(0);
         node.terminate();
         for (int millis : List.of(600, 800, 1000, 1500)) {
@@ -41,7 +41,7 @@ class TerminationIT {
                     .until(() -> true);
             assertThat(node.terminate())
                     .as("ended %d ms after it was started", millis)
-                    // 143 is the JVM's own answer, where the machine is so slow that nothing of ours runs by then.
+                    // The JVM itself exits with 143 if the signal arrives before our code runs, as on a slow machine.
                     .isIn(0, 143);
         }
         node.launch();
@@ -49,7 +49,7 @@ class TerminationIT {
     }
 
     @Test
-    void whatWasAcknowledgedBeforeTheEndIsThereAfterIt() {
+    void acknowledgedWritesSurviveAShutdown() {
         var cluster = extension.cluster();
         try (var load = ReservationLoad.start(cluster, 4)) {
             load.awaitAcknowledged(100);

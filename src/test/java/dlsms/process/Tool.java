@@ -11,21 +11,21 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program to its end, as a person would type it. */
+/** Runs a command-line program and waits for it to exit. */
 public final class Tool {
     private static final Duration ENDS_WITHIN = Duration.ofMinutes(10);
 
     private Tool() {}
 
-    /** @param output stdout and stderr as they came */
+    /** @param output stdout and stderr, interleaved */
     public record Result(int exitCode, String output) {}
 
-    /** @param program a path below the project's folder, or an absolute one */
+    /** @param program an absolute path, or a path relative to the project folder */
     public static Result run(String program, List<String> arguments) {
         return run(program, arguments, Map.of());
     }
 
-    /** @param variables of its environment, besides this process's own */
+    /** @param variables environment variables added to those of this process */
     public static Result run(String program, List<String> arguments, Map<String, String> variables) {
         var command = new ArrayList<String>();
         command.add(Path.of(program).toAbsolutePath().toString());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each released version, built out of this repository's history, and today's nodes in one cluster. */
+/** Runs each released version, built from the git history, in one cluster with current nodes. */
 class UpgradeIT {
 
     private static final Path TODAY = Path.of("").toAbsolutePath();
@@ -30,14 +30,14 @@ class UpgradeIT {
 
     @Test
     @Tier.Upgrade
-    void nodesOfTheNewestReleaseAreUpgradedOneAtATimeAndCanGoBackUntilTheLevelRises() {
+    void newestReleaseSupportsRollingUpgradeAndRollbackUntilTheLevelRises() {
         upgradeFrom(RELEASES.getLast());
     }
 
     @ParameterizedTest
     @MethodSource("olderReleases")
     @Tier.Release
-    void nodesOfOlderReleasesAreUpgradedOneAtATimeAndCanGoBackUntilTheLevelRises(ReleasedVersion version) {
+    void olderReleasesSupportRollingUpgradeAndRollbackUntilTheLevelRises(ReleasedVersion version) {
         upgradeFrom(version);
     }
 
@@ -58,8 +58,8 @@ class UpgradeIT {
             try {
                 lend(cluster, version.level, "released");
                 upgradeAndGoBack(cluster, released, version.level);
-                upgradeForGood(cluster, released, version);
-                assertProjectionWentOn(cluster, postgres);
+                upgradePermanently(cluster, released, version);
+                assertProjectionContinued(cluster, postgres);
             } catch (RuntimeException | AssertionError e) {
                 System.err.println(cluster.tailOfLogs());
                 throw e;
@@ -79,8 +79,8 @@ class UpgradeIT {
         return options;
     }
 
-    /** The rows of the released version's nodes are still there and right: nothing was written anew or missed. */
-    private static void assertProjectionWentOn(RealCluster cluster, RealPostgres postgres) {
+    /** Asserts that the rows projected by the released version are intact, and that none were rewritten or skipped. */
+    private static void assertProjectionContinued(RealCluster cluster, RealPostgres postgres) {
         var found = dlsms(cluster, "projection", "verify");
         assertThat(found.exitCode()).isZero();
         assertThat(found.output()).contains("the same at index ");
@@ -114,16 +114,16 @@ class UpgradeIT {
                 move(cluster, node, released, load);
             }
             load.stop();
-            assertSameStates(cluster); // four of the released version, one of today's
+            assertSameStates(cluster); // four released nodes and one current node
             load.assertEachIsThereOnce();
         }
         move(cluster, 4, released);
         assertSameStates(cluster);
     }
 
-    /** Starts a node as today's without its data. The log is too short for it, so it needs the leader's snapshot. */
+    /** Restarts a node as the current version without its data. The log is compacted, so the node needs a snapshot. */
     private static void upgradeBySnapshot(RealCluster cluster, ReservationLoad load) {
-        load.awaitAcknowledged(2 * LOG_ENTRIES_MAX); // the log keeps twice as many for a node that is away
+        load.awaitAcknowledged(2 * LOG_ENTRIES_MAX); // the log keeps twice as many entries while a node is down
         cluster.empty(cluster.node(1));
         cluster.node(1).launch();
         cluster.node(1).awaitReady();
@@ -132,7 +132,10 @@ class UpgradeIT {
                 .until(() -> cluster.node(1).tailOfLog(1_000).contains("event=snapshot-installed"));
     }
 
-    /** The released version must come to the same state. Below level 2 no account ends, and erased ones stay. */
+    /**
+     * Erases accounts while the level is held; the released version must reach the same state. Below level 2, accounts
+     * do not expire and erased accounts remain.
+     */
     private static void eraseWhileHeld(RealCluster cluster, int level) {
         assertThat(dlsms(cluster, "accounts", "unused", "12").exitCode() == 0).isEqualTo(level >= 2);
         if (level >= 1) {
@@ -144,11 +147,11 @@ class UpgradeIT {
         }
     }
 
-    private static void upgradeForGood(RealCluster cluster, Path released, ReleasedVersion version) {
+    private static void upgradePermanently(RealCluster cluster, Path released, ReleasedVersion version) {
         for (int node = 0; node < 5; node++) {
             move(cluster, node, TODAY);
         }
-        if (version != ReleasedVersion.FIRST) { // whose nodes have forgotten the operator's hold
+        if (version != ReleasedVersion.FIRST) { // nodes of the first version have forgotten the operator's hold
             assertThat(dlsms(cluster, "upgrade", "release").exitCode()).isZero();
         }
         await("the level rises")
@@ -158,7 +161,7 @@ class UpgradeIT {
                         .allSatisfy(status -> assertThat(status.getLevel()).isEqualTo(status.getLevelKnown())));
         assertThat(dlsms(cluster, "upgrade", "hold").exitCode()).isEqualTo(ExitCode.CLUSTER_REFUSED.number());
         assertThat(dlsms(cluster, "accounts", "unused", "12").output()).contains("after 12 months", "about to end: 0");
-        // Now there is no way back: the released version refuses this data and leaves it as it is.
+        // A rollback is no longer possible: the released version refuses the data and leaves it unchanged.
         cluster.node(4).terminate();
         var old = cluster.exchange(cluster.node(4), released);
         old.launch();
@@ -168,7 +171,7 @@ class UpgradeIT {
         assertSameStates(cluster);
     }
 
-    /** While clients go on. */
+    /** Switches a node to another version while the load keeps running. */
     private static void move(RealCluster cluster, int node, Path home, ReservationLoad load) {
         move(cluster, node, home);
         load.awaitAcknowledged(load.acknowledged() + 50);

@@ -19,15 +19,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Runs the project's jqwik properties with new seeds, one after the other, as {@code bin/properties} does. A property
- * that has failed isn't run again; the others go on.
+ * Runs the project's jqwik properties repeatedly with new seeds, for {@code bin/properties}. A property that has failed
+ * is not run again; the others continue.
  */
 final class PropertyCampaign {
 
     private static final Path CLASSES = Path.of("target", "test-classes");
     private static final Duration PROGRESS = Duration.ofSeconds(60);
 
-    /** What one property has done so far. */
+    /** The totals of one property's runs so far. */
     private record Tally(int runs, long tries, long nanos) {
 
         Tally plus(Tally more) {
@@ -36,21 +36,21 @@ final class PropertyCampaign {
     }
 
     private final PropertyOptions options;
-    private final Deque<String> waiting; // the next one first
+    private final Deque<String> waiting; // in the order in which they run
     private final Map<String, Tally> tallies = new TreeMap<>();
-    private final Map<String, String> failures = new TreeMap<>(); // and the command that repeats each
+    private final Map<String, String> failures = new TreeMap<>(); // property to replay command
     private final SecureRandom seeds = new SecureRandom();
     private final long startNanos = System.nanoTime();
     private long shownNanos = startNanos;
 
     private PropertyCampaign(PropertyOptions options, List<String> properties) {
         this.options = options;
-        var shuffled = new ArrayList<>(properties); // so that short campaigns don't all begin with the same
+        var shuffled = new ArrayList<>(properties); // so that short campaigns cover different properties
         Collections.shuffle(shuffled, seeds);
         this.waiting = new ArrayDeque<>(shuffled);
     }
 
-    /** Exits with 1 where a property failed, with 2 where the arguments can't be read. */
+    /** Exits with 1 if a property failed, and with 2 if the arguments are invalid. */
     public static void main(String[] arguments) throws Exception {
         try {
             var options = PropertyOptions.of(List.of(arguments));
@@ -63,7 +63,7 @@ final class PropertyCampaign {
         }
     }
 
-    /** jqwik's identifiers of the properties that have one of these names. */
+    /** Returns the jqwik ids of the properties that match any of the names. */
     static List<String> find(List<String> names) throws IOException, ReflectiveOperationException {
         List<String> classes;
         try (Stream<Path> files = Files.walk(CLASSES)) {
@@ -93,7 +93,7 @@ final class PropertyCampaign {
         return own.equals(name) || own.startsWith(name + ".");
     }
 
-    /** Such as {@code SeatProperties.noSeatIsHeldTwice}. */
+    /** Converts a jqwik id to a name such as {@code SeatProperties.noSeatIsHeldTwice}. */
     static String nameOf(String property) {
         return property.replaceAll(".*\\[class:(?:[^\\]]*\\.)?([^.\\]]+)\\]/\\[property:([^(\\]]+).*", "$1.$2");
     }
@@ -130,7 +130,7 @@ final class PropertyCampaign {
         }
     }
 
-    /** @return the property whose turn it is; empty at the end */
+    /** Returns the next property to run, or empty when the campaign is over. */
     private synchronized Optional<String> take() {
         boolean isLate = options.lasting()
                 .filter(most -> System.nanoTime() - startNanos >= most.toNanos())
@@ -160,7 +160,7 @@ final class PropertyCampaign {
                 + " tries, " + (failures.isEmpty() ? "nothing found" : failures.size() + " failed");
     }
 
-    /** {@link PropertyRun} with its own copy of jqwik. */
+    /** Runs {@link PropertyRun} in a class loader with its own copy of jqwik. */
     private static final class Runner implements AutoCloseable {
         private final URLClassLoader loader;
         private final Class<?> type;
@@ -187,7 +187,7 @@ final class PropertyCampaign {
             Class<?>[] types = Stream.of(arguments).map(String::getClass).toArray(Class<?>[]::new);
             Thread thread = Thread.currentThread();
             ClassLoader before = thread.getContextClassLoader();
-            thread.setContextClassLoader(loader); // JUnit looks for its engines there
+            thread.setContextClassLoader(loader); // JUnit loads its engines through it
             try {
                 return (List<String>) type.getMethod(method, types).invoke(null, (Object[]) arguments);
             } finally {

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code bin/properties} was asked for.
+ * The command-line options of {@code bin/properties}.
  *
- * @param lasting how long new runs begin; empty: each property runs once
- * @param seed of each property's only run; empty: new ones
- * @param names classes, or properties as {@code Class.method}; empty: all of the project
+ * @param lasting how long to keep starting new runs; if empty, each property runs once
+ * @param seed the seed for a single run of each property; if empty, seeds are random
+ * @param names classes, or properties as {@code Class.method}; if empty, all properties run
  */
 record PropertyOptions(Optional<Duration> lasting, Optional<String> seed, int threads, List<String> names) {
 
     static final String USAGE = "usage: properties [--minutes M | --seed N] [--threads N] [CLASS | CLASS.PROPERTY]...";
 
-    /** @throws IllegalArgumentException where the arguments can't be read */
+    /** @throws IllegalArgumentException if the arguments are invalid */
     static PropertyOptions of(List<String> arguments) {
         Optional<Duration> lasting = Optional.empty();
         Optional<String> seed = Optional.empty();

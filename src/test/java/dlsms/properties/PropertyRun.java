@@ -33,7 +33,7 @@ public final class PropertyRun {
     private static final Logger JQWIK = Logger.getLogger("net.jqwik");
 
     static {
-        JQWIK.setLevel(Level.WARNING); // else it says at each run that it has no database
+        JQWIK.setLevel(Level.WARNING); // suppresses a note about its database on every run
     }
 
     private static String seed = "";
@@ -41,7 +41,7 @@ public final class PropertyRun {
 
     private PropertyRun() {}
 
-    /** @return jqwik's identifiers of the properties of a class */
+    /** Returns the jqwik ids of a class's properties. */
     public static List<String> propertiesOf(String className) {
         TestPlan plan = LauncherFactory.create().discover(request(selectClass(className)));
         return plan.getRoots().stream()
@@ -51,7 +51,7 @@ public final class PropertyRun {
                 .toList();
     }
 
-    /** @return the number of tries; then, if the property failed, jqwik's report with the reduced example */
+    /** Runs a property. Returns the number of tries and, if it failed, jqwik's report with the shrunk sample. */
     public static List<String> run(String property, String withSeed) {
         seed = withSeed;
         var report = new Report();
@@ -91,7 +91,7 @@ public final class PropertyRun {
         }
     }
 
-    /** Gives a property the seed of its run. Registered for all properties; without such a seed it changes nothing. */
+    /** A hook on all properties that applies the seed passed to {@link PropertyRun#run}, if there is one. */
     public static final class Seed implements AroundPropertyHook {
 
         @Override

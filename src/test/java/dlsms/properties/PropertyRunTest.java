@@ -8,10 +8,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** Runs of single properties, as {@code bin/properties} makes them. */
+/** Tests how {@code bin/properties} runs a single property. */
 class PropertyRunTest {
 
-    /** Fails for some seeds. */
+    /** A property that fails for some seeds. */
     static class Unlucky {
         @Property(tries = 20)
         void noNumberIsAMultipleOf64(@ForAll int number) {
@@ -23,7 +23,7 @@ class PropertyRunTest {
             PropertyRun.propertiesOf(Unlucky.class.getName()).getFirst();
 
     @Test
-    void aSeedRepeatsAFailure() {
+    void sameSeedReproducesAFailure() {
         long unlucky = 0;
         while (PropertyRun.run(property, "" + unlucky).size() == 1) {
             unlucky += 1;
@@ -37,13 +37,13 @@ class PropertyRunTest {
         assertThat(again.getFirst()).isEqualTo(first.getFirst());
     }
 
-    /** Without what differs between runs: the time. */
+    /** Extracts the failing sample from a report, without the timestamp, which differs between runs. */
     private static String sample(List<String> result) {
         return result.getLast().substring(result.getLast().indexOf("Sample\n"));
     }
 
     @Test
-    void otherSeedsDrawOthers() {
+    void differentSeedsGenerateDifferentSamples() {
         assertThat(List.of(1, 2, 3, 4, 5, 6, 7, 8).stream()
                         .map(seed -> PropertyRun.run(property, "" + seed).getFirst())
                         .distinct())
@@ -51,12 +51,12 @@ class PropertyRunTest {
     }
 
     @Test
-    void aPropertyIsCalledAsPeopleCallIt() {
+    void propertyIsNamedByClassAndMethod() {
         assertThat(PropertyCampaign.nameOf(property)).endsWith("Unlucky.noNumberIsAMultipleOf64");
     }
 
     @Test
-    void whatIsNoPropertyIsRefused() {
+    void unknownPropertyNameIsRefused() {
         assertThatThrownBy(() -> PropertyCampaign.find(List.of("SeatPropertys")))
                 .hasMessage("there is no property SeatPropertys");
         assertThatThrownBy(() -> PropertyOptions.of(List.of("--minutes", "soon")))

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
- * What others may rely on, as it stands in a checkout and its classes: methods of the client, commands, exit codes, log
- * events, metrics, messages, routes. It compiles with released versions too, because it finds most things by name.
+ * Lists the public interface of a checkout: client methods, commands, exit codes, log events, metrics, messages and
+ * routes. It looks most of them up by name, so it also compiles against released versions.
  */
 final class Promises {
 
@@ -49,12 +49,12 @@ final class Promises {
         this.home = home;
     }
 
-    /** Prints those of the checkout in the first argument, with its classes on the class path. */
+    /** Prints the public interface of the checkout in the first argument, whose classes must be on the class path. */
     public static void main(String[] arguments) throws Exception {
         of(Path.of(arguments[0])).forEach((name, parts) -> System.out.println(name + " " + String.join(" ", parts)));
     }
 
-    /** By a name such as {@code command/seat/list}, with its parts, such as options. */
+    /** Returns a map from each item's name, such as {@code command/seat/list}, to its parts, such as options. */
     static SortedMap<String, SortedSet<String>> of(Path home) throws ReflectiveOperationException, IOException {
         var promises = new Promises(home);
         promises.addClient();
@@ -158,7 +158,7 @@ final class Promises {
                 return (FileDescriptor)
                         Class.forName(folder + each).getMethod("getDescriptor").invoke(null);
             } catch (ClassNotFoundException | ClassCastException e) {
-                // It has another name, or is a message of the same name.
+                // The generated class has another name, or this name belongs to a message.
             }
         }
         throw new ClassNotFoundException(path);

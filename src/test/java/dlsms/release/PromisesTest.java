@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Everything that was released is still there, so programs and scripts that were written for it go on. */
+/** Checks that every released interface still exists, so that existing programs and scripts keep working. */
 class PromisesTest {
 
     private static final Path RELEASED = Path.of("src/test/resources/released.txt");
@@ -36,7 +36,7 @@ class PromisesTest {
         assertThat(missing).isEmpty();
     }
 
-    /** {@code addresses} are tried with a browser's requests, in {@code PlainRequestsTest}. */
+    /** Reads the released interface, except for {@code addresses}, which {@code PlainRequestsTest} checks. */
     private static SortedMap<String, SortedSet<String>> released() throws IOException {
         var released = new TreeMap<String, SortedSet<String>>();
         try (Stream<String> lines = Files.lines(RELEASED)) {

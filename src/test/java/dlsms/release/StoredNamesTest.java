@@ -58,7 +58,9 @@ class StoredNamesTest {
 
     private static final Path PINNED = Path.of("src/test/resources/pinned/enums.txt");
 
-    /** Stored by name. Their order is that of encoded maps and of hashes, so a new constant may go anywhere. */
+    /**
+     * Enums that are stored by name. Their order affects encoded maps and hashes, but a new constant may go anywhere.
+     */
     private static final Map<String, Class<? extends Enum<?>>> BY_NAME = Map.ofEntries(
             entry("account-flag", AccountFlag.class),
             entry("application-status", Application.Status.class),
@@ -89,7 +91,7 @@ class StoredNamesTest {
             entry("shape-kind", PlanShape.Kind.class),
             entry("when-reserved", SeatCommand.WhenReserved.class));
 
-    /** Stored by ordinal, so a new constant goes at the end. */
+    /** Enums that are stored by ordinal, so a new constant must go at the end. */
     private static final Map<String, Class<? extends Enum<?>>> BY_ORDINAL = Map.of(
             "cached-seat-status", Seats.Status.class,
             "cached-taken-reason", SeatTimes.Why.class,

@@ -22,7 +22,7 @@ class BackupMetricsTest {
     }
 
     @Test
-    void theyShowHowTheLastBackupEnded(@TempDir Path folder) throws IOException {
+    void metricsShowTheResultOfTheLastBackup(@TempDir Path folder) throws IOException {
         BackupMetrics.watch(registry, Optional.of(folder));
         assertThat(value("dlsms.backup.complete.seconds")).isNaN();
         assertThat(value("dlsms.backup.failed")).isZero();
@@ -35,7 +35,7 @@ class BackupMetricsTest {
     }
 
     @Test
-    void aMachineWithoutBackupsHasNoFigures() {
+    void serverWithoutBackupsHasNoBackupMetrics() {
         BackupMetrics.watch(registry, Optional.empty());
         assertThat(value("dlsms.backup.complete.seconds")).isNaN();
         assertThat(value("dlsms.backup.failed")).isZero();

@@ -27,7 +27,7 @@ class DirectoryOptionsTest {
     }
 
     @Test
-    void aLoginNameIsEnough() {
+    void directoryCanBeConfiguredWithOnlyALoginName() {
         var settings = read(Map.of(NodeOption.LDAP, URL, NodeOption.LDAP_LOGIN, "{}@example.org"))
                 .orElseThrow();
         assertThat(settings).hasToString(URL);
@@ -36,7 +36,7 @@ class DirectoryOptionsTest {
     }
 
     @Test
-    void aSearchAccountHasItsPasswordInAFileAndTheFilterFollowsTheId(@TempDir Path folder) throws IOException {
+    void searchAccountPasswordComesFromAFileAndTheFilterUsesTheIdAttribute(@TempDir Path folder) throws IOException {
         String file =
                 Files.writeString(folder.resolve("password"), "for-searching\n").toString();
         var settings = read(Map.of(
@@ -66,7 +66,7 @@ class DirectoryOptionsTest {
             LDAP, LDAP_SEARCH_LOGIN | LDAPS, cn=x | --ldap-search-login and --ldap-search-password-file belong together
             LDAP, LDAP_LOGIN, LDAP_WRONG_PASSWORDS | LDAPS, {}, 0/5 | must be COUNT/MINUTES, such as 4/30, not '0/5'
             """)
-    void mistakesAreNamed(String options, String values, String text) {
+    void invalidOptionsAreReported(String options, String values, String text) {
         var all = new EnumMap<NodeOption, String>(NodeOption.class);
         for (int i = 0; i < options.split(", ").length; i++) {
             all.put(NodeOption.valueOf(options.split(", ")[i]), values.split(", ")[i].replace("LDAPS", URL));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that fills up, on a file system of its own; for root only, who may mount one. */
+/** Fills up a dedicated file system. Runs only as root, which is needed to mount it. */
 @Tier.All
 class DiskFullIT {
 
@@ -34,7 +34,7 @@ class DiskFullIT {
     }
 
     @Test
-    void aLeaderWithoutSpaceGivesWayAndComesBackByItself() throws Exception {
+    void leaderWithAFullDiskStepsDownAndRecoversAutomatically() throws Exception {
         disk = Files.createDirectories(folder.resolve("n1"));
         boolean mounted = run("mount", "-t", "tmpfs", "-o", "size=" + DISK_MEBIBYTES + "m,mode=700", "none", "" + disk);
         assumeTrue(mounted, "only root may mount");

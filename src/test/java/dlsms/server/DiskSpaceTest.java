@@ -18,7 +18,7 @@ class DiskSpaceTest {
     private long usable = 10 * RESERVE;
 
     @Test
-    void belowTheReserveItIsFullAndGoodAgainAboveTwiceTheReserve() {
+    void diskIsFullBelowTheReserveAndRecoversAboveTwiceTheReserve() {
         var space = new DiskSpace(() -> usable, RESERVE, heard::add);
         space.checkFreeSpace();
         assertThat(heard).as("a good disk is no news").isEmpty();
@@ -41,7 +41,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void aDiskThatCannotBeAskedChangesNothing() {
+    void failureToReadFreeSpaceKeepsTheLastState() {
         DiskSpace.Disk gone = () -> {
             throw new IOException("gone");
         };

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Five nodes with the sample data in the test's JVM, with real sockets and disks. They share loaded classes and
- * compiled code, so they cost much less than processes. They can't be killed.
+ * Five nodes with sample data inside the test's JVM, with real sockets and disks. They share loaded classes and
+ * compiled code, so they are much cheaper than processes, but they can't be killed.
  */
 public final class EmbeddedCluster implements AutoCloseable {
     private static final int SIZE = 5;
@@ -44,7 +44,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     public EmbeddedCluster(Path folder, Map<NodeOption, String> options) {
         this.folder = folder;
         try {
-            // Each founder waits for the others, so they must start at the same time.
+            // The founding nodes wait for each other, so they must start concurrently.
             var starts = members.stream()
                     .map(member ->
                             CompletableFuture.runAsync(() -> start(member, options), Thread.ofPlatform()::start));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each reason to end has its code and its one line; by real processes. */
+/** Checks with real processes that each fatal error has its own exit code and a one-line message. */
 @Tier.All
 class ExitCodesIT {
 
@@ -55,12 +55,12 @@ class ExitCodesIT {
     }
 
     @Test
-    void anUnknownOptionIs2() throws Exception {
+    void unknownOptionExitsWith2() throws Exception {
         assertEnds(node("--id", "n1", "--no-such-option"), ExitCode.USAGE, "--no-such-option");
     }
 
     @Test
-    void aTakenPortIs3WhicheverItIs() throws Exception {
+    void anyPortInUseExitsWith3() throws Exception {
         String port = Integer.toString(taken.getLocalPort());
         String data = folder.resolve("data").toString();
         String[] all = {"--id", "n1", "--data", data};
@@ -77,7 +77,7 @@ class ExitCodesIT {
     }
 
     @Test
-    void anUnknownHostIs2() throws Exception {
+    void unknownHostExitsWith2() throws Exception {
         assertEnds(
                 node("--id", "n1", "--data", folder.resolve("data").toString(), "--bind", "no.such.host.invalid"),
                 ExitCode.USAGE,
@@ -85,7 +85,7 @@ class ExitCodesIT {
     }
 
     @Test
-    void aFolderInUseIs4AndAnothersFolderIs5AndASignalIs0() throws Exception {
+    void folderInUseExitsWith4AnotherNodesFolderWith5AndASignalWith0() throws Exception {
         Path data = folder.resolve("data");
         Process first = awaitReady(freeNode("n1", data));
 
@@ -103,7 +103,7 @@ class ExitCodesIT {
     }
 
     @Test
-    void theFolderOfAnotherClusterIs5() throws Exception {
+    void folderOfAnotherClusterExitsWith5() throws Exception {
         Path data = folder.resolve("data");
         Process alone = awaitReady(freeNode("n1", data));
         await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));
@@ -115,7 +115,7 @@ class ExitCodesIT {
     }
 
     @Test
-    void damagedDataIs6() throws Exception {
+    void damagedDataExitsWith6() throws Exception {
         Path data = folder.resolve("data");
         Process first = awaitReady(freeNode("n1", data));
         await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));
@@ -129,14 +129,14 @@ class ExitCodesIT {
     }
 
     @Test
-    void aDiskThatCannotBeWrittenIs7() throws Exception {
+    void unwritableDiskExitsWith7() throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "no folder");
 
         assertEnds(freeNode("n1", file.resolve("data")), ExitCode.DISK_FAILED, file.toString());
     }
 
     @Test
-    void anEntryOfALaterReleaseIs13AndNothingIsDamaged() throws Exception {
+    void entryFromALaterReleaseExitsWith13AndLeavesTheDataIntact() throws Exception {
         Path data = folder.resolve("data");
         Process first = awaitReady(freeNode("n1", data));
         await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));
@@ -153,7 +153,7 @@ class ExitCodesIT {
                 .hasMessageContaining("upgrade it");
     }
 
-    /** A command that nobody knows yet, as the last entry of the log. */
+    /** Appends a command that this version does not know to the log. */
     private static void appendOfALaterRelease(Path data) {
         try (var database = new RocksDatabase(data, new NodeId("n1"))) {
             var log = new RocksLogStore(database);
@@ -175,7 +175,7 @@ class ExitCodesIT {
         }
     }
 
-    // In the first half: the end of a journal may be torn by a crash, and that is no damage.
+    // Corrupts the first half of the journal. A torn end can result from a crash and does not count as corruption.
     private static void damage(Path journal) throws IOException {
         try (var file = new RandomAccessFile(journal.toFile(), "rw")) {
             file.seek(file.length() / 4);

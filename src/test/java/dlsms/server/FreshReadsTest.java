@@ -43,11 +43,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes and one Redis: writers reserve seats at any node, readers ask any node for lists of seats. Each list
- * shows every reservation as taken that was acknowledged before the list was asked for, at whichever node.
+ * Checks that cached seat lists are never stale, with three nodes and one Redis. A list from any node must show every
+ * reservation that any node acknowledged before the read began.
  *
- * <p>It was seen to fail: with the version 0 in every key that {@code SeatLists} makes, the 14th read showed
- * seats as free that had been reserved before.
+ * <p>The test detects stale reads: it fails if {@code SeatLists} puts a constant version into its cache keys.
  */
 @Tier.All
 class FreshReadsTest {
@@ -86,7 +85,7 @@ class FreshReadsTest {
             var node = NodeAddress.parse(addressOf(server, "grpc"));
             clients.add(new LibraryClient(ClientSettings.of(List.of(node)).withTimeout(Duration.ofSeconds(60))));
         }
-        // The last of the sample users is there, and so are all seats.
+        // The last sample user is added after all seats.
         await().atMost(WITHIN)
                 .ignoreExceptions()
                 .until(() -> reserve(0, 10, 50, 0).hasReservation());
@@ -144,7 +143,7 @@ class FreshReadsTest {
         assertThat(sumOf("dlsms_cache_redis_bad_values_total")).isZero();
     }
 
-    /** What nobody has asked for yet is made by one node and found by others. */
+    /** Returns whether an answer that one node computes for a new query is served from the cache by other nodes. */
     private boolean sharesNewAnswers() throws Exception {
         int slot = reads.incrementAndGet() + WRITES;
         for (int node = 0; node < servers.size(); node++) {
@@ -177,14 +176,14 @@ class FreshReadsTest {
         return clients.get(node).call(ReservationServiceGrpc.getCreateReservationMethod(), request);
     }
 
-    // So that most versions are read more than once, by more than one node.
+    // Waits for reads between writes, so that most versions are read several times and by several nodes.
     private void awaitReads(int count) {
         await().atMost(WITHIN).pollInterval(Duration.ofMillis(1)).until(() -> over.get() || reads.get() >= count);
     }
 
     private void read(int node) {
         while (!over.get()) {
-            // Half of them where it is written now, half where it was: these are in Redis already.
+            // Half of the reads ask for the slot being written, and half for earlier slots, which Redis has cached.
             int newest = Math.max(0, begun.get() - 1) / SEATS;
             int slot = reads.get() % 2 == 0 ? newest : reads.get() % (newest + 1);
             boolean freeOnly = reads.incrementAndGet() % 4 == 0;

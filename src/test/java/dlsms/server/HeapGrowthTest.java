@@ -40,7 +40,7 @@ class HeapGrowthTest {
         assertThat(Long.parseLong(lastLine)).isLessThan(160 * MIB);
     }
 
-    /** Makes 400 MiB of garbage that lives long enough to become old. Prints the largest size of the heap. */
+    /** Allocates 400 MiB of garbage that reaches the old generation, and prints the peak heap size. */
     static final class Garbage {
         private Garbage() {}
 

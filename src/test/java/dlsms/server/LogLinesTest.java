@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LogLinesTest {
 
     @Test
-    void whatOthersSendMakesNoLineOfItsOwn() {
+    void untrustedInputCannotInjectALogLine() {
         var context = new LoggerContext();
         context.setMDCAdapter(new LogbackMDCAdapter());
         var layout = new PatternLayout();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An administrator reads what is wrong with the mail server or its settings, and what to do. */
+/** Checks that the mail server test explains each problem and how to fix it. */
 class MailTrialTest {
 
     @TempDir
@@ -53,7 +53,7 @@ class MailTrialTest {
     }
 
     @Test
-    void rightSettingsSendAMail() {
+    void validSettingsSendAnEmail() {
         assertThat(problem()).isEmpty();
         assertThat(server.mails())
                 .singleElement()
@@ -63,12 +63,12 @@ class MailTrialTest {
     }
 
     @Test
-    void whatTheServerRefusesIsSaidWithWhatToDo() {
+    void refusalsByTheMailServerAreReportedWithAdvice() {
         refuse("AUTH", "535 5.7.8 bad credentials");
         assertThat(problem())
                 .contains("library@uni.example: 535 5.7.8 bad credentials")
                 .contains("--mail-password-file");
-        // Postfix says what it has against the sender when it hears the recipient.
+        // Postfix rejects a sender only in its reply to RCPT.
         refuse("RCPT", "553 5.7.1 <seats@uni.example>: Sender address rejected: not owned by user library");
         assertThat(problem())
                 .contains("refuses the sender Bibliothek <seats@uni.example>")
@@ -78,7 +78,7 @@ class MailTrialTest {
     }
 
     @Test
-    void aServerThatWantsAUserIsSaid() {
+    void requiredAuthenticationIsReported() {
         options.put(NodeOption.MAIL_SERVER, "smtp://localhost:" + server.port());
         options.remove(NodeOption.MAIL_PASSWORD_FILE);
         refuse("RCPT", "554 5.7.1 <ann@uni.example>: Relay access denied");
@@ -87,21 +87,21 @@ class MailTrialTest {
     }
 
     @Test
-    void anUnknownAuthorityIsSaid() {
+    void unknownCertificateAuthorityIsReported() {
         options.remove(NodeOption.MAIL_CA);
 
         assertThat(problem()).contains("--mail-ca");
     }
 
     @Test
-    void aPortThatDoesNotExpectTlsFromTheStartIsSaid() {
+    void portWithoutImplicitTlsIsReported() {
         options.put(NodeOption.MAIL_SERVER, "smtps://library@localhost:" + server.port());
 
         assertThat(problem()).contains("smtp:// for the others");
     }
 
     @Test
-    void optionsThatDoNotFitAreRefused() {
+    void inconsistentOptionsAreRefused() {
         assertThatItRefuses(NodeOption.MAIL_FROM, "nobody", "'nobody' is no mail address");
         assertThatItRefuses(NodeOption.MAIL_FROM, null, "--mail-server needs --mail-from");
         assertThatItRefuses(NodeOption.MAIL_PASSWORD_FILE, null, "the password of library@uni.example is missing");
@@ -123,7 +123,7 @@ class MailTrialTest {
     }
 
     @Test
-    void theMailboxForReturnedMailsIsTriedToo() {
+    void bounceMailboxIsTestedToo() {
         options.put(NodeOption.MAIL_BOUNCES, "smtp://seats@localhost");
         assertThatThrownBy(this::problem).hasMessageContaining("such as imaps://");
         options.put(NodeOption.MAIL_BOUNCES, "imaps://localhost");

@@ -35,12 +35,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node sends mails through a real Postfix, and reads the returned ones from a real Dovecot. */
+/** Checks that a node sends emails through a real Postfix and reads bounces from a real Dovecot. */
 @EnabledIf("dlsms.servers.CampusMail#isThere")
 @Tier.Release
 class MailedOfferTest {
 
-    /** In links only: the test asks the node itself. */
+    /** Used only in links; the test calls the node directly. */
     private static final String SITE = "https://seats.uni.example";
 
     private static final Pattern ADDRESS = Pattern.compile(" http=([^ ]+)");
@@ -61,10 +61,10 @@ class MailedOfferTest {
                 Authority.in(folder.resolve("ca"), Instant.now()).issue("mail", List.of("localhost"), Instant.now()));
     }
 
-    /** Somebody waits for a seat with no page open, hears of it by mail and phone, and takes it with the button. */
+    /** A waitlisted user without an open page gets an email and a push notification, and accepts the offer. */
     @Test
     @NeedsBrowser
-    void theButtonInTheMailReservesTheSeat() throws Exception {
+    void buttonInTheOfferEmailReservesTheSeat() throws Exception {
         try (var mails = campusMail();
                 var phone = new PushService();
                 var server = new Server(ServerConfig.read(options(mails, phone.address), Map.of()))) {
@@ -96,7 +96,7 @@ class MailedOfferTest {
         }
     }
 
-    /** Postfix accepts the mail to "gone" and returns it later. It refuses the other one at once. */
+    /** Postfix accepts the email to "gone" and bounces it later. It rejects the email to "refused" immediately. */
     private void unknownAddressesAreMarked(CampusMail mails) throws Exception {
         for (String name : List.of("gone", "refused")) {
             String user = "/v1/users/student:" + name;
@@ -128,7 +128,7 @@ class MailedOfferTest {
         assertThat(ask("GET", "/v1/users/student:gone", "").keySet()).doesNotContain("email_bounce_time");
     }
 
-    /** Postfix accepts the mails to Ben and to "gone". The third address is still marked. */
+    /** Postfix accepts the emails to Ben and to "gone". The third address is still marked as undeliverable. */
     private void staffSeeWhoWasToldOfAClosedDay(Browser browser) throws Exception {
         browser.press("nav a[href='#hours']");
         browser.find(".week");
@@ -144,7 +144,7 @@ class MailedOfferTest {
     }
 
     @Test
-    void bothServersAreTriedWithStartTlsAndPostfixWantsThePassword() throws Exception {
+    void smtpAndImapAreTestedWithStartTlsAndPostfixRequiresThePassword() throws Exception {
         try (var mails = campusMail()) {
             Map<NodeOption, String> options = options(mails, "none");
             options.put(NodeOption.MAIL_BOUNCES, "imap://seats@localhost:" + mails.imapPort);
@@ -185,7 +185,7 @@ class MailedOfferTest {
         return ask("POST", "/v1/reservations", body).get("id").getAsInt();
     }
 
-    /** @return Ann's reservation of the seat */
+    /** Puts Ben on the waitlist for a seat that Ann has reserved, and returns the id of Ann's reservation. */
     private int seatForWhichBenWaits() throws Exception {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> answer("GET", "/readyz", "").statusCode() == 200);
@@ -206,7 +206,7 @@ class MailedOfferTest {
         return taken;
     }
 
-    /** Only people themselves can do this, in their own browser. */
+    /** Subscribes Ben to push notifications. Only users themselves can do this, from their own browser. */
     private void subscribe(String browser) throws Exception {
         String token = ask("POST", "/v1/sessions", "{'student_id':'ben','password':'12345678'}")
                 .get("token")

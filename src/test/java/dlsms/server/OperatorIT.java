@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What operators do to a cluster over the years, in one go: each step finds what the one before it left. */
+/** Runs typical maintenance tasks on one cluster. Each test starts from the state that the previous test left. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tier.All
 class OperatorIT {
@@ -54,7 +54,7 @@ class OperatorIT {
 
     @Test
     @Order(1)
-    void aFourthNodeJoinsAndTheLeaderCanBeTakenOut() throws Exception {
+    void fourthNodeJoinsAndTheLeaderCanBeRemoved() throws Exception {
         assertThat(nodes.cluster("add", "4")).contains("n4 serves", "votes");
         assertThat(members()).contains("n4").hasSize(4);
 
@@ -71,7 +71,7 @@ class OperatorIT {
 
     @Test
     @Order(2)
-    void aLostDiskIsReplacedByItself() throws IOException {
+    void nodeThatLostItsDiskRecoversAutomatically() throws IOException {
         int follower = follower();
         String before = diskOf(follower);
         nodes.cluster("kill", "" + follower);
@@ -86,7 +86,7 @@ class OperatorIT {
 
     @Test
     @Order(3)
-    void aBackupBecomesAnotherCluster() throws Exception {
+    void backupIsRestoredAsANewCluster() throws Exception {
         Path file = folder.resolve("state.backup");
         assertThat(nodes.dlsms("backup", file.toString())).contains("backup of ");
         assertThat(nodes.tried("backup", file.toString()).exitCode()).isEqualTo(11);
@@ -142,7 +142,7 @@ class OperatorIT {
         assertThat(nodes.dlsms("retention", "forever")).isEqualTo("forever\n");
     }
 
-    /** Those that vote. */
+    /** Returns the ids of the voting members. */
     private static List<String> members() {
         return Pattern.compile("(?m)^(n[1-9]) .* voter ")
                 .matcher(nodes.dlsms("member", "list"))
@@ -166,7 +166,7 @@ class OperatorIT {
                 .orElseThrow();
     }
 
-    /** All nodes hold the same state at one moment. */
+    /** Submits an entry and waits until all nodes have the same state. */
     private static void awaitEverywhere(String text) {
         nodes.dlsms("submit", text);
         var hash = Pattern.compile("\"applied\":([0-9]+),\"state_hash\":\"([0-9a-f]+)\"");
@@ -179,7 +179,7 @@ class OperatorIT {
         });
     }
 
-    /** Also where it is started again. */
+    /** Asserts that a removed node does not rejoin the cluster, even after a restart. */
     private static void assertThatItStaysOutside(String id, Path data) throws Exception {
         int port = FreePorts.take(1).getFirst();
         Process node = start(id, data, port);
@@ -230,7 +230,7 @@ class OperatorIT {
         }
     }
 
-    // In the middle of the journal: its end may be torn by a kill, and that is no damage.
+    // Corrupts the middle of the journal. A torn end can result from a kill and does not count as corruption.
     private static void damage(Path data) throws IOException {
         Path journal;
         try (Stream<Path> files = Files.walk(data)) {

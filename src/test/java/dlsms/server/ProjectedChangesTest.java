@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What PostgreSQL has committed is told to Redis: answers that it made old are taken away. */
+/** Checks that a commit to PostgreSQL removes the outdated answers from Redis. */
 @Tier.All
 class ProjectedChangesTest {
 
@@ -36,7 +36,7 @@ class ProjectedChangesTest {
     private int asked;
 
     @Test
-    void anAnswerThatACommittedReservationMadeOldIsTakenOutOfRedis() {
+    void committedReservationEvictsOutdatedAnswersFromRedis() {
         try (var postgres = RealPostgres.start("projected-changes-test");
                 var redis = RealRedis.start("projected-changes-test");
                 var server = new Server(ServerConfig.read(options(postgres, redis), Map.of()));
@@ -68,7 +68,7 @@ class ProjectedChangesTest {
         return NodeAddress.parse(matcher.group(1));
     }
 
-    // By the last of the sample users, so that all seats are there too.
+    // Reserves as the last sample user, who is added after all seats.
     private boolean reserve(LibraryClient client) {
         hours += 1;
         Instant start = Instant.now().plus(Duration.ofHours(hours));
@@ -82,7 +82,7 @@ class ProjectedChangesTest {
                 .hasReservation();
     }
 
-    /** Something else each time: what the node has in its memory it doesn't put into Redis again. */
+    /** Sends a new query each time, because a node does not write locally cached answers to Redis again. */
     private boolean find(LibraryClient client) {
         asked += 1;
         var request = GetSeatsRequest.newBuilder()
@@ -94,7 +94,7 @@ class ProjectedChangesTest {
         return client.call(SeatServiceGrpc.getGetSeatsMethod(), request).getCount() > 0;
     }
 
-    /** By their index, so that none of the keys' names need be known. */
+    /** Counts the cached answers through their index, so that the test need not know the key names. */
     private static int answersIn(RealRedis redis) {
         String clients =
                 redis.command("EVAL", "return redis.call('KEYS', 'dlsms:*:Science+Library:keys')[1] or ''", "0");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ReadyWaitTest {
 
     @Test
-    void readyIsSaidWhenNothingIsLackingAnyMore() {
+    void nodeIsReadyOnceAllConditionsAreMet() {
         var answers = new ArrayDeque<>(List.of(Optional.of(Lack.LEADER), Optional.of(Lack.ACCOUNTS)));
 
         var lack = new ReadyWait(() -> answers.isEmpty() ? Optional.empty() : answers.poll(), () -> true)
@@ -21,7 +21,7 @@ class ReadyWaitTest {
         assertThat(answers).isEmpty();
     }
 
-    /** A script starts the next node when this one is READY: without the others there is no leader. */
+    /** A script may start the next node only after this one is READY, and there is no leader until then. */
     @Test
     void aNodeThatReachesNoMajorityDoesNotWaitForever() {
         var lack = new ReadyWait(() -> Optional.of(Lack.LEADER), () -> false).await(() -> false);
@@ -30,12 +30,12 @@ class ReadyWaitTest {
     }
 
     @Test
-    void aNodeThatIsStillToBeAddedIsReadyAtOnce() {
+    void nodeThatIsNotYetAMemberIsReadyImmediately() {
         assertThat(ReadyWait.patience(Lack.MEMBERSHIP, true)).isZero();
     }
 
     @Test
-    void whatIsBeingFetchedIsWaitedForLongerThanAnythingElse() {
+    void nodeWaitsLongerForTheLogOrItsVoteThanForALeader() {
         assertThat(ReadyWait.patience(Lack.LOG, true)).isGreaterThan(ReadyWait.LONGEST);
         assertThat(ReadyWait.patience(Lack.VOTE, true)).isGreaterThan(ReadyWait.LONGEST);
         assertThat(ReadyWait.patience(Lack.LEADER, true)).isEqualTo(ReadyWait.LONGEST);
@@ -43,7 +43,7 @@ class ReadyWaitTest {
     }
 
     @Test
-    void aNodeThatIsOverWaitsNoMore() {
+    void stoppedNodeStopsWaiting() {
         assertThat(new ReadyWait(() -> Optional.of(Lack.LOG), () -> true).await(() -> true))
                 .contains(Lack.LOG);
     }

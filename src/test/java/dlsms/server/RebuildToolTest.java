@@ -19,18 +19,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a node's folder may be emptied: only where the others hold the library and go on without the node. */
+/** Checks that a node's folder may be emptied only if the other nodes have the data and a majority without it. */
 class RebuildToolTest {
 
     private static final KnownMembers N1 = known("library");
 
     @Test
-    void twoOfThreeGoOnWithoutTheThird() {
+    void oneOfThreeNodesMayBeRebuilt() {
         assertThat(RebuildTool.objection(N1, answers("n2", "n3"))).isEmpty();
     }
 
     @Test
-    void oneOfTwoIsNeeded() {
+    void oneOfTwoNodesMayNotBeRebuilt() {
         var ofTwo = new TreeMap<>(answers("n2"));
         ofTwo.put(new NodeId("n2"), new Answer(members("n1", "n2"), "library", false));
 
@@ -38,16 +38,16 @@ class RebuildToolTest {
     }
 
     @Test
-    void whereAnotherIsAwayAlreadyTheNodeIsNeeded() {
+    void rebuildIsRefusedWhileAnotherNodeIsDown() {
         assertThat(RebuildTool.objection(N1, answers("n3")))
                 .get()
                 .asString()
                 .contains("2 of its 3 voters", "only [n3]");
     }
 
-    /** The folder is as old as the node's last run. */
+    /** The member list in the folder dates from the node's last run. */
     @Test
-    void whoHasJoinedOrMovedMeanwhileIsAskedToo() {
+    void membersThatJoinedOrMovedLaterAreQueriedToo() {
         SortedMap<NodeId, InetSocketAddress> asked = new TreeMap<>();
         for (int number = 1; number <= 3; number++) {
             asked.put(new NodeId("n" + number), InetSocketAddress.createUnresolved("lib" + number, 9190));
@@ -67,12 +67,12 @@ class RebuildToolTest {
     }
 
     @Test
-    void whereNobodyAnswersNobodyIsKnownToHoldTheLibrary() {
+    void rebuildIsRefusedIfNoNodeAnswers() {
         assertThat(RebuildTool.objection(N1, new TreeMap<>())).get().asString().contains("none of the other nodes");
     }
 
     @Test
-    void anEmptyClusterOfTheSameNodesHoldsNothingOfIt() {
+    void emptyClusterWithTheSameNodesDoesNotCountAsACopy() {
         assertThat(RebuildTool.objection(known("of before"), answers("n2", "n3")))
                 .get()
                 .asString()
@@ -80,7 +80,7 @@ class RebuildToolTest {
     }
 
     @Test
-    void aNodeThatWasGivenUpIsNotNeeded() {
+    void abandonedNodeMayBeRebuilt() {
         SortedMap<NodeId, Answer> successors = new TreeMap<>();
         successors.put(new NodeId("n2"), new Answer(members("n2"), "the next one", true));
 
@@ -88,7 +88,7 @@ class RebuildToolTest {
     }
 
     @Test
-    void theFileSaysWhatTheNodeKnew(@TempDir Path folder) throws Exception {
+    void fileRecordsTheMembersThatTheNodeKnew(@TempDir Path folder) throws Exception {
         var written = N1.at(ConfigReader.peers("n1@[::1]:9190,n2@lib2.example.org:9190"))
                 .with(Path.of("/etc/dlsms/tls"));
         Files.writeString(folder.resolve(KnownMembers.FILE), written.text());

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/running/reference.md says what the program does, no less and no more. */
+/** Checks that docs/running/reference.md matches the program exactly. */
 class ReferenceDocumentTest {
 
     private final String document = read();
 
     @Test
-    void everyVariableOfOthersStandsThere() {
+    void everyNonOptionVariableIsDocumented() {
         int table = document.indexOf("in the environment only");
         var named = new TreeSet<String>();
         addAll(named, "`(DLSMS_[A-Z_]+)`", document.substring(table, document.indexOf("## Exit codes")));
@@ -28,7 +28,7 @@ class ReferenceDocumentTest {
     }
 
     @Test
-    void everyExitCodeStandsThere() {
+    void everyExitCodeIsDocumented() {
         List<String> rows = Stream.of(ExitCode.values())
                 .map(code -> row(Integer.toString(code.number()), code.name()))
                 .toList();
@@ -37,7 +37,7 @@ class ReferenceDocumentTest {
     }
 
     @Test
-    void everyLogEventStandsThere() throws IOException {
+    void everyLogEventIsDocumented() throws IOException {
         var logged = new TreeSet<String>();
         try (Stream<Path> tree = Files.walk(Path.of("src", "main", "java"))) {
             for (Path file : tree.filter(Files::isRegularFile).toList()) {

@@ -22,14 +22,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A restore brings back nobody who was erased after the backup, if a newer data folder says so. */
+/** Checks that a restore does not bring back accounts erased after the backup, if a newer data folder records them. */
 class RestoredErasuresTest {
 
     @TempDir
     private Path folder;
 
     @Test
-    void theNewClusterErasesThemAgain() throws IOException {
+    void restoredClusterErasesAccountsThatWereErasedAfterTheBackup() throws IOException {
         Path old = folder.resolve("old");
         Path backup = folder.resolve("lib.backup");
         try (var node = OneNode.withSampleData(old)) {
@@ -45,7 +45,7 @@ class RestoredErasuresTest {
                 .hasMessageContaining("--erasures-from");
         assertThat(restore(backup, folder.resolve("new"), Optional.of(old))).endsWith("at the start: 1");
         assertThat(restore(backup, old, Optional.empty())).endsWith("at the start: 1");
-        // A folder of a cluster that follows the backup's may lack people whom nobody has erased.
+        // The folder of a successor cluster may lack accounts that were never erased.
         assertThat(restore(backup, folder.resolve("new"), Optional.empty())).contains("are not known");
         theNewNodeErasesAgain(old);
     }

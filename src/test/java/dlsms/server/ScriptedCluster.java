@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Nodes as {@code bin/dlsms-cluster} starts them, and an operator who types commands. One thread. */
+/** A cluster that is started with {@code bin/dlsms-cluster} and managed with {@code bin/dlsms}. Not thread-safe. */
 final class ScriptedCluster implements AutoCloseable {
 
     private static final int NODES_MAX = 9;
@@ -31,12 +31,12 @@ final class ScriptedCluster implements AutoCloseable {
     private final int peerBase = FreePorts.takeRun(NODES_MAX) - 1;
     private final int httpBase = FreePorts.takeRun(NODES_MAX) - 1;
 
-    /** @param folder of the nodes' data and logs */
+    /** @param folder the folder for the nodes' data and logs */
     ScriptedCluster(Path folder) {
         this.folder = folder;
     }
 
-    /** What a command said, stdout and stderr as they came. */
+    /** A command's exit code and its interleaved stdout and stderr. */
     record Said(int exitCode, String text) {}
 
     /** Starts three nodes. */
@@ -48,12 +48,12 @@ final class ScriptedCluster implements AutoCloseable {
         succeeds("bin/dlsms-cluster", words);
     }
 
-    /** {@code bin/dlsms-cluster}; it must succeed. */
+    /** Runs {@code bin/dlsms-cluster} and asserts that it succeeds. */
     String cluster(String... words) {
         return succeeds("bin/dlsms-cluster", List.of(words));
     }
 
-    /** {@code bin/dlsms}; it must succeed. */
+    /** Runs {@code bin/dlsms} and asserts that it succeeds. */
     String dlsms(String... words) {
         Said said = tried(words);
         assertThat(said.exitCode())
@@ -62,7 +62,7 @@ final class ScriptedCluster implements AutoCloseable {
         return said.text();
     }
 
-    /** {@code bin/dlsms}, however it ends. Only a command that opens a data folder gets its own process. */
+    /** Runs {@code bin/dlsms}, which may fail. Only a command that opens a data folder gets its own process. */
     Said tried(String... words) {
         var all = new ArrayList<>(List.of(words));
         if (all.contains("--data")) {
@@ -84,7 +84,7 @@ final class ScriptedCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the token file of any node. Tests delete the data of some nodes. */
+    /** Returns the token file of any node that has one, because tests delete the data of some nodes. */
     private Path tokenFile() {
         return await("an operator's token")
                 .pollDelay(Duration.ZERO)
@@ -97,7 +97,7 @@ final class ScriptedCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** {@code bin/dlsms}, repeated until it succeeds. It is for commands that ask each node once, for a short time. */
+    /** Retries {@code bin/dlsms} until it succeeds. For commands that query each node once, with a short timeout. */
     String repeated(String... words) {
         return await("dlsms " + String.join(" ", words))
                 .until(() -> tried(words), said -> said.exitCode() == 0)

@@ -44,7 +44,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void peersAreAllMembersAndThePeerPortIsTheOneUnderTheOwnName() {
+    void peersDefineTheMembersAndTheNodesOwnPeerPort() {
         ServerConfig config = ServerConfig.read(Map.of(NodeOption.ID, "n2", NodeOption.PEERS, THREE), Map.of());
 
         assertThat(config.peers()).hasSize(3);
@@ -52,7 +52,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void withoutPeersTheOwnAddressIsTheOneInTheMembers() {
+    void nodeWithoutPeersIsListedAsAMemberWithItsOwnAddress() {
         var n1 = new NodeId("n1");
         var members = new Membership(List.of(new Member(n1, "h1:9190", Member.Role.VOTER, 7)));
         ServerConfig config = ServerConfig.read(Map.of(NodeOption.ID, "n1"), Map.of());
@@ -68,7 +68,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void bindHoldsForThePeerPortToo() {
+    void bindAppliesToThePeerPortToo() {
         Map<NodeOption, String> given =
                 Map.of(NodeOption.ID, "n1", NodeOption.PEERS, "n1@h1:9190", NodeOption.BIND, "::");
 
@@ -92,9 +92,9 @@ class ServerConfigTest {
         assertThat(config.httpAddress()).hasToString("10.0.0.2:8080");
     }
 
-    /** Loopback is an address of this machine, 192.0.2.1 (for documents only) is none. */
+    /** Loopback is a local address; 192.0.2.1, which is reserved for documentation, is not. */
     @Test
-    void allAddressesAreForCallersAndThePeerPortHasTheOneThatTheOthersCall() {
+    void wildcardBindAppliesToClientPortsWhileThePeerPortUsesItsAdvertisedAddress() {
         Map<NodeOption, String> given =
                 Map.of(NodeOption.ID, "n1", NodeOption.PEERS, "n1@h1:9190", NodeOption.BIND, "0.0.0.0");
         ServerConfig config = ServerConfig.read(given, Map.of());
@@ -117,7 +117,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void theCommandLineCountsBeforeTheEnvironmentBeforeTheFile() throws IOException {
+    void commandLineOverridesEnvironmentWhichOverridesTheFile() throws IOException {
         Path file = write("node.properties", "grpc-port=1\nhttp-port=1\ndata=from-file\nsample-data=true\n");
         Map<String, String> environment =
                 Map.of("DLSMS_CONFIG", file.toString(), "DLSMS_GRPC_PORT", "2", "DLSMS_HTTP_PORT", "2", "PATH", "/bin");
@@ -131,7 +131,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void anEmptyVariableIsNotSetAndTheScriptsVariablesAreNotOurs() {
+    void emptyVariablesAndScriptVariablesAreIgnored() {
         Map<String, String> environment = Map.of("DLSMS_PEERS", "", "DLSMS_HEAP", "1g", "DLSMS_NODES", "h:1");
 
         assertThat(ServerConfig.read(Map.of(NodeOption.ID, "n1"), environment).peers())
@@ -208,7 +208,7 @@ class ServerConfigTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aMistakeIsOneClearLine(Map<NodeOption, String> given, String text) {
+    void invalidOptionGivesAOneLineError(Map<NodeOption, String> given, String text) {
         var all = new java.util.EnumMap<NodeOption, String>(NodeOption.class);
         if (!given.isEmpty()) {
             all.put(NodeOption.ID, "n1");
@@ -228,7 +228,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void aFileNamesNoOtherFile() throws IOException {
+    void configFileCannotIncludeAnotherConfigFile() throws IOException {
         Path file = write("node.properties", "config=other\n");
 
         assertUsageError(
@@ -236,7 +236,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void postgresIsNamedByAUrlAndItsPasswordMayStandInAFile() throws IOException {
+    void postgresIsConfiguredByUrlWithAnOptionalPasswordFile() throws IOException {
         String url = "postgresql://dlsms@h1:1,h2:2/library";
         String file = Files.writeString(folder.resolve("password"), "secret\n").toString();
         String empty = Files.writeString(folder.resolve("empty"), "\n").toString();
@@ -268,7 +268,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void redisIsNamedByAUrlAndItsPasswordMayStandInAFile() throws IOException {
+    void redisIsConfiguredByUrlWithAnOptionalPasswordFile() throws IOException {
         String file = Files.writeString(folder.resolve("password"), "secret\n").toString();
         String empty = Files.writeString(folder.resolve("empty"), "\n").toString();
         Map<NodeOption, String> both =

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One node, a cluster of one, in this JVM. */
+/** Tests a single-node cluster inside this JVM. */
 class ServerTest {
 
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(30);
@@ -84,7 +84,7 @@ class ServerTest {
     }
 
     @Test
-    void theHealthPageIsAsClientsKnowIt() throws Exception {
+    void healthPageKeepsItsReleasedFormat() throws Exception {
         var answer = get("/healthz");
 
         assertThat(answer.statusCode()).isEqualTo(200);
@@ -98,7 +98,7 @@ class ServerTest {
     }
 
     @Test
-    void everyMetricOfOursIsExplainedOnItsPage() throws Exception {
+    void everyDlsmsMetricIsDocumented() throws Exception {
         awaitServing();
         var texts = new Properties();
         try (var file = MetricTexts.class.getResourceAsStream("metrics.properties")) {
@@ -118,7 +118,7 @@ class ServerTest {
     }
 
     @Test
-    void theOperatorsTokenIsForTheNodesUserOnlyAndOpensTheDoor() throws Exception {
+    void operatorTokenIsReadableOnlyByItsOwnerAndGrantsAccess() throws Exception {
         Path file = awaitServing();
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -142,7 +142,7 @@ class ServerTest {
     }
 
     @Test
-    void aClosedServerCanBeOpenedAgainAndHoldsWhatItHeld() {
+    void reopenedServerKeepsItsData() {
         awaitServing();
         server.close();
 
@@ -152,14 +152,14 @@ class ServerTest {
         assertThat(server.stopped()).isNotDone();
     }
 
-    /** Damage is found, never served, and never only logged: the operator is to know of it. */
+    /** Corrupt data must stop the node, so that the operator notices. It must not be served or merely logged. */
     @Test
-    void damageThatABackupMeetsEndsTheNode() throws Exception {
+    void corruptionFoundDuringABackupStopsTheNode() throws Exception {
         awaitServing();
-        // More than the one block that a start reads.
+        // Write more than the single block that the node reads at startup.
         withClient(client -> IntStream.range(0, 60).forEach(each -> client.submit("x".repeat(1_000))));
         server.close();
-        start(); // what was in journals is in tables now
+        start(); // the restart flushes the journals into tables
         awaitServing();
         damageTables();
 
@@ -187,15 +187,15 @@ class ServerTest {
                 for (int at = 0; at < bytes.length / 2; at++) {
                     bytes[at] ^= 0x55;
                 }
-                // In place: the node has it open.
+                // Overwrite the file in place, because the node has it open.
                 Files.write(table, bytes, StandardOpenOption.WRITE);
             }
         }
     }
 
-    /** Until its first accounts are made a node can't know whether somebody has one: the client asks again. */
+    /** Until its first accounts are created, a node can't tell whether an account exists, so clients must retry. */
     @Test
-    void aNewNodeTellsNobodyThatARightPasswordIsWrong() {
+    void newNodeNeverReportsACorrectPasswordAsWrong() {
         server.close();
         var options = new EnumMap<>(options());
         options.put(NodeOption.DATA, folder.resolve("new").toString());
@@ -215,7 +215,7 @@ class ServerTest {
     }
 
     @Test
-    void theFirstOfTheStaffIsMadeOnceAndLogsIn() throws Exception {
+    void firstStaffAccountIsCreatedOnceAndCanSignIn() throws Exception {
         server.close();
         Path password = Files.writeString(folder.resolve("password"), "correct horse\n");
         var options = new EnumMap<>(options());

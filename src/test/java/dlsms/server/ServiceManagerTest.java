@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServiceManagerTest {
 
     @Test
-    void itIsToldThatTheNodeIsReady(@TempDir Path folder) throws Exception {
+    void serviceManagerIsNotifiedWhenTheNodeIsReady(@TempDir Path folder) throws Exception {
         Epoll.ensureAvailability();
         String path = folder.resolve("notify").toString();
         Socket socket = Socket.newSocketDomainDgram();
@@ -33,7 +33,7 @@ class ServiceManagerTest {
     }
 
     @Test
-    void whereNobodyListensTheNodeGoesOn(@TempDir Path folder) {
+    void nodeKeepsRunningIfNoServiceManagerListens(@TempDir Path folder) {
         ServiceManager.tellReady(
                 Map.of("NOTIFY_SOCKET", folder.resolve("nobody").toString()));
         ServiceManager.tellReady(Map.of());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An administrator reads what is wrong with the settings, and what to do. */
+/** Checks that the test of the sign-in settings explains each problem and how to fix it. */
 class SignInSettingsTest {
 
     @TempDir
@@ -52,19 +52,19 @@ class SignInSettingsTest {
     }
 
     @Test
-    void rightSettingsHaveNoProblem() {
+    void validSettingsReportNoProblem() {
         assertThat(report().problems()).isEmpty();
         assertThat(report().notes()).anyMatch(note -> note.contains("knows the client 'dlsms'"));
     }
 
     @Test
-    void aWrongSecretIsSaid() throws Exception {
+    void wrongClientSecretIsReported() throws Exception {
         options.put(NodeOption.OIDC_SECRET_FILE, file("another"));
         assertThat(report().problems()).singleElement().asString().contains("--oidc-secret-file", "invalid_client");
     }
 
     @Test
-    void aNodeThatStartsSaysItToo() throws Exception {
+    void nodeAlsoReportsSignInProblemsAtStartup() throws Exception {
         options.put(NodeOption.OIDC_SECRET_FILE, file("another"));
         options.putAll(Map.of(NodeOption.ID, "n1", NodeOption.GRPC_PORT, "0", NodeOption.HTTP_PORT, "0"));
         options.putAll(Map.of(NodeOption.DATA, folder.resolve("n1").toString(), NodeOption.SITE, "https://localhost"));
@@ -76,22 +76,22 @@ class SignInSettingsTest {
     }
 
     @Test
-    void aWrongIssuerIsSaid() {
+    void wrongIssuerIsReported() {
         options.put(NodeOption.OIDC, campus.issuer() + "/realms/campus");
         assertThat(report().problems()).singleElement().asString().contains("--oidc must be");
-        // The service is there, but has another name for itself.
+        // The provider is reachable but reports a different issuer.
         options.put(NodeOption.OIDC, campus.issuer() + "/");
         assertThat(report().problems()).singleElement().asString().contains("--oidc must be");
     }
 
     @Test
-    void aCertificateOfTheUniversityNeedsItsAuthority() {
+    void privateCertificateRequiresItsCertificateAuthority() {
         options.remove(NodeOption.OIDC_CA);
         assertThat(report().problems()).singleElement().asString().contains("--oidc-ca");
     }
 
     @Test
-    void aSilentServiceIsSaid() {
+    void unresponsiveProviderIsReported() {
         campus.close();
         assertThat(report().problems()).singleElement().asString().contains("does not answer");
     }
@@ -107,9 +107,9 @@ class SignInSettingsTest {
         assertThatThrownBy(this::report).hasMessageContaining("no service is configured");
     }
 
-    /** As systemd reads it. */
+    /** The file must be parsed the way systemd parses it. */
     @Test
-    void theFileOfThePackageIsRead() throws Exception {
+    void settingsAreReadFromThePackagesConfigFile() throws Exception {
         String text =
                 "# a comment\nDLSMS_DATA=/var/lib/dlsms\nDLSMS_OIDC=\"https://x/?a=b\"\n#DLSMS_TLS=x\nFRONT_NAME=y\n";
         assertThat(SignInSettings.variables(Path.of(file(text))))

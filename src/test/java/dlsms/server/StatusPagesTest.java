@@ -19,7 +19,7 @@ class StatusPagesTest {
     }
 
     @Test
-    void whoIsNotReadySaysWhatIsLacking(@TempDir Path folder) throws Exception {
+    void nodeThatIsNotReadyReportsWhy(@TempDir Path folder) throws Exception {
         try (var alone = OneNode.withoutQuorum(folder)) {
             Page page = readyz(Optional.of(alone.gateway.readiness()));
 
@@ -31,7 +31,7 @@ class StatusPagesTest {
     }
 
     @Test
-    void aNodeThatStillStartsIsNotReady() throws Exception {
+    void startingNodeIsNotReady() throws Exception {
         assertThat(readyz(Optional.empty()).code()).isEqualTo(503);
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Who goes on, as all survivors see it alike, and which lists can't be right. */
+/** Checks that all survivors derive the same new cluster from a list of survivors, and refuse invalid lists. */
 class SurvivorsTest {
 
     private static final Membership FIVE = new Membership(IntStream.rangeClosed(1, 5)
@@ -29,7 +29,7 @@ class SurvivorsTest {
     }
 
     @Test
-    void theNewestLogIsThatOfTheLatestTermAndOnlyThenTheLongest() {
+    void newestLogIsChosenByTermAndThenByLength() {
         assertThat(Survivors.parse("n1=7.1234,n2=8.1230").newest()).isEqualTo(new NodeId("n2"));
         assertThat(Survivors.parse("n1=7.1234,n2=7.1230").newest()).isEqualTo(new NodeId("n1"));
         assertThat(Survivors.parse("n4=7.1234,n2=7.1234").newest())
@@ -38,7 +38,7 @@ class SurvivorsTest {
     }
 
     @Test
-    void theSameListMakesTheSameClusterInWhateverOrderAndAnotherListAnother() {
+    void newClusterDependsOnTheSurvivorsButNotOnTheirOrder() {
         String cluster = Survivors.parse("n1=7.1234,n2=7.1230").clusterAfter("c1");
         assertThat(Survivors.parse(" n2=7.1230, n1=7.1234").clusterAfter("c1")).isEqualTo(cluster);
         assertThat(Survivors.parse("n1=7.1234").clusterAfter("c1")).isNotEqualTo(cluster);
@@ -46,7 +46,7 @@ class SurvivorsTest {
     }
 
     @Test
-    void onlyTheNewestVotesAtFirst() {
+    void onlyTheSurvivorWithTheNewestLogStartsAsAVoter() {
         Membership after = Survivors.parse("n1=7.1234,n2=7.1230").membersAfter(FIVE);
         assertThat(after.voters()).containsExactly(new NodeId("n1"));
         assertThat(after.member(new NodeId("n2")))
@@ -57,7 +57,7 @@ class SurvivorsTest {
     }
 
     @Test
-    void aListThatCantBeRightIsRefused() {
+    void inconsistentSurvivorListIsRefused() {
         assertThat(objection("n1=7.1234,n2=7.1230")).isEmpty();
         assertThat(objection("n2=7.1230"))
                 .hasValueSatisfying(why -> assertThat(why).contains("lacks n1"));
@@ -70,7 +70,7 @@ class SurvivorsTest {
     }
 
     @Test
-    void aTextThatIsNoListIsRefused() {
+    void malformedSurvivorListIsRefused() {
         for (String text : List.of("", "n1", "n1=7", "n1=7.1234,", "n1=7.x", "n1=7.1234;n2=7.1", "n1=7.1,n1=7.1")) {
             assertThatThrownBy(() -> Survivors.parse(text))
                     .as(text)

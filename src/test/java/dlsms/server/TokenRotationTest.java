@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes are restarted one after the other, as the runbook says, and nobody who has logged in is logged out. */
+/** Rotates the token secret with a rolling restart of three nodes, as in the runbook. No user may be signed out. */
 class TokenRotationTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(120);
@@ -44,7 +44,7 @@ class TokenRotationTest {
     }
 
     @Test
-    void fromTheClustersSecretToOneOfAFile() {
+    void switchFromTheClusterSecretToASecretFileKeepsUsersSignedIn() {
         startAll("cluster\n");
         List<String> tokens = new ArrayList<>();
         for (String secrets : List.of("cluster\n" + FRESH, FRESH + "\ncluster", FRESH)) {
@@ -73,7 +73,7 @@ class TokenRotationTest {
         });
     }
 
-    /** A founder waits for all others: so where one fails, nobody waits for the rest. */
+    /** Starts all nodes and fails as soon as one fails, because founding nodes would wait for it forever. */
     private void startAll(String secrets) {
         var failed = new CompletableFuture<Server>();
         var starting = IntStream.range(0, 3)

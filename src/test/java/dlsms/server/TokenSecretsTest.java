@@ -15,20 +15,20 @@ class TokenSecretsTest {
     private static final String FRESH = "f".repeat(40);
 
     @Test
-    void theFirstLineSignsAndTheOthersCountToo() {
+    void firstSecretSignsAndAllSecretsVerify() {
         assertThat(secrets(OLD, FRESH)).containsExactly(bytes(OLD), bytes(FRESH));
         assertThat(secrets("  " + FRESH + "\t", "", OLD)).containsExactly(bytes(FRESH), bytes(OLD));
     }
 
     @Test
-    void theClustersOwnHasAPlaceAmongThem() {
+    void clusterSecretCanBeListedAmongTheFileSecrets() {
         assertThat(secrets("cluster", FRESH)).containsExactly(OWN, bytes(FRESH));
         assertThat(secrets(FRESH, "cluster")).containsExactly(bytes(FRESH), OWN);
         assertThat(TokenSecrets.OF_CLUSTER.with(Optional.of(OWN))).containsExactly(OWN);
     }
 
     @Test
-    void whileTheClusterHasMadeNoneNobodySignsInItsStead() {
+    void noOtherSecretSignsInPlaceOfAMissingClusterSecret() {
         assertThat(TokenSecrets.parse(List.of("cluster", FRESH)).with(Optional.empty()))
                 .isEmpty();
         assertThat(TokenSecrets.parse(List.of(FRESH, "cluster")).with(Optional.empty()))
@@ -37,7 +37,7 @@ class TokenSecretsTest {
 
     /** openssl rand -base64 64 writes one secret in two lines, of 64 and 24 characters. */
     @Test
-    void whatWasNeverReadOfAFileStaysUnread() {
+    void shortAndSurplusLinesOfTheSecretFileAreIgnored() {
         var wrapped = TokenSecrets.parse(List.of("a".repeat(64), "b".repeat(24)));
         assertThat(wrapped.with(Optional.of(OWN))).containsExactly(bytes("a".repeat(64)));
         assertThat(wrapped.ignored()).isEqualTo(1);
@@ -48,7 +48,7 @@ class TokenSecretsTest {
     }
 
     @Test
-    void aFirstLineThatIsNoSecretIsRefused() {
+    void invalidSecretOnTheFirstLineIsRefused() {
         for (List<String> lines : List.of(List.<String>of(), List.of("", OLD), List.of("short", OLD))) {
             assertThatExceptionOfType(FatalCondition.class)
                     .isThrownBy(() -> TokenSecrets.parse(lines))

@@ -14,8 +14,8 @@ import java.sql.SQLException;
 import java.util.Set;
 
 /**
- * Copies the files of a PostgreSQL that goes on, for a standby: between {@code pg_backup_start} and {@code
- * pg_backup_stop}, without what belongs to the running process.
+ * Copies the files of a running PostgreSQL for a standby, between {@code pg_backup_start} and {@code pg_backup_stop}.
+ * Skips the files that belong to the running process.
  */
 record BaseBackup(Path from, Path to) {
     private static final Set<String> EMPTY_FOLDERS = Set.of(
@@ -29,7 +29,7 @@ record BaseBackup(Path from, Path to) {
             "pg_stat_tmp");
     private static final Set<String> LEFT_OUT = Set.of("postmaster.pid", "postmaster.opts", "pg_internal.init");
 
-    /** @param primary a superuser's session, which is closed */
+    /** @param primary a superuser's connection, which this method closes */
     void take(Connection primary) throws SQLException, IOException {
         try (primary;
                 var statement = primary.createStatement()) {
@@ -69,7 +69,7 @@ record BaseBackup(Path from, Path to) {
         });
     }
 
-    // The server may delete a file before we come to it: then its log says what becomes of it.
+    // Copies a file unless the server has deleted it in the meantime, in which case WAL replay takes care of it.
     private void copyFile(Path file) {
         var name = file.getFileName().toString();
         if (LEFT_OUT.contains(name) || name.startsWith("pgsql_tmp")) {

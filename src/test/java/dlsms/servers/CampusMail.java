@@ -21,8 +21,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A university's mail on loopback: Debian's Postfix with TLS and passwords, and Dovecot for IMAP. Only ben and seats
- * have a mailbox at uni.example. bin/check --release unpacks the programs.
+ * A university mail server on loopback: Debian's Postfix with TLS and authentication, and Dovecot for IMAP. Only ben
+ * and seats have a mailbox at uni.example. bin/check --release unpacks the programs.
  */
 public final class CampusMail implements AutoCloseable {
 
@@ -31,7 +31,7 @@ public final class CampusMail implements AutoCloseable {
     private static final Path TOOLS = Path.of("target/tools/mail").toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** The programs look for their parts in /usr. They get a view of it with these parts, which nobody else sees. */
+    /** Overlays /usr with the unpacked files in a private mount namespace, because the programs expect them there. */
     private static final String WITH_TOOLS = "mount -t overlay -o \"lowerdir=$0/usr:/usr\" tools /usr && \"$@\"; exit";
 
     public final int smtpPort = FreePorts.take(1).getFirst();
@@ -41,7 +41,10 @@ public final class CampusMail implements AutoCloseable {
     private final Path folder;
     private final List<ServerProcess> servers = new ArrayList<>();
 
-    /** @param folder an empty temporary one @param keys folder with the servers' key and certificate */
+    /**
+     * @param folder an empty temporary folder
+     * @param keys the folder with the servers' key and certificate
+     */
     public CampusMail(Path folder, Path keys) throws IOException {
         this.folder = Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         for (String queue : List.of("pid", "public", "private", "incoming", "active", "deferred", "defer", "bounce")) {
@@ -64,7 +67,7 @@ public final class CampusMail implements AutoCloseable {
         start("daemon started", "/usr/lib/postfix/sbin/master", "-s", "-c", folder.toString());
     }
 
-    /** Whether the programs are there and can be started, which only root may do. On CI a test fails without them. */
+    /** Returns whether the programs are unpacked and the user is root. Always true on CI, so that tests fail there. */
     public static boolean isThere() {
         return "true".equals(System.getenv("CI"))
                 || (Files.isExecutable(TOOLS.resolve("usr/sbin/postfix"))
@@ -92,7 +95,7 @@ public final class CampusMail implements AutoCloseable {
         return servers.getFirst().tail();
     }
 
-    /** Waits until a mail has been delivered to Ben, and returns it. */
+    /** Waits until an email has been delivered to Ben, and returns it. */
     public MimeMessage mailOfBen() throws IOException, MessagingException {
         Path box = folder.resolve("boxes/ben/new");
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(box).as(log()).isNotEmptyDirectory());

@@ -5,10 +5,10 @@ import org.awaitility.Awaitility;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
-/** Sets how long tests wait for a condition unless they say otherwise. JUnit finds it through META-INF/services. */
+/** Sets Awaitility's default timeout for all tests. JUnit finds this class through META-INF/services. */
 public final class Patience implements LauncherSessionListener {
 
-    /** Other tests share the cores. Awaitility's own ten seconds are too few then. */
+    /** Awaitility's default of ten seconds is too short while other tests share the CPU. */
     private static final Duration USUAL = Duration.ofMinutes(1);
 
     @Override

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A PostgreSQL server of its own on loopback, with a database and a role that owns it and may do nothing beyond. Its
- * data lies below target/process and goes with {@link #close}; its log stays. One thread.
+ * A private PostgreSQL server on loopback, with one database and an unprivileged role that owns it. {@link #close}
+ * deletes its data under target/process but keeps its log. Not thread-safe.
  */
 public final class RealPostgres implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(90);
@@ -39,7 +39,7 @@ public final class RealPostgres implements AutoCloseable {
     private final List<String> settings;
     private Optional<ServerProcess> process = Optional.empty();
 
-    /** For {@link #value}, which tests call many times a second. Opening a session takes longer than the answer. */
+    /** A cached connection for {@link #value}, which tests call often. Connecting takes longer than the query. */
     private Optional<Connection> session = Optional.empty();
 
     private RealPostgres(Path folder, List<String> settings) {
@@ -47,12 +47,20 @@ public final class RealPostgres implements AutoCloseable {
         this.settings = settings;
     }
 
-    /** A new one that serves. @param settings NAME=VALUE as in postgresql.conf */
+    /**
+     * Creates and starts a server.
+     *
+     * @param settings NAME=VALUE pairs as in postgresql.conf
+     */
     public static RealPostgres start(String name, String... settings) {
         return started(new RealPostgres(RealCluster.newFolder(name + "-postgres"), List.of(settings)));
     }
 
-    /** The same with TLS. @param keys a folder with node.crt and node.key: the server needs its own, of its own user */
+    /**
+     * Creates and starts a server with TLS.
+     *
+     * @param keys a folder with node.crt and node.key; they are copied, because the server's user must own them
+     */
     public static RealPostgres withKeys(String name, Path keys) throws IOException {
         Path folder = RealCluster.newFolder(name + "-postgres");
         for (String file : List.of("node.crt", "node.key")) {
@@ -103,7 +111,7 @@ public final class RealPostgres implements AutoCloseable {
         return command;
     }
 
-    /** Starts it and waits until it answers. */
+    /** Starts the server and waits until it answers. */
     public void launch() {
         if (isRunning()) {
             throw new IllegalStateException("runs already");
@@ -112,7 +120,7 @@ public final class RealPostgres implements AutoCloseable {
         var command = command("postgres");
         command.addAll(List.of("-D", data().toString(), "-p", Integer.toString(port)));
         command.addAll(List.of("-h", "127.0.0.1", "-c", "unix_socket_directories="));
-        // A standby that is made later finds what it needs.
+        // Keep enough WAL for a standby that is created later.
         command.addAll(List.of("-c", "wal_keep_size=1GB", "-c", "max_wal_size=1GB"));
         settings.forEach(each -> command.addAll(List.of("-c", each)));
         var started = ServerProcess.start(command, folder.resolve("postgres.log"));
@@ -135,17 +143,17 @@ public final class RealPostgres implements AutoCloseable {
         return process.map(ServerProcess::isRunning).orElse(false);
     }
 
-    /** Ends it as an operator would (fast): connections are closed, what was committed is on the disk. */
+    /** Stops the server with a fast shutdown: it closes all connections and keeps committed data. */
     public void stop() {
         process.ifPresent(running -> running.end("INT"));
     }
 
-    /** Kill -9 of all its processes. */
+    /** Kills all processes of the server with SIGKILL. */
     public void kill() {
         process.ifPresent(ServerProcess::kill);
     }
 
-    /** Answers nobody until {@link #resume}: the server's process and those of its connections stand still. */
+    /** Suspends the server and its backend processes until {@link #resume}. */
     public void pause() {
         process.ifPresent(running -> running.signalAll("STOP"));
     }
@@ -158,12 +166,12 @@ public final class RealPostgres implements AutoCloseable {
         return port;
     }
 
-    /** As operators write it, with the password in it. */
+    /** Returns the connection URI, including the password. */
     public String uri() {
         return uri(port);
     }
 
-    /** The same database at other ports of loopback, in that order: of a relay, of a standby. */
+    /** Returns a URI that tries the given loopback ports in order, such as those of a relay or a standby. */
     public static String uri(int... ports) {
         var hosts = Arrays.stream(ports).mapToObj(each -> "127.0.0.1:" + each).collect(Collectors.joining(","));
         return "postgresql://" + USER + ":" + PASSWORD + "@" + hosts + "/" + DATABASE;
@@ -173,7 +181,7 @@ public final class RealPostgres implements AutoCloseable {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + DATABASE + "?user=" + USER + "&password=" + PASSWORD;
     }
 
-    /** As the role that owns the database. */
+    /** Connects as the owner of the database. */
     public Connection connect() throws SQLException {
         return open(DATABASE, USER);
     }
@@ -185,12 +193,12 @@ public final class RealPostgres implements AutoCloseable {
                 PASSWORD);
     }
 
-    /** Each by itself, as the superuser. */
+    /** Executes each statement separately, as the superuser. */
     public void execute(String... statements) {
         run(ADMIN, ADMIN, statements);
     }
 
-    /** Each by itself, in the database and as its owner. */
+    /** Executes each statement separately in the database, as its owner. */
     public void change(String... statements) {
         run(DATABASE, USER, statements);
     }
@@ -206,7 +214,7 @@ public final class RealPostgres implements AutoCloseable {
         }
     }
 
-    /** The first column of the first row, as text, as the database's owner; empty where there is none or it is null. */
+    /** Runs a query as the owner and returns its first value as text, or empty if there is no row or it is null. */
     public synchronized Optional<String> value(String query) {
         try {
             if (session.isEmpty() || !session.orElseThrow().isValid(VALID_WITHIN_SECONDS)) {
@@ -234,9 +242,9 @@ public final class RealPostgres implements AutoCloseable {
     }
 
     /**
-     * A streaming standby of this server that answers readers, made by copying the files while this one goes on.
+     * Creates a streaming hot standby from a base backup of this running server.
      *
-     * @param upstream where it follows: this server's port, or that of a relay before it
+     * @param upstream the port to replicate from: this server's, or that of a relay in front of it
      */
     public RealPostgres standby(int upstream) {
         var standby = new RealPostgres(RealCluster.newFolder("standby-postgres"), settings);
@@ -256,7 +264,7 @@ public final class RealPostgres implements AutoCloseable {
         }
     }
 
-    /** Waits until the standby has all that this server has written until now. */
+    /** Waits until the standby has replayed everything that this server has written so far. */
     public void awaitReplayed(RealPostgres standby) {
         var written = adminValue("SELECT pg_current_wal_lsn()").orElseThrow();
         await("the standby has replayed " + written)
@@ -266,7 +274,7 @@ public final class RealPostgres implements AutoCloseable {
                         .equals(Optional.of("t")));
     }
 
-    /** Makes a standby the primary. */
+    /** Promotes this standby to primary. */
     public void promote() {
         execute("SELECT pg_promote(true, 60)");
     }
@@ -286,7 +294,7 @@ public final class RealPostgres implements AutoCloseable {
         try {
             session.close();
         } catch (SQLException e) {
-            // The server has ended before it.
+            // The server has already stopped.
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A Redis server of its own on loopback, that keeps nothing on the disk. One thread. */
+/** A private Redis server on loopback, without persistence. Not thread-safe. */
 public final class RealRedis implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(30);
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
@@ -33,14 +33,18 @@ public final class RealRedis implements AutoCloseable {
         this.options = options;
     }
 
-    /** A new one that serves. @param options as on its command line: {@code "--maxmemory", "2mb"} */
+    /**
+     * Creates and starts a server.
+     *
+     * @param options command-line options, such as {@code "--maxmemory", "2mb"}
+     */
     public static RealRedis start(String name, String... options) {
         var redis = new RealRedis(RealCluster.newFolder(name + "-redis"), List.of(options));
         redis.launch();
         return redis;
     }
 
-    /** Starts it, empty, and waits until it answers. */
+    /** Starts the server without data and waits until it answers. */
     public void launch() {
         if (isRunning()) {
             throw new IllegalStateException("runs already");
@@ -71,12 +75,12 @@ public final class RealRedis implements AutoCloseable {
         return process.map(ServerProcess::isRunning).orElse(false);
     }
 
-    /** Ends it; what it held is gone. */
+    /** Stops the server, which loses its data. */
     public void stop() {
         process.ifPresent(running -> running.end("TERM"));
     }
 
-    /** Takes calls and answers none, until {@link #resume}. */
+    /** Suspends the server until {@link #resume}. Connections stay open but get no answers. */
     public void pause() {
         process.ifPresent(running -> running.signal("STOP"));
     }
@@ -85,17 +89,17 @@ public final class RealRedis implements AutoCloseable {
         process.ifPresent(running -> running.signal("CONT"));
     }
 
-    /** Takes everything away. */
+    /** Deletes all keys. */
     public void flush() {
         command("FLUSHALL");
     }
 
-    /** From now on it takes no more than it has; zero: no limit. */
+    /** Sets the memory limit in bytes; 0 means unlimited. */
     public void limit(long bytes) {
         command("CONFIG", "SET", "maxmemory", Long.toString(bytes));
     }
 
-    /** Keys of all kinds. */
+    /** Returns the total number of keys. */
     public long keys() {
         return Long.parseLong(command("DBSIZE"));
     }
@@ -108,12 +112,12 @@ public final class RealRedis implements AutoCloseable {
         return uri(port);
     }
 
-    /** At another port of loopback: that of a relay. */
+    /** Returns the URI for a loopback port, such as that of a relay. */
     public static String uri(int port) {
         return "redis://127.0.0.1:" + port;
     }
 
-    /** One command on a connection of its own; returns its answer where that is one word, number or text. */
+    /** Runs a command on a new connection and returns its reply, which must be a single value. */
     public String command(String... words) {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) ANSWERS_WITHIN.toMillis());

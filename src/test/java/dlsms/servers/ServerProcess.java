@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** A server that runs, with what it prints in a file. It is ended when this JVM ends, at the latest. Any thread. */
+/** A server process whose output goes to a file. It is killed when this JVM exits. Thread-safe. */
 public final class ServerProcess {
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(60);
     private static final Set<ServerProcess> RUNNING = ConcurrentHashMap.newKeySet();
@@ -34,12 +34,12 @@ public final class ServerProcess {
         this.log = log;
     }
 
-    /** @param log grows with each start */
+    /** @param log the file that the output is appended to */
     public static ServerProcess start(List<String> command, Path log) {
         return start(command, Map.of(), log);
     }
 
-    /** @param environment added to this JVM's own */
+    /** @param environment variables added to those of this JVM */
     public static ServerProcess start(List<String> command, Map<String, String> environment, Path log) {
         Tier.requireSlowTier(command.getFirst());
         try {
@@ -64,12 +64,12 @@ public final class ServerProcess {
         return process.pid();
     }
 
-    /** @param name as kill(1) has it, without a dash */
+    /** @param name the signal name as in kill(1), without a dash */
     void signal(String name) {
         signal(name, process.toHandle());
     }
 
-    /** As {@link #signal(String)}, and to the processes that it has started. */
+    /** Sends the signal to the process and its descendants. */
     void signalAll(String name) {
         tree().stream().filter(ProcessHandle::isAlive).forEach(each -> signal(name, each));
     }
@@ -81,7 +81,7 @@ public final class ServerProcess {
         }
     }
 
-    /** Kill -9 of it and of the processes that it has started. Returns when they are gone. */
+    /** Kills the process and its descendants with SIGKILL, and waits until they have exited. */
     void kill() {
         var all = tree();
         destroy(all);
@@ -89,7 +89,7 @@ public final class ServerProcess {
         RUNNING.remove(this);
     }
 
-    /** Asks it to end by that signal, and returns when it has. */
+    /** Sends the signal and waits until the process has exited. */
     public void end(String signal) {
         if (isRunning()) {
             signal(signal);
@@ -117,7 +117,7 @@ public final class ServerProcess {
         }
     }
 
-    /** The last lines that it printed. */
+    /** Returns the last lines of the process's output. */
     String tail() {
         try {
             var lines = Files.readAllLines(log);

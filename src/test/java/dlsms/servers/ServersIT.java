@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** That the servers and the relay of the tests do what the tests believe. */
+/** Tests the test fixtures for PostgreSQL, Redis and the TCP relay. */
 @Tier.All
 class ServersIT {
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -54,7 +54,7 @@ class ServersIT {
     }
 
     @Test
-    void redisStandsStillIsFullAndForgets() {
+    void redisCanBePausedFilledAndEmptied() {
         try (var redis = RealRedis.start("servers")) {
             assertThat(redis.command("SET", "k", "v")).isEqualTo("OK");
             assertThat(redis.keys()).isEqualTo(1);
@@ -76,7 +76,7 @@ class ServersIT {
     }
 
     @Test
-    void theRelayHoldsAtAByteAndCuts() throws IOException {
+    void relayHoldsTrafficAtAByteOffsetAndCutsConnections() throws IOException {
         try (var redis = RealRedis.start("servers");
                 var relay = TcpRelay.to(redis.port());
                 var socket = new Socket(InetAddress.getLoopbackAddress(), relay.port())) {

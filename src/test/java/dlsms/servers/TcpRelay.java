@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Stands between clients and a server on loopback: lets bytes wait on their way, delays them, cuts connections at any
- * byte. What waits is not lost: it comes when the way is free again, also when its sender has died. Any thread.
+ * A TCP proxy on loopback that can hold or delay traffic and cut connections at any byte. Held bytes are delivered on
+ * release, even if their sender has died. Thread-safe.
  */
 public final class TcpRelay implements AutoCloseable {
     private static final int PIECE_BYTES_MAX = 16 << 10;
@@ -29,7 +29,7 @@ public final class TcpRelay implements AutoCloseable {
     private volatile boolean cut;
     private volatile Duration delay = Duration.ZERO;
 
-    /** Which way bytes go. */
+    /** The direction of the traffic. */
     public enum Way {
         TO_SERVER,
         TO_CLIENT
@@ -40,7 +40,7 @@ public final class TcpRelay implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Goes on for as long as it is not closed, whether anybody listens on {@code target} or not. */
+    /** Starts a relay that runs until it is closed, whether or not a server listens on {@code target}. */
     public static TcpRelay to(int target) {
         try {
             var listener = new ServerSocket();
@@ -55,7 +55,7 @@ public final class TcpRelay implements AutoCloseable {
         }
     }
 
-    /** Where it listens. */
+    /** Returns the port that the relay listens on. */
     public int port() {
         return listener.getLocalPort();
     }
@@ -65,7 +65,7 @@ public final class TcpRelay implements AutoCloseable {
             try {
                 open(listener.accept());
             } catch (IOException e) {
-                // Closed, or the server is not there: whoever calls sees a connection that ends at once.
+                // The relay is closed or the server is down. The client sees its connection close immediately.
             }
         }
     }
@@ -89,17 +89,17 @@ public final class TcpRelay implements AutoCloseable {
         }
     }
 
-    /** From now on nothing goes that way; connections stay and nobody is told. */
+    /** Holds all traffic in one direction. Connections stay open, so neither side notices. */
     public void hold(Way way) {
         gate(way).close();
     }
 
-    /** As {@link #hold} once that many more bytes have gone that way, over all connections; done when it is so. */
+    /** Holds the traffic after {@code bytes} more bytes over all connections. The future completes at that point. */
     public CompletableFuture<Void> holdAfter(Way way, long bytes) {
         return gate(way).closeAfter(bytes);
     }
 
-    /** Both ways are free again, and what has waited goes on. */
+    /** Releases both directions and delivers the held bytes. */
     public void release() {
         gate(Way.TO_SERVER).open();
         gate(Way.TO_CLIENT).open();
@@ -109,12 +109,12 @@ public final class TcpRelay implements AutoCloseable {
         return way == Way.TO_SERVER ? toServer : toClient;
     }
 
-    /** Each piece of bytes waits that long, in both directions; zero: none does. */
+    /** Delays each chunk of data in both directions. Zero turns the delay off. */
     public void delay(Duration each) {
         delay = each;
     }
 
-    /** Resets all connections, and new ones too until {@link #heal}. What waits is lost. */
+    /** Resets all connections, and new ones too until {@link #heal}. Held bytes are lost. */
     public void cut() {
         cut = true;
         drop();
@@ -124,7 +124,7 @@ public final class TcpRelay implements AutoCloseable {
         cut = false;
     }
 
-    /** Resets all connections; new ones are welcome. What waits is lost. */
+    /** Resets all connections but accepts new ones. Held bytes are lost. */
     public void drop() {
         List.copyOf(lines).forEach(Line::close);
     }
@@ -139,21 +139,21 @@ public final class TcpRelay implements AutoCloseable {
         drop();
     }
 
-    // Without a lingering close the other side is told that the connection broke, not that it ended well.
+    // Closes the socket with a TCP reset, so that the peer sees a broken connection instead of a normal close.
     private static void reset(Socket socket) {
         try (socket) {
             socket.setSoLinger(true, 0);
         } catch (IOException e) {
-            // It is closed already.
+            // The socket is already closed.
         }
     }
 
-    // What was written before still arrives.
+    // Closes the socket normally, so that data already written still arrives.
     private static void close(Socket socket) {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is closed already.
+            // The socket is already closed.
         }
     }
 
@@ -186,7 +186,7 @@ public final class TcpRelay implements AutoCloseable {
                     pass(piece, count, to, gate);
                 }
             } catch (IOException | InterruptedException e) {
-                // Either side went, or the line was cut.
+                // One side closed the connection, or the relay cut it.
             } finally {
                 end(TcpRelay::close);
             }

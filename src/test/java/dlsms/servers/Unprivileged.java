@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * How PostgreSQL is started by root, whom it refuses: in a user namespace, where root is nobody, but still owns its
- * files. Where the kernel allows none, as the user nobody.
+ * Lets root start PostgreSQL, which refuses to run as root. It uses a user namespace, in which root appears as nobody
+ * but still owns its files. If the kernel forbids namespaces, it runs the server as the user nobody.
  */
 final class Unprivileged {
     private static final List<String> NAMESPACE = List.of("/usr/bin/unshare", "-U");
@@ -20,7 +20,7 @@ final class Unprivileged {
 
     private Unprivileged() {}
 
-    /** Of the command. */
+    /** Returns the words to put before the server's command. */
     static List<String> prefix() {
         if (!ROOT) {
             return List.of();
@@ -28,7 +28,7 @@ final class Unprivileged {
         return NAMESPACES ? NAMESPACE : USER;
     }
 
-    /** Makes all that lies there a file of the user who will run the server. */
+    /** Gives ownership of the folder's contents to the user who will run the server. */
     static void hand(Path folder) {
         if (ROOT && !NAMESPACES) {
             Tool.run("/bin/chown", List.of("-R", NOBODY + ":" + NOBODY, folder.toString()));

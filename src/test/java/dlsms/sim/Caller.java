@@ -10,7 +10,7 @@ import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.node.ProposalOutcome;
 import dlsms.engine.raft.NodeId;
 
-/** Somebody who asks one node for much at once, and never again. */
+/** A simulated client that sends a burst of requests to one node and never retries. */
 final class Caller {
     private static final long DEADLINE_MICROS = 1_000_000;
 

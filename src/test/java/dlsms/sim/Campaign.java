@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Runs many seeds, each on one thread, until one fails or the seeds or the time have ended. A run shares nothing with
- * another, so its outcome does not depend on the threads.
+ * Runs seeds in parallel until one fails or the seeds or the time run out. Each run uses one thread and shares no
+ * state, so its outcome does not depend on scheduling.
  */
 final class Campaign {
     private static final Duration PROGRESS = Duration.ofSeconds(30);
@@ -36,7 +36,7 @@ final class Campaign {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
-    /** Waits for all of it. @return of the runs that failed the one with the lowest seed */
+    /** Runs the campaign to its end, and returns the failed run with the lowest seed, if any. */
     Optional<Failure> run() throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         for (int number = 0; number < options.threads(); number++) {

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** Lets things go wrong at random moments, as far as the scenario allows it, until it is told to stop. */
+/** Injects the faults that the scenario allows, at random times, until it is stopped. */
 final class Chaos {
-    /** All but what strikes by itself, or is in the nature of a run. */
+    /** The faults that this class injects. The others occur by themselves or last for the whole run. */
     private static final Set<Fault> STRIKES = EnumSet.complementOf(EnumSet.of(
             Fault.LOSS,
             Fault.DELAY,
@@ -93,7 +93,7 @@ final class Chaos {
         world.timeline().in(dice.nextLong(quietMicrosMax), this::strike);
     }
 
-    /** Where it hurts most is the leader. */
+    /** Picks a random node, favouring the leader, where a fault does the most harm. */
     private SimulatedNode any() {
         List<SimulatedNode> leaders = world.nodes().values().stream()
                 .filter(node -> node.isUp() && node.standing().leads())
@@ -120,13 +120,13 @@ final class Chaos {
         }
         struck(Fault.PARTITION, "cut off " + group);
         world.network().partition(group, world.nodes().keySet());
-        later(this::mend);
+        later(this::heal);
     }
 
     private void partitionInPart() {
         struck(Fault.PARTIAL_PARTITION, "cut some pairs off from each other");
         world.network().partitionInPart(world.nodes().keySet());
-        later(this::mend);
+        later(this::heal);
     }
 
     private void echo(SimulatedNode node) {
@@ -147,21 +147,21 @@ final class Chaos {
         world.network().partition(group, world.nodes().keySet());
         Caller.asks(world, leader, 1 + dice.nextInt(6));
         later(() -> {
-            mend();
+            heal();
             world.network().echo(leader.id());
         });
     }
 
-    private void mend() {
+    private void heal() {
         world.log().line("mend the network");
-        world.network().mend();
+        world.network().heal();
     }
 
     private void cutOneWay(NodeId from, NodeId to) {
         struck(Fault.ONE_WAY_CUT, "cut " + from + " -> " + to);
         var link = new Link(from, to);
         world.network().cut(link);
-        later(() -> world.network().mend(link));
+        later(() -> world.network().heal(link));
     }
 
     private void breakConnection(SimulatedNode one, SimulatedNode other) {

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** What goes wrong with wall clocks, until somebody sets them. Never with those of a majority at once. */
+/** Injects temporary wall-clock errors, never into a majority of the nodes at once. */
 final class ClockFaults {
     private static final long SECOND = 1_000_000;
     private static final long HOUR = 3_600 * SECOND;
@@ -17,7 +17,7 @@ final class ClockFaults {
     private final int wrongMax;
     private final SortedSet<NodeId> wrong = new TreeSet<>();
 
-    /** Members may come and go, and lose their disks, until three voters are left: of these one may be wrong. */
+    /** Membership changes and lost disks can leave only three voters, and then only one clock may be wrong. */
     ClockFaults(World world, Scenario scenario, RandomGenerator dice) {
         this.world = world;
         this.dice = dice;
@@ -27,7 +27,7 @@ final class ClockFaults {
         this.wrongMax = ((changes ? Math.min(3, scenario.nodes()) : scenario.nodes()) - 1) / 2;
     }
 
-    /** @param later has done what it is given after a while */
+    /** @param later schedules an action to run after a random delay */
     void jump(SimulatedNode node, Consumer<Runnable> later) {
         long micros = switch (dice.nextInt(3)) {
             case 0 -> dice.nextLong(3 * SECOND, 100 * SECOND);
@@ -37,7 +37,7 @@ final class ClockFaults {
         strike(Fault.CLOCK_JUMP, node, dice.nextBoolean() ? micros : -micros, 0, later);
     }
 
-    /** The same. */
+    /** @param later schedules an action to run after a random delay */
     void drift(SimulatedNode node, Consumer<Runnable> later) {
         strike(Fault.CLOCK_DRIFT, node, 0, dice.nextDouble(-1, 20), later);
     }
@@ -56,7 +56,7 @@ final class ClockFaults {
     private void set(SimulatedNode node) {
         world.log().line("somebody sets the wall clock of " + node.id());
         node.clock().setWall();
-        // Who can't reach it goes on with what was read before, until that is too old.
+        // Nodes that can't reach this node keep using its last clock reading until that expires.
         world.timeline().in(Tuning.CLOCKS.readings().ageMicrosMax(), () -> wrong.remove(node.id()));
     }
 }

@@ -10,12 +10,12 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /**
- * Whatever goes wrong, in whatever order: what must hold, holds. A failure says how to replay it with {@code
+ * Checks that all invariants hold under any sequence of faults. A failure prints how to replay it with {@code
  * bin/simulate}.
  */
 class ClusterProperties {
     @Property(tries = 250)
-    void threeNodesHoldEverything(
+    void invariantsHoldWithThreeNodes(
             @ForAll("seeds") long seed,
             @ForAll("faults") Set<Fault> faults,
             @ForAll @IntRange(max = 3_000) int events) {
@@ -23,7 +23,7 @@ class ClusterProperties {
     }
 
     @Property(tries = 200)
-    void fiveNodesHoldEverything(
+    void invariantsHoldWithFiveNodes(
             @ForAll("seeds") long seed,
             @ForAll("faults") Set<Fault> faults,
             @ForAll @IntRange(max = 4_000) int events) {
@@ -31,7 +31,7 @@ class ClusterProperties {
     }
 
     @Property(tries = 60)
-    void anyNumberOfNodesHoldsEverything(
+    void invariantsHoldWithAnyNumberOfNodes(
             @ForAll("seeds") long seed,
             @ForAll("faults") Set<Fault> faults,
             @ForAll @IntRange(min = 1, max = 5) int nodes,
@@ -40,7 +40,7 @@ class ClusterProperties {
     }
 
     @Property(tries = 10)
-    void generatedCommandsHoldEverything(
+    void invariantsHoldWithGeneratedCommands(
             @ForAll("seeds") long seed,
             @ForAll("faults") Set<Fault> faults,
             @ForAll boolean loans,

@@ -4,7 +4,7 @@ import dlsms.engine.raft.Membership;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether all living members follow one leader and have its log. */
+/** Checks whether all running members follow one leader and have its log. */
 final class Convergence {
     private final List<SimulatedNode> healed;
 
@@ -27,7 +27,7 @@ final class Convergence {
         return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
     }
 
-    /** As the leader knows them; none where there isn't one. */
+    /** Returns the members according to the leader, or an empty list if there is no leader. */
     List<SimulatedNode> members() {
         Membership members = leader().map(
                         node -> node.standing().status().membership().membership())

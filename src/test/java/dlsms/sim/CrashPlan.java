@@ -2,7 +2,7 @@ package dlsms.sim;
 
 import java.util.EnumSet;
 
-/** Where the process of one node is to die next, if anywhere: at whichever of these it comes to first. */
+/** The points at which a node is set to crash. It crashes at the first one that it reaches. */
 final class CrashPlan {
     private final EnumSet<CrashPoint> planned = EnumSet.noneOf(CrashPoint.class);
 
@@ -18,7 +18,7 @@ final class CrashPlan {
         return planned.contains(point);
     }
 
-    /** @throws SimulatedCrash where it is planned for here */
+    /** @throws SimulatedCrash if a crash is planned at this point */
     void pass(CrashPoint point) {
         if (isAt(point)) {
             throw new SimulatedCrash(point);

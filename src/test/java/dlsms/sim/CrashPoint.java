@@ -2,28 +2,28 @@ package dlsms.sim;
 
 import java.util.List;
 
-/** Where within a turn a node dies. What is synced in one batch is kept whole or not at all. */
+/** The point within a node's turn at which it crashes. A synced batch survives completely or not at all. */
 enum CrashPoint {
-    /** In the install of a snapshot: the old state is found. */
+    /** While installing a snapshot; the old state survives. */
     INSTALL_LOST,
-    /** In the install of a snapshot: the new state is found, and nobody knows. */
+    /** While installing a snapshot; the new state survives, but the install is never acknowledged. */
     INSTALL_KEPT,
-    /** In the write of the log: what is there of the batch does not check and is dropped; no promise leaves. */
+    /** While writing the log; the partial batch fails its checksum and is dropped, and no promises are sent. */
     LOG_WRITE_LOST,
-    /** In the write of the log: the batch is kept, but the promises never leave. */
+    /** While writing the log; the batch survives, but no promises are sent. */
     LOG_WRITE_KEPT,
-    /** Half of the promises have left. */
+    /** After sending half of the promises (the messages that must wait for the log write). */
     AMONG_PROMISES,
-    /** The promises have left, nothing is applied. */
+    /** After sending the messages, before applying any entry. */
     BEFORE_APPLY,
-    /** All is applied, nobody has an answer. */
+    /** After applying all entries, before answering any client. */
     AFTER_APPLY;
 
     static final List<CrashPoint> IN_AN_INSTALL = List.of(INSTALL_LOST, INSTALL_KEPT);
     static final List<CrashPoint> IN_EVERY_TURN =
             List.of(LOG_WRITE_LOST, LOG_WRITE_KEPT, AMONG_PROMISES, BEFORE_APPLY, AFTER_APPLY);
 
-    /** As what it is counted. */
+    /** Returns the fault that a crash at this point is counted as. */
     Fault fault() {
         return switch (this) {
             case INSTALL_LOST, INSTALL_KEPT -> Fault.CRASH_IN_INSTALL;

@@ -8,66 +8,66 @@ import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RecoveredState;
 import java.util.List;
 
-/** Where a bug can be planted, to show that an invariant finds it. Each method leaves things as they should be. */
+/** Hooks for injecting a bug, to show that an invariant detects it. The default methods inject nothing. */
 interface Defect {
     Defect NONE = new Defect() {};
 
-    /** What a disk gives back at start. */
+    /** Alters the state that a node recovers from its disk at startup. */
     default RecoveredState restored(NodeId node, RecoveredState restored) {
         return restored;
     }
 
-    /** What a disk is given to write. */
+    /** Alters a log write before it reaches the disk. */
     default LogWrite writing(NodeId node, LogWrite write) {
         return write;
     }
 
-    /** Whether a disk says that it has written when it has written only what came before. */
+    /** Returns whether the disk acknowledges each write when only the previous writes are durable. */
     default boolean writesLate() {
         return false;
     }
 
-    /** What arrives of a message. */
+    /** Alters a message on delivery. */
     default Envelope arriving(NodeId from, Envelope envelope) {
         return envelope;
     }
 
-    /** What of its state a node sends to another. */
+    /** Alters a snapshot that a node sends. */
     default SimulatedSnapshot sent(SimulatedSnapshot snapshot) {
         return snapshot;
     }
 
-    /** Whether a node puts the state that it sends to another in the place of its own log. */
+    /** Returns whether a node replaces its own log with a snapshot that it sends. */
     default boolean installsWhatItSends() {
         return false;
     }
 
-    /** What is given to the state. */
+    /** Alters the committed entries before the state machine applies them. */
     default List<LogEntry> committed(NodeId node, List<LogEntry> committed) {
         return committed;
     }
 
-    /** Whether no node tells another what its clock says, so that each leader goes by its own. */
+    /** Returns whether nodes withhold their clock readings, so that each leader uses only its own clock. */
     default boolean clocksAreSecret() {
         return false;
     }
 
-    /** Whether callers wait for ever. */
+    /** Returns whether nodes never answer their clients. */
     default boolean answersNobody() {
         return false;
     }
 
-    /** What a caller is told of a proposal. */
+    /** Alters the outcome of a proposal before the client gets it. */
     default ProposalOutcome answering(ProposalOutcome result) {
         return result;
     }
 
-    /** How fresh a read is that was to be linearizable. */
+    /** Alters the consistency level at which a linearizable read is served. */
     default ReadLevel level(ReadLevel level) {
         return level;
     }
 
-    /** What is seen of a node after a turn. */
+    /** Alters the node state that the invariants observe after a turn. */
     default NodeObservation standing(NodeObservation standing) {
         return standing;
     }

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A seed that has failed fails again, wherever: without that, the simulator would be of little use. */
+/** Checks that a seed produces the same run on any machine, so that failures can be replayed. */
 class DeterminismTest {
     private static final long FROM = 100;
     private static final long TO = 105;
@@ -24,20 +24,20 @@ class DeterminismTest {
     }
 
     @Test
-    void theSameSeedMakesTheSameRun() {
+    void sameSeedProducesTheSameRun() {
         assertThat(reports()).isEqualTo(first);
     }
 
     @Test
-    void anotherSeedMakesAnotherRun() {
+    void differentSeedsProduceDifferentRuns() {
         long hashes = first.stream().map(Report::logHash).distinct().count();
 
         assertThat(hashes).isEqualTo(TO - FROM + 1);
     }
 
-    /** Another place, language and order of hash codes, and two threads at a time. */
+    /** Uses another time zone, locale and hash code order, and two threads. */
     @Test
-    void anotherProcessMakesTheSameRun() throws IOException, InterruptedException {
+    void anotherProcessProducesTheSameRun() throws IOException, InterruptedException {
         assertThat(reportsOfAnotherProcess())
                 .containsAll(first.stream().map(Report::toString).toList());
     }

@@ -5,7 +5,7 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;
 import java.util.random.RandomGenerator;
 
-/** What goes wrong with disks, for a while or for good. No majority of disks is ever lost. */
+/** Injects temporary and permanent disk faults. It never destroys a majority of the disks. */
 final class DiskFaults {
     private final World world;
     private final RandomGenerator dice;
@@ -15,14 +15,14 @@ final class DiskFaults {
         this.dice = dice;
     }
 
-    /** Writes fail. */
+    /** Makes the node's writes fail for the given time. */
     void fail(SimulatedNode node, long micros) {
         world.log().line("writes of " + node.id() + " fail for " + micros + " us");
         world.luck().struck(Fault.FAILING_DISK);
         node.trouble().failUntil(world.timeline().nowMicros() + micros);
     }
 
-    /** Whoever watches the disk says that it is full. */
+    /** Makes the node's disk space monitor report a full disk. */
     void fill(SimulatedNode node) {
         world.log().line("the disk of " + node.id() + " is full");
         world.luck().struck(Fault.FULL_DISK);
@@ -34,7 +34,7 @@ final class DiskFaults {
         node.diskHealth(DiskHealth.GOOD);
     }
 
-    /** Bits flip; who reads them finds out, and the node ends. {@code then} is to start it on another disk. */
+    /** Corrupts the disk, so that the node stops when it reads it. {@code then} must restart it on a new disk. */
     void flip(SimulatedNode node, Runnable then) {
         if (!mayLose(node.id())) {
             return;
@@ -52,7 +52,7 @@ final class DiskFaults {
         }
     }
 
-    /** The node dies and comes back with nothing. {@code then} is to start it. */
+    /** Crashes the node and empties its disk. {@code then} must restart the node. */
     void empty(SimulatedNode node, Runnable then) {
         if (mayLose(node.id())) {
             node.crash();
@@ -67,7 +67,7 @@ final class DiskFaults {
         return world.disks().mayLose(node, committed) && !world.disks().of(node).isDamaged();
     }
 
-    /** A new disk with a number of its own. */
+    /** Gives the node an empty disk with a new disk number. */
     void replace(NodeId node) {
         world.log().line(node + " has an empty disk");
         world.disks().put(node, new SimulatedDisk(node, dice.nextLong(1, Long.MAX_VALUE), Membership.NONE));

@@ -3,7 +3,7 @@ package dlsms.sim;
 import dlsms.engine.node.DiskException;
 import java.util.random.RandomGenerator;
 
-/** How long the writes of a node fail. */
+/** The injected write failures and hangs of one node's disk. */
 final class DiskTrouble {
     private final SimulatedClock clock;
     private final RandomGenerator dice;
@@ -20,12 +20,12 @@ final class DiskTrouble {
         failsUntilMicros = micros;
     }
 
-    /** The next write takes so long, and then is done. */
+    /** Makes the next write succeed only after the given delay. */
     void hang(long micros) {
         hangsMicros = micros;
     }
 
-    /** How much longer than usual this write takes. */
+    /** Returns and clears the extra delay for the next write. */
     long nextHangMicros() {
         long micros = hangsMicros;
         hangsMicros = 0;
@@ -36,20 +36,20 @@ final class DiskTrouble {
         return clock.micros() < failsUntilMicros;
     }
 
-    /** @throws DiskException where writes fail now; {@code what} was to be done */
+    /** @throws DiskException if writes currently fail; {@code what} names the operation */
     void check(String what) {
         if (isFailing()) {
             throw failure(what);
         }
     }
 
-    /** What {@code what} throws that has come to nothing. */
+    /** Records a failure of the operation {@code what}, and returns the exception to throw. */
     DiskException failure(String what) {
         failed = true;
         return new DiskException(what + " fails", new IllegalStateException("simulated"));
     }
 
-    /** Whether something has failed since the disk was opened: what the node has in memory need not be there. */
+    /** Returns whether a write has failed since the disk was opened, so that memory and disk may differ. */
     boolean hasFailed() {
         return failed;
     }
@@ -62,7 +62,7 @@ final class DiskTrouble {
         return dice.nextBoolean();
     }
 
-    /** Of so many writes that were not synced, how many are found again. */
+    /** Returns a random number of unsynced writes that survive a crash. */
     int kept(int unsynced) {
         return dice.nextInt(unsynced + 1);
     }

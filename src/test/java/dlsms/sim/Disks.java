@@ -12,40 +12,40 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * All data folders that ever were: the one that each node has now, and those that were lost. What a lost one held
- * counts as held: which of them were lost, the invariants are told by what the members do about it.
+ * Tracks every disk of a run: each node's current disk and the lost ones. Data on a lost disk still counts as stored;
+ * the invariants learn of a loss from the membership changes that follow it.
  */
 final class Disks {
     private final SortedMap<NodeId, SimulatedDisk> current = new TreeMap<>();
     private final SortedMap<Long, SimulatedDisk> byNumber = new TreeMap<>();
-    private final List<Membership> feared = new ArrayList<>();
+    private final List<Membership> pendingMemberships = new ArrayList<>();
 
     SimulatedDisk of(NodeId node) {
         return current.get(node);
     }
 
-    /** From now on {@code node} has this one; the one that it had is lost. */
+    /** Gives the node a new disk. Its previous disk counts as lost. */
     void put(NodeId node, SimulatedDisk disk) {
         current.put(node, disk);
         byNumber.put(disk.number(), disk);
     }
 
-    /** The one that it has and those that it had. What counts of a lost one, its number tells the leader. */
+    /** Returns the node's current and lost disks. The leader tells them apart by their disk numbers. */
     Stream<SimulatedDisk> everOf(NodeId node) {
         return byNumber.values().stream().filter(disk -> disk.node().equals(node));
     }
 
-    /** The disk that a membership names. */
+    /** Returns the disk that a membership entry refers to. */
     Optional<SimulatedDisk> named(Member member) {
         return member.disk() == 0 ? Optional.of(of(member.id())) : Optional.ofNullable(byNumber.get(member.disk()));
     }
 
-    /** Whether no majority of the voters lacks what has this rolling hash at {@code index}. */
+    /** Returns whether at least half of the voters have this rolling hash at {@code index}. */
     boolean keep(Membership membership, long index, long chain) {
         return 2 * lacking(membership, index, chain) <= membership.voters().size();
     }
 
-    /** Whether a majority of the voters has it. */
+    /** Returns whether a majority of the voters has this rolling hash at {@code index}. */
     boolean hold(Membership membership, long index, long chain) {
         return 2 * lacking(membership, index, chain) < membership.voters().size();
     }
@@ -61,30 +61,30 @@ final class Disks {
         return lacking;
     }
 
-    /** The disk that a membership names is the one that the node has, and it is whole. */
+    /** Returns whether the node still has the disk that its membership entry names, and the disk is undamaged. */
     boolean isIntact(Member member) {
         SimulatedDisk disk = of(member.id());
         return disk != null && !disk.isDamaged() && (member.disk() == 0 || member.disk() == disk.number());
     }
 
-    /** What an operator has asked for and may come into force at any time. */
-    void fear(Membership membership) {
-        feared.add(membership);
+    /** Records a requested membership that may take effect at any time. */
+    void recordPending(Membership membership) {
+        pendingMemberships.add(membership);
     }
 
-    /** It has come, or never will. */
-    void fearNoMore(Membership membership) {
-        feared.remove(membership);
+    /** Forgets a requested membership that has taken effect or never will. */
+    void forgetPending(Membership membership) {
+        pendingMemberships.remove(membership);
     }
 
     /**
-     * Those that may decide who leads: the newest that each log holds, what was committed, and what may come. Whoever
-     * loses a majority of one of these has lost the cluster.
+     * Returns the memberships that may decide an election: the newest in each log, the committed one and the requested
+     * ones. Losing a majority of any of them loses the cluster.
      */
     List<Membership> inPlay(Membership committed) {
         var all = new ArrayList<Membership>();
         all.add(committed);
-        all.addAll(feared);
+        all.addAll(pendingMemberships);
         current.values().forEach(disk -> all.add(disk.membership().membership()));
         return all.stream()
                 .distinct()
@@ -92,7 +92,7 @@ final class Disks {
                 .toList();
     }
 
-    /** Whether {@code node}'s disk may be lost, and a majority that can elect and commit is still left of each. */
+    /** Returns whether every relevant membership keeps a working majority if this node loses its disk. */
     boolean mayLose(NodeId node, Membership committed) {
         return inPlay(committed).stream().allMatch(each -> {
             long lost = each.members().stream()
@@ -102,7 +102,7 @@ final class Disks {
         });
     }
 
-    /** Whether a majority of these disks is whole, as it is. */
+    /** Returns whether a majority of the membership's disks is intact. */
     boolean isSafe(Membership membership) {
         long lost = membership.members().stream()
                 .filter(member -> !isIntact(member))
@@ -110,7 +110,7 @@ final class Disks {
         return 2 * lost < membership.voters().size();
     }
 
-    /** Whether these nodes, with the disks that they have, are a majority of its voters. */
+    /** Returns whether these nodes, with their current disks, form a majority of the membership's voters. */
     boolean suffice(SortedSet<NodeId> nodes, Membership membership) {
         long able = membership.voters().stream()
                 .filter(nodes::contains)

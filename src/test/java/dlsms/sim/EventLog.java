@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * A line per event: the newest are kept for whoever reads a failure, all of them go into a hash, so that two runs
- * can be compared.
+ * Logs one line per simulated event. It keeps the newest lines for failure reports, and hashes all lines so that two
+ * runs can be compared.
  */
 final class EventLog {
     private static final int LINES_MAX = 200;
@@ -20,7 +20,7 @@ final class EventLog {
         this.timeline = timeline;
     }
 
-    /** Each line goes there too from now on. */
+    /** Sets a listener that receives all further lines. */
     void tell(Consumer<String> newReader) {
         reader = newReader;
     }
@@ -40,7 +40,7 @@ final class EventLog {
         return hash;
     }
 
-    /** The newest lines, oldest first. */
+    /** Returns the newest lines, oldest first. */
     String text() {
         return String.join("\n", newest);
     }

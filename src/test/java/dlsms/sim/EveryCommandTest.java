@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A command that no simulation gets accepted is never tested with crashes, snapshots and repeated requests. */
+/**
+ * Checks that the simulation gets every command accepted, so that each is tested with crashes, snapshots and retries.
+ */
 class EveryCommandTest {
 
     private static final int SEEDS_MAX = 150;
@@ -17,7 +19,7 @@ class EveryCommandTest {
     private static final Set<Fault> FAULTS = EnumSet.of(
             Fault.DUPLICATION, Fault.REORDERING, Fault.CRASH, Fault.POWER_CUT, Fault.EMPTY_DISK, Fault.SHORT_LOGS);
 
-    /** These seeds cover all commands. When a change makes them draw something else, more seeds are tried. */
+    /** Seeds known to cover all commands. If a code change makes them miss a command, more seeds are tried. */
     private static final List<Scenario> KNOWN = List.of(
             scenario(Workload.STEPS, 6),
             scenario(Workload.STEPS, 36),

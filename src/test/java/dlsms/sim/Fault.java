@@ -1,81 +1,81 @@
 package dlsms.sim;
 
 /**
- * What can go wrong in a run. Each run draws its own mix of these: some bugs show only where something else does
- * not go wrong.
+ * The faults that a run can inject. Each run picks a random subset, because some faults mask the bugs that others
+ * reveal.
  */
 enum Fault {
     /** A message never arrives. */
     LOSS,
-    /** A message arrives late, by much more than a heartbeat. */
+    /** A message is delayed by much more than a heartbeat interval. */
     DELAY,
-    /** Messages of one link overtake each other. */
+    /** Messages on one link arrive out of order. */
     REORDERING,
     DUPLICATION,
-    /** Messages of another age arrive again, from before elections, restarts and cuts of the log. */
+    /** Old messages from before elections, restarts and log truncations are delivered again. */
     ECHO,
     /** A group of nodes and the rest can't reach each other. */
     PARTITION,
-    /** The leader is cut off with few others, and callers go on asking it: logs grow apart. */
+    /** The leader is cut off with a minority while clients keep calling it, so the logs diverge. */
     SPLIT_LEADER,
     /** Some pairs of nodes can't reach each other, though both may reach a third. */
     PARTIAL_PARTITION,
-    /** One node's messages to another are lost, the way back works. */
+    /** Messages between two nodes are lost in one direction only. */
     ONE_WAY_CUT,
-    /** A connection breaks: what is on its way is lost, and both ends notice. */
+    /** A connection breaks: messages in flight are lost, and both ends notice. */
     BROKEN_CONNECTION,
-    /** A node dies between two turns, and starts again later. */
+    /** A node crashes between two turns and restarts later. */
     CRASH,
-    /** A node dies within a turn: in the write of the log, or in that of the state. */
+    /** A node crashes during a turn, while writing the log or the state. */
     CRASH_IN_TURN,
-    /** A node dies in the write of the log, and what is there of it is no whole record. */
+    /** A node crashes while writing the log and leaves an incomplete record. */
     TORN_WRITE,
-    /** A node dies as it installs a snapshot. */
+    /** A node crashes while installing a snapshot. */
     CRASH_IN_INSTALL,
-    /** A node that dies loses some of what it wrote after its last synced write, and nobody hears of it. */
+    /** A crashing node loses some of its unsynced writes, and its peers are not notified. */
     POWER_CUT,
-    /** A node is stopped as an operator stops it, with an answer to all who wait, and starts again later. */
+    /** A node shuts down gracefully, answering all pending requests, and restarts later. */
     STOP,
-    /** A node stands still for a while and then goes on, knowing nothing of it. */
+    /** A node is suspended for a while and resumes without noticing. */
     PAUSE,
-    /** The wall clock of a node is wrong by seconds, hours or days, until it is set. A minority at a time. */
+    /** A node's wall clock is temporarily wrong by seconds, hours or days. Affects only a minority at a time. */
     CLOCK_JUMP,
-    /** The wall clock of a node goes too fast or too slow, until it is set. A minority at a time. */
+    /** A node's wall clock temporarily runs too fast or too slow. Affects only a minority at a time. */
     CLOCK_DRIFT,
-    /** The nodes' ticks, and a little also their monotonic clocks, go at different rates. */
+    /** The nodes tick at different rates, and their monotonic clocks differ slightly in rate. */
     CLOCK_RATE,
-    /** A node is busy for long between its turns, so that much waits for each. */
+    /** A node has long delays between its turns, so that many inputs queue up for each turn. */
     SLOW_TURNS,
-    /** Writing the log takes long now and then. */
+    /** Some log writes are slow. */
     SLOW_DISK,
-    /** Writing the log takes longer than an election now and then. */
+    /** Some log writes take longer than an election. */
     HANGING_DISK,
-    /** Writes fail for a while, and some of what failed is on the disk all the same. */
+    /** Writes fail for a while, although some of the failed writes reach the disk. */
     FAILING_DISK,
-    /** Hardly any space is left on a disk for a while. */
+    /** A disk is almost full for a while. */
     FULL_DISK,
-    /** Bits flip on a disk. Who reads it finds out; the node goes on with another disk, which is empty. */
+    /** A disk is corrupted. The node detects this when it reads, and continues with a new, empty disk. */
     FLIPPED_BITS,
     /** A node comes back with an empty disk. */
     EMPTY_DISK,
-    /** The operator hands leadership from one node to another. */
+    /** The operator transfers leadership to another node. */
     TRANSFER,
-    /** The operator makes a node a learner. */
+    /** The operator adds a node as a learner. */
     MEMBER_ADDED,
-    /** The operator makes a learner a voter. */
+    /** The operator promotes a learner to a voter. */
     MEMBER_PROMOTED,
-    /** The operator removes a member, now and then the leader. */
+    /** The operator removes a member, sometimes the leader. */
     MEMBER_REMOVED,
-    /** So few entries are kept that who was away for a moment needs a snapshot. */
+    /** Logs are so short that a node needs a snapshot after a brief absence. */
     SHORT_LOGS,
-    /** A snapshot breaks off on its way. */
+    /** A snapshot transfer is interrupted. */
     SNAPSHOT_BROKEN,
     /** A chunk of a snapshot arrives again, much later. */
     SNAPSHOT_REPEATED,
-    /** Memory and messages are so small that followers have to be fed from the disk. */
+    /** Memory and message limits are so small that the leader must read entries for followers from disk. */
     SMALL_LIMITS;
 
-    /** Whether a run has it, or hasn't, from its beginning to its end. */
+    /** Returns whether this fault, if enabled, lasts for the whole run. */
     boolean isOfNature() {
         return this == CLOCK_RATE || this == SMALL_LIMITS || this == SHORT_LOGS;
     }

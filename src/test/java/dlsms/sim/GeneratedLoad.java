@@ -31,7 +31,7 @@ final class GeneratedLoad {
         this.generator = generator;
         this.questions = new Questions("generator", world, dice);
         this.setup = new ArrayDeque<>(generator.setup());
-        // A single caller gets more commands accepted, because each is drawn from the result of the one before.
+        // A single caller gets more commands accepted, because each is generated from the state after the previous one.
         this.callers = dice.nextBoolean() ? 1 : dice.nextInt(2, CALLERS_MAX + 1);
         var secret = new byte[32];
         dice.nextBytes(secret);
@@ -39,7 +39,7 @@ final class GeneratedLoad {
     }
 
     void start() {
-        // The generators expect their first day to be that of the property tests.
+        // The generators expect to start on the same day as in the property tests.
         skip(Duration.between(now(), Library.MORNING));
         setUp();
     }

@@ -34,12 +34,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** What callers were told, held against what the nodes applied. */
+/** Checks the answers that clients received against the entries that the nodes applied. */
 final class History {
-    /** @param answer of the first entry that carried a request */
+    /** @param answer the answer to the first log entry with this request id */
     private record First(long index, byte[] answer) {}
 
-    /** What a read saw. @param known whether the reservation that it looked for was there */
+    /**
+     * The result of a read.
+     *
+     * @param known whether the read found the reservation that it looked for
+     */
     record Seen(long appliedIndex, long stateHash, boolean known) {}
 
     /** Request ids are remembered for a day. The margin covers the differences between the nodes' clocks. */
@@ -69,7 +73,7 @@ final class History {
         this.regulars = new RegularsLog(watch);
     }
 
-    /** Whatever begins now must see all up to here. */
+    /** Returns the log index that every operation starting now must observe. */
     long floor() {
         return floor;
     }
@@ -94,7 +98,7 @@ final class History {
         return time;
     }
 
-    /** A node has applied entries. */
+    /** Records and checks entries that a node has applied. */
     void applied(NodeId node, List<LogEntry> entries, List<AppliedProposal> results) {
         watch.holds(
                 STATE_MACHINE_SAFETY,
@@ -137,7 +141,7 @@ final class History {
         }
     }
 
-    /** A node's state has come to an index. */
+    /** Checks a node's state after it has reached a new applied index. */
     void reached(NodeId node, SeatMachine machine) {
         long index = machine.appliedIndex();
         SeatState state = machine.state();
@@ -162,7 +166,7 @@ final class History {
         }
     }
 
-    /** Of the state, and of all that has ever happened in it. */
+    /** Returns a combined hash of the state and all its past events. */
     static long hashOf(SeatMachine machine) {
         return machine.state().hash() * 31 + machine.eventsHash();
     }
@@ -184,19 +188,19 @@ final class History {
         }
     }
 
-    // Said here a second time, in other words: the rule that is under test can't vouch for itself.
+    // Reimplements the overlap check, so that the rule under test is not used to verify itself.
     private static boolean overlap(Slot one, Slot other) {
         Instant laterStart = one.start().isAfter(other.start()) ? one.start() : other.start();
         Instant earlierEnd = one.end().isBefore(other.end()) ? one.end() : other.end();
         return laterStart.isBefore(earlierEnd);
     }
 
-    /** Somebody proposes a request, for the first time or again. */
+    /** Records that a request is proposed, for the first time or as a retry. */
     void attempted(String request) {
         timesPossible.merge(request, 1, Integer::sum);
     }
 
-    /** An attempt was refused: it must not be applied now or later. */
+    /** Records a refused attempt, which must never be applied. */
     void refused(String request) {
         timesPossible.merge(request, -1, Integer::sum);
         wasNotApplied(request);
@@ -209,7 +213,11 @@ final class History {
                 () -> request + " is applied more often than it was proposed and not refused");
     }
 
-    /** A caller has its answer. @param floorBefore {@link #floor} as it began */
+    /**
+     * Records that a write was acknowledged.
+     *
+     * @param floorBefore the value of {@link #floor} when the write began
+     */
     void written(String request, long floorBefore) {
         First first = firsts.get(request);
         watch.holds(
@@ -221,7 +229,7 @@ final class History {
         }
     }
 
-    /** A caller was told that what it asked for is its own. */
+    /** Records that a reservation was acknowledged to a client. */
     void reserved(SeatCommand.Reserve asked, Reservation reservation) {
         boolean free = held.values().stream()
                 .noneMatch(other -> other.seat().equals(asked.seat()) && overlap(other.slot(), asked.slot()));
@@ -230,7 +238,7 @@ final class History {
         acknowledged.put(reservation.id(), reservation);
     }
 
-    /** From now on nobody can say whether it is there. */
+    /** Records that a cancellation was sent, so that reads may or may not see the reservation. */
     void cancelling(ReservationId reservation) {
         acknowledged.remove(reservation);
         held.remove(reservation);
@@ -240,14 +248,18 @@ final class History {
         return acknowledged.containsKey(reservation.id());
     }
 
-    /** One that every read from now on must show. */
+    /** Returns a random acknowledged reservation, which every later read must see. */
     Optional<Reservation> anyAcknowledged(RandomGenerator dice) {
         return acknowledged.isEmpty()
                 ? Optional.empty()
                 : Optional.of(List.copyOf(acknowledged.values()).get(dice.nextInt(acknowledged.size())));
     }
 
-    /** A linearizable read has come back. @param expected whether it must have found what it looked for */
+    /**
+     * Checks the result of a linearizable read.
+     *
+     * @param expected whether the read must have found its reservation
+     */
     void read(Seen seen, long floorBefore, boolean expected) {
         reads += 1;
         watch.holds(
@@ -263,7 +275,7 @@ final class History {
         floor = Math.max(floor, seen.appliedIndex());
     }
 
-    /** Everything has come to rest. */
+    /** Checks a node's final state after the cluster has converged. */
     void settled(NodeId node, SeatState state) {
         timesApplied.keySet().forEach(this::wasNotApplied);
         acknowledged.values().forEach(each -> {

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-/** An invariant does not hold. */
+/** Thrown when an invariant is violated. */
 final class InvariantBroken extends AssertionError {
     private static final long serialVersionUID = 1;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Looks at everything that the nodes do, as they do it, and holds it against the {@link Invariant}s. */
+/** Observes each action of the nodes and checks the {@link Invariant}s. */
 final class Invariants {
     private final Watch watch;
     private final LogInvariants logs;
@@ -41,7 +41,7 @@ final class Invariants {
         return logs.highestCommitted();
     }
 
-    /** The newest one that is committed. */
+    /** Returns the newest committed membership. */
     Membership committedMembership() {
         return logs.committedMembership();
     }
@@ -54,7 +54,7 @@ final class Invariants {
         standings.remove(node);
     }
 
-    /** Before a write reaches the disk. */
+    /** Called before a log write reaches the disk. */
     void writing(NodeId node, LogWrite write) {
         votes.writing(node, write.hardState());
         NodeObservation writer = standings.get(node);
@@ -66,39 +66,39 @@ final class Invariants {
         }
     }
 
-    /** After it has. */
+    /** Called after the change has reached the disk. */
     void written(NodeId node) {
         logs.written(node);
     }
 
-    /** The log on disk begins later now. */
+    /** Called after a node has compacted its log. */
     void compacted(NodeId node, LogBase base) {
         logs.compacted(node, base);
     }
 
-    /** Before a snapshot takes the place of log and state. */
+    /** Called before a snapshot replaces a node's log and state. */
     void installing(NodeId node, SnapshotMeta meta) {
         logs.installing(node, standings.get(node).status().commitIndex(), meta);
     }
 
-    /** After it has. */
+    /** Called after the change has reached the disk. */
     void installed(NodeId node) {
         logs.written(node);
     }
 
-    /** A node goes on with what its disk remembers, as after a crash and a start. */
+    /** Called when a node reopens its disk and, as after a crash, continues from what is stored there. */
     void reopened(NodeId node) {
         logs.written(node);
     }
 
-    /** A node has read its state anew. */
+    /** Called after a node has reloaded its state from disk. */
     void reloaded(NodeId node, SeatMachine machine) {
         if (machine.appliedIndex() > 0) {
             history.reached(node, machine);
         }
     }
 
-    /** As a message leaves for another node. */
+    /** Called when a node sends a message. */
     void sending(NodeId from, Envelope envelope) {
         votes.sending(from, envelope);
     }
@@ -113,18 +113,18 @@ final class Invariants {
         history.reached(node, machine);
     }
 
-    /** Somewhat after the deadline of somebody who asked a node. */
+    /** Checks, shortly after a request's deadline, that the node has answered. */
     void answered(NodeId node, boolean answered) {
         watch.holds(Invariant.ANSWERED_IN_TIME, answered, () -> node + " leaves a caller without an answer");
     }
 
-    /** After a turn of a node whose disk has failed: what it knows is of before that. */
+    /** Called after a turn of a node whose disk has failed. The observed state dates from before the failure. */
     void turnedWithoutDisk(NodeObservation after) {
         standings.put(after.id(), after);
         logs.turnedWithoutDisk(after.id());
     }
 
-    /** After a turn. */
+    /** Called after each turn of a node. */
     void turned(NodeObservation after) {
         NodeObservation before = standings.put(after.id(), after);
         votes.turned(before, after);

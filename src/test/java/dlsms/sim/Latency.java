@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-/** How long something takes this time. */
+/** A source of random durations for a simulated operation. */
 interface Latency {
     long nextMicros();
 }

@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What the rules of {@link Wishes} promise to students, looked up in the state. */
+/** Checks the state against the booking rules that {@link Wishes} sets up. */
 final class LibraryInvariants {
 
-    /** On that day the library is closed from three to four. */
+    /** The day on which the library is closed from 03:00 to 04:00. */
     static final LocalDate DAY = LocalDate.parse("2026-02-01");
 
-    /** Reservations that a student may have at once. */
+    /** The maximum number of open reservations per student. */
     static final int OPEN_MAX = 12;
 
     private static final Instant CLOSES = DAY.atTime(3, 0).toInstant(ZoneOffset.UTC);

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Time as the rules see it. A run lasts seconds and a loan months, so a run can skip time between two log entries. The
- * skipped time is added to each later entry's stamp on its way to the state machine, by the same amount on all nodes.
- * Raft, timeouts and the nodes' clocks are not affected.
+ * The time that the booking rules see. A run lasts seconds but a loan lasts months, so a run can skip time between two
+ * log entries. All nodes add the skipped time to the stamp of each later entry before applying it. Raft, timeouts and
+ * the nodes' clocks are not affected.
  */
 final class LibraryTime {
 
-    /** The total of skipped time, by the first log index to which it is added. */
+    /** The total skipped time, keyed by the first log index that it applies to. */
     private final NavigableMap<Long, Duration> skipped = new TreeMap<>(Map.of(0L, Duration.ZERO));
 
     /** The stamp of each command, including skipped time, by log index. */
@@ -40,7 +40,7 @@ final class LibraryTime {
         return skipped.lastEntry().getValue();
     }
 
-    /** Returns committed entries as a state machine is to apply them. */
+    /** Returns the committed entries with the skipped time added to their stamps. */
     List<LogEntry> shift(List<LogEntry> entries) {
         return skipped().isZero() ? entries : entries.stream().map(this::shift).toList();
     }
@@ -59,14 +59,14 @@ final class LibraryTime {
         return new LogEntry(entry.position(), entry.kind(), micros, entry.command(), entry.chain());
     }
 
-    /** Returns {@code time}, or the earliest time to which an entry in this range of indexes may have set it back. */
+    /** Returns the earlier of {@code time} and any time that an entry in the index range set the clock back to. */
     Instant earliest(Instant time, long fromIndex, long toIndex) {
         return Stream.concat(Stream.of(time), resets.subMap(fromIndex, true, toIndex, true).values().stream())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
     }
 
-    /** Returns how old the earlier of two commands may be when the later is applied. Zero in a run without skips. */
+    /** Returns the maximum age of the earlier command when the later one is applied. Zero in a run without skips. */
     Duration between(long oneIndex, long otherIndex) {
         long from = Math.min(oneIndex, otherIndex);
         long to = Math.max(oneIndex, otherIndex);

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Two invariants make exceptions for skipped time, so these exceptions must be no wider than necessary. */
+/** Checks that the exceptions that two invariants make for skipped time are no wider than necessary. */
 class LibraryTimeTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -46,7 +46,7 @@ class LibraryTimeTest {
     }
 
     @Test
-    void aRunWithoutSkipsHasNoExceptions() {
+    void invariantsMakeNoExceptionsInARunWithoutSkippedTime() {
         apply(1, new SeatCommand.SetTimeBack(Instant.EPOCH.minus(HOUR)));
         apply(2, new SeatCommand.Tick());
 

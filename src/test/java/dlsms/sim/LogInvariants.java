@@ -26,9 +26,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What must hold of the logs: those on the disks, and what of them is committed. */
+/** Checks the invariants of the logs on disk and of the committed entries. */
 final class LogInvariants {
-    /** @param witnessTerm of the node that was first seen to count it as committed */
+    /** @param witnessTerm the term of the first node that was seen to commit the entry */
     private record Committed(LogPosition position, long chain, long witnessTerm) {}
 
     private final Watch watch;
@@ -50,12 +50,12 @@ final class LogInvariants {
         return committed.lastKey();
     }
 
-    /** The newest that is committed. */
+    /** Returns the newest committed membership. */
     Membership committedMembership() {
         return membership;
     }
 
-    /** Before a write reaches the disk. */
+    /** Called before a log write reaches the disk. */
     void writing(NodeId node, long commitIndex, LogWrite write) {
         List<LogEntry> entries = write.entries();
         if (entries.isEmpty()) {
@@ -101,7 +101,7 @@ final class LogInvariants {
                 () -> node + " holds another " + entry + " than somebody before");
     }
 
-    /** After a write has reached the disk, or something was lost there. */
+    /** Called after a write has reached the disk, or after the disk has lost data. */
     void written(NodeId node) {
         committedOnMajority("after a write of " + node);
     }
@@ -114,7 +114,7 @@ final class LogInvariants {
                 () -> newest.position() + " is committed, but lacking on a majority of " + membership + " " + when);
     }
 
-    /** Before a snapshot takes the place of log and state. */
+    /** Called before a snapshot replaces a node's log and state. */
     void installing(NodeId node, long commitIndex, SnapshotMeta meta) {
         installed.add(node);
         LogBase base = meta.base();
@@ -129,20 +129,20 @@ final class LogInvariants {
                 () -> node + " installs " + meta + ", where " + known + " is committed");
     }
 
-    /** What the log on disk begins after now. */
+    /** Called after a node has compacted its log up to {@code base}. */
     void compacted(NodeId node, LogBase base) {
         SimulatedDisk disk = disks.of(node);
         committedUpTo(base.index(), disk, disk.hardState().term());
         sameAsCommitted(node, base.index(), base.chain());
     }
 
-    /** After a turn of a node whose disk has failed. */
+    /** Called after a turn of a node whose disk has failed. */
     void turnedWithoutDisk(NodeId node) {
         lowestWritten.remove(node);
         installed.remove(node);
     }
 
-    /** After a turn. */
+    /** Called after each turn of a node. */
     void turned(NodeObservation before, NodeObservation after) {
         leaderAppendsOnly(before, after);
         memoryIsDisk(after);
@@ -153,7 +153,8 @@ final class LogInvariants {
         leaderInstallsNothing(before, after);
     }
 
-    // What earlier terms left may be committed though this leader does not know it yet; what it appended itself can't.
+    // Checks that a leader has at most one uncommitted membership change. Changes from earlier terms may be committed
+    // without its knowledge, but its own cannot.
     private void oneChangeAtATime(NodeObservation leader) {
         SimulatedDisk disk = disks.of(leader.id());
         long changes = disk.membershipsAfter(leader.status().commitIndex());
@@ -225,7 +226,7 @@ final class LogInvariants {
         committedOnMajority("as " + after.id() + " commits");
     }
 
-    // By the members as they were in force when the leader counted.
+    // Returns whether a majority stores the commit index, under the membership in effect when the leader committed it.
     private boolean held(NodeObservation before, NodeObservation after) {
         long index = after.status().commitIndex();
         long chain = disks.of(after.id()).chainAt(index);
@@ -253,7 +254,7 @@ final class LogInvariants {
                 () -> node + " counts another entry as committed than " + known.position());
     }
 
-    /** Entries on their way into the state of a node. */
+    /** Checks committed entries before a node applies them. */
     void applying(NodeId node, long appliedIndex, List<LogEntry> entries) {
         long expected = appliedIndex;
         for (LogEntry entry : entries) {
@@ -271,7 +272,7 @@ final class LogInvariants {
         }
     }
 
-    /** A leader of the same or a later term than that in which something was committed holds it. */
+    /** Checks that a leader has every entry that was committed in its own term or earlier. */
     void leadersAreComplete(NodeObservation leader) {
         Committed newest = committed.get(committed.lastKey());
         SimulatedDisk disk = disks.of(leader.id());
@@ -297,7 +298,7 @@ final class LogInvariants {
         }
     }
 
-    // A follower that has gone on to a later term may have cut what this leader knew of it.
+    // Returns whether the follower's disk matches up to {@code matchIndex}, or may have been truncated in a later term.
     private static boolean isThere(NodeObservation leader, SimulatedDisk own, SimulatedDisk disk, long matchIndex) {
         return disk.hardState().term() > leader.status().term() || disk.agrees(own, matchIndex);
     }

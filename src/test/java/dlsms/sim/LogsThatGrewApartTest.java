@@ -13,8 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A leader and one follower have written what the others never saw, and the others went on without them. What was said
- * in between must not count later. Random runs come to this too seldom.
+ * Tests diverged logs: a leader and one follower have entries that the majority never saw. Messages from that period
+ * must have no effect later. Random runs rarely reach this state.
  */
 class LogsThatGrewApartTest {
     private record Said(NodeId from, Envelope envelope) {}
@@ -55,9 +55,9 @@ class LogsThatGrewApartTest {
                 .findFirst();
     }
 
-    // Red where Replication.onAppended took an answer of an earlier term: MATCH_IS_DURABLE.
+    // Fails with MATCH_IS_DURABLE if Replication.onAppended accepts an answer from an earlier term.
     @Test
-    void anAcknowledgementOfAnEarlierTermMeansNothingToWhoLeadsAgain() {
+    void reelectedLeaderIgnoresAcknowledgementsFromAnEarlierTerm() {
         Message.Appended ofBefore = last(Message.Appended.class, follower, old).orElseThrow();
         scene.mend();
         scene.awaitSame(scene.all());
@@ -71,14 +71,14 @@ class LogsThatGrewApartTest {
         assertThat(scene.disk(old).lastIndex()).isGreaterThanOrEqualTo(ofBefore.matchIndex());
     }
 
-    // Red where Following.learnCommit took what had matched another leader's log: STATE_MACHINE_SAFETY.
+    // Fails with STATE_MACHINE_SAFETY if Following.learnCommit trusts a match with another leader's log.
     @Test
-    void aReadsAnswerCommitsNothingThatMatchedAnotherLeadersLog() {
+    void readIndexAnswerDoesNotCommitEntriesOfAPreviousLeader() {
         scene.mend();
         scene.world().network().cut(new Link(next.id(), follower.id()));
         scene.cutOff(old);
         var status = next.standing().status();
-        // The new leader's first word to it: its log doesn't reach so far, so it keeps what it has and says no.
+        // The new leader's first append: the follower's log is too short, so it refuses and keeps its entries.
         follower.receive(
                 next.id(),
                 new Message.Append(

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** Whether a fault strikes here and now, as far as the scenario knows it, and how often each has struck in a run. */
+/** Decides at random whether a fault of the scenario occurs, and counts the faults of a run. */
 final class Luck {
     private final Scenario scenario;
     private final RandomGenerator dice;
@@ -17,7 +17,7 @@ final class Luck {
         this.dice = dice;
     }
 
-    /** @param share of the times that this is asked */
+    /** @param share the probability that the fault occurs */
     boolean strikes(Fault fault, double share) {
         boolean now = mayStrike(fault) && dice.nextDouble() < share;
         if (now) {
@@ -26,17 +26,17 @@ final class Luck {
         return now;
     }
 
-    /** Whether it may happen now at all. */
+    /** Returns whether the fault is currently enabled. */
     boolean mayStrike(Fault fault) {
         return !over && scenario.has(fault);
     }
 
-    /** Counts one that came about elsewhere. */
+    /** Counts a fault that another class has injected. */
     void struck(Fault fault) {
         times.merge(fault, 1L, Long::sum);
     }
 
-    /** From now on all goes well. */
+    /** Disables all faults. */
     void stop() {
         over = true;
     }

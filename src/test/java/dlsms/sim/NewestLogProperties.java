@@ -15,12 +15,12 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /**
- * What {@code bin/dlsms recover} builds on: whoever is left of a cluster, and whatever has happened to it, the newest
- * of their logs has all that any of them has applied.
+ * Checks the assumption behind {@code bin/dlsms recover}: among any survivors of a cluster, the newest log contains
+ * every entry that any of them has applied.
  */
 class NewestLogProperties {
     @Property(tries = 100)
-    void theNewestLogHasAllThatAnyOtherHasApplied(
+    void newestLogContainsEveryEntryThatAnySurvivorApplied(
             @ForAll("seeds") long seed,
             @ForAll("faults") Set<Fault> faults,
             @ForAll @IntRange(max = 3_000) int events) {

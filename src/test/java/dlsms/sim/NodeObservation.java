@@ -3,7 +3,11 @@ package dlsms.sim;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RaftStatus;
 
-/** How a living node stands after a turn. @param life counts its starts: what is only in memory need not outlive one */
+/**
+ * The state of a running node after a turn.
+ *
+ * @param life the number of times that the node has started; volatile state may be lost when it changes
+ */
 record NodeObservation(NodeId id, int life, RaftStatus status, long appliedIndex) {
     boolean leads() {
         return status.role() == RaftStatus.RoleName.LEADER;
@@ -13,7 +17,7 @@ record NodeObservation(NodeId id, int life, RaftStatus status, long appliedIndex
         return life == other.life && leads() && other.leads() && status.term() == other.status.term();
     }
 
-    /** Both know of one leader, and hold and have applied the same log to its end. */
+    /** Returns whether both nodes know the same leader and have applied the same complete log. */
     boolean hasSettledWith(NodeObservation other) {
         return status.leader().isPresent()
                 && status.leader().equals(other.status.leader())

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Changes who takes part, and who leads. Never asks for what would leave no majority of disks that are whole. */
+/** A simulated operator who changes members and transfers leadership, but always leaves a majority of intact disks. */
 final class Operator {
     private static final int VOTERS_MIN = 3;
     private static final long DEADLINE_MICROS = 2_000_000;
 
-    /** By then what was asked for has come into some log, or never will. */
-    private static final long FEAR_MICROS = 8_000_000;
+    /** The time after which a requested change is either in some log or never will be. */
+    private static final long PENDING_MICROS = 8_000_000;
 
     private final World world;
     private final RandomGenerator dice;
@@ -32,7 +32,7 @@ final class Operator {
         world.luck().struck(Fault.TRANSFER);
     }
 
-    /** A node that is no member becomes a learner. */
+    /** Adds a non-member as a learner. */
     void add() {
         List<NodeId> others = world.nodes().keySet().stream()
                 .filter(id -> !members().contains(id))
@@ -43,7 +43,7 @@ final class Operator {
         });
     }
 
-    /** A learner becomes a voter, but none whose disk is lost: nobody counted that loss while it did not vote. */
+    /** Promotes a learner, unless it has lost its disk: that loss was not counted while it had no vote. */
     void promote() {
         if (!world.luck().mayStrike(Fault.MEMBER_PROMOTED)) {
             return;
@@ -54,19 +54,19 @@ final class Operator {
                 .map(Member::id)
                 .toList();
         any(learners).ifPresent(id -> {
-            world.disks().inPlay(members()).forEach(each -> fear(promoted(each, id)));
+            world.disks().inPlay(members()).forEach(each -> recordPending(promoted(each, id)));
             change(Fault.MEMBER_PROMOTED, new MemberChange.Promote(id));
         });
     }
 
-    /** A member goes, now and then the leader. */
+    /** Removes a member, sometimes the leader. */
     void remove() {
         List<NodeId> removable =
                 members().members().stream().map(Member::id).filter(this::mayGo).toList();
         Optional<NodeId> leader =
                 leader().map(SimulatedNode::id).filter(id -> removable.contains(id) && dice.nextInt(3) == 0);
         leader.or(() -> any(removable)).ifPresent(id -> {
-            world.disks().inPlay(members()).forEach(each -> fear(each.without(id)));
+            world.disks().inPlay(members()).forEach(each -> recordPending(each.without(id)));
             change(Fault.MEMBER_REMOVED, new MemberChange.Remove(id));
         });
     }
@@ -85,10 +85,10 @@ final class Operator {
                 .orElse(membership);
     }
 
-    // What was asked for may stand in no log yet, and come into force after most of the others have died.
-    private void fear(Membership membership) {
-        world.disks().fear(membership);
-        world.timeline().in(FEAR_MICROS, () -> world.disks().fearNoMore(membership));
+    // Records a requested membership, which may be in no log yet and take effect after most other nodes have died.
+    private void recordPending(Membership membership) {
+        world.disks().recordPending(membership);
+        world.timeline().in(PENDING_MICROS, () -> world.disks().forgetPending(membership));
     }
 
     private void change(Fault kind, MemberChange change) {
@@ -100,7 +100,7 @@ final class Operator {
         leader.get().changeMembers(change, DEADLINE_MICROS).thenAccept(result -> changed(kind, change, result));
     }
 
-    // Who was added is to become a voter, and gets a second and a third chance.
+    // Handles the outcome of a change. An added learner gets up to three attempts at promotion.
     private void changed(Fault kind, MemberChange change, ProposalOutcome result) {
         world.log().line("operator hears of " + change + ": " + result);
         if (result instanceof AppliedProposal) {

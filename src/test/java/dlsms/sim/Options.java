@@ -10,11 +10,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * What {@code bin/simulate} was asked for.
+ * The command-line options of {@code bin/simulate}.
  *
- * @param toSeed the last one; {@link Long#MAX_VALUE} where the time ends it
- * @param lasting how long new seeds are begun; empty where the seeds end it
- * @param threads each runs one seed at a time
+ * @param toSeed the last seed, or {@link Long#MAX_VALUE} if the run is limited by time
+ * @param lasting how long to keep starting new seeds; empty if the run is limited by seeds
+ * @param threads the number of seeds that run concurrently
  */
 record Options(
         long fromSeed,
@@ -32,7 +32,7 @@ record Options(
             + "       [--workload CLIENTS|STEPS|LOANS]\nfaults: "
             + Arrays.toString(Fault.values());
 
-    /** @throws IllegalArgumentException where the arguments can't be read */
+    /** @throws IllegalArgumentException if the arguments are invalid */
     static Options of(List<String> arguments) {
         var reading = new Reading();
         Iterator<String> rest = arguments.iterator();
@@ -49,7 +49,7 @@ record Options(
         return reading.done();
     }
 
-    /** The run of a seed, as far as nothing else was asked for. */
+    /** Returns the seed's scenario, with the overrides from the command line. */
     Scenario scenario(long seed) {
         Scenario drawn = Scenario.of(seed);
         return new Scenario(
@@ -102,7 +102,8 @@ record Options(
             if (!seeds.given() && lasting.isEmpty() || threads < 1 || seeds.to() < seeds.from()) {
                 throw new IllegalArgumentException("which seeds, or for how many minutes?");
             }
-            // Each long run is to see what no other has seen; where it began, it says.
+            // Derive the first seed from the clock, so that each long run covers new seeds. The run prints its first
+            // seed.
             long from = seeds.given() ? seeds.from() : System.currentTimeMillis() / 1_000 * 100_000;
             long to = lasting.isPresent() ? Long.MAX_VALUE : seeds.to();
             return new Options(from, to, lasting, showsLog ? 1 : threads, nodes, events, faults, workload, showsLog);

@@ -16,7 +16,7 @@ class OptionsTest {
     }
 
     @Test
-    void aSeedIsRunAsItIsDrawn() {
+    void seedAloneSelectsItsDefaultScenario() {
         Options options = of("--seed 42");
 
         assertThat(options.fromSeed()).isEqualTo(42);
@@ -27,7 +27,7 @@ class OptionsTest {
     }
 
     @Test
-    void minutesGoOnFromTheSeedThatIsGiven() {
+    void timedRunStartsAtTheGivenSeed() {
         Options options = of("--minutes 0.5 --seed 7");
 
         assertThat(options.lasting()).contains(Duration.ofSeconds(30));
@@ -36,7 +36,7 @@ class OptionsTest {
     }
 
     @Test
-    void aScenarioThatFailedIsReadAsItWasPrinted() {
+    void printedScenarioCanBeParsedAgain() {
         var scenario = new Scenario(3, 4, 500, EnumSet.of(Fault.LOSS, Fault.CRASH));
 
         assertThat(of(scenario.toString()).scenario(3)).isEqualTo(scenario);
@@ -44,7 +44,7 @@ class OptionsTest {
     }
 
     @Test
-    void whoReadsEveryLineWantsThemInOrder() {
+    void printingEveryEventForcesASingleThread() {
         assertThat(of("--seeds 1..3 --threads 2 --log").threads()).isEqualTo(1);
     }
 
@@ -61,12 +61,12 @@ class OptionsTest {
                 "--seed 1 --workload NONE",
                 "--seed 1 --colour red"
             })
-    void whatCantBeReadIsRefused(String line) {
+    void invalidArgumentsAreRefused(String line) {
         assertThatThrownBy(() -> of(line)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void aNumberOfThreadsChangesNothing() throws InterruptedException {
+    void resultsDoNotDependOnTheNumberOfThreads() throws InterruptedException {
         var one = new Campaign(of("--seeds 1..6 --events 1000 --threads 1"));
         var three = new Campaign(of("--seeds 1..6 --events 1000 --threads 3"));
 

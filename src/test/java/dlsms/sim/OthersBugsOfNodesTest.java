@@ -10,14 +10,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Faults of other implementations that need a disk, a crash or a whole node. {@code OthersBugsTest} has those of Raft
- * alone and explains the numbers. All invariants are checked all the time.
+ * Regression tests for bugs of other Raft implementations that involve a disk, a crash or a whole node. {@code
+ * OthersBugsTest} covers the pure Raft bugs and explains the numbers. All invariants are checked throughout.
  */
 class OthersBugsOfNodesTest {
 
-    // Put back by letting SimulatedDisk.write keep the log's batch for the next sync: red, COMMITTED_ON_MAJORITY.
+    // Fails with COMMITTED_ON_MAJORITY if SimulatedDisk.write defers the log batch until the next sync.
     @Test
-    void bug3WhatWasAcknowledgedOutlivesAPowerCutOfAllNodesAtOnce() {
+    void bug3AcknowledgedWritesSurviveAPowerCutOfAllNodes() {
         Scene scene = Scene.of(5, 3, Fault.POWER_CUT);
         for (int number = 1; number <= 20; number++) {
             scene.write(scene.leader(), Scene.register("r" + number, "S" + number));
@@ -31,9 +31,9 @@ class OthersBugsOfNodesTest {
         assertThat(scene.all()).allMatch(node -> Scene.users(node) == 21);
     }
 
-    // Put back by writing the term first and the vote after the point of the crash, in SimulatedLogStore.append: red.
+    // Fails if SimulatedLogStore.append writes the term before the crash point and the vote after it.
     @Test
-    void bug4TermAndVoteAreFoundTogetherWhereverTheVoterDies() {
+    void bug4TermAndVoteAreStoredAtomically() {
         for (CrashPoint point : CrashPoint.IN_EVERY_TURN) {
             Scene scene = Scene.of(3, 4);
             SimulatedNode leader = scene.leader();
@@ -54,9 +54,9 @@ class OthersBugsOfNodesTest {
         }
     }
 
-    // Put back by cutting the log off where it does not check, in SimulatedDisk.check: red, COMMITTED_ON_MAJORITY.
+    // Fails with COMMITTED_ON_MAJORITY if SimulatedDisk.check truncates the log at a bad checksum.
     @Test
-    void bug7ANodeWhoseLogDoesNotCheckTakesNothingAwayFromTheOthers() {
+    void bug7NodeWithACorruptLogCausesNoDataLossOnOtherNodes() {
         Scene scene = Scene.of(3, 7);
         SimulatedNode leader = scene.leader();
         SimulatedNode sick = scene.allBut(leader).getFirst();
@@ -81,9 +81,9 @@ class OthersBugsOfNodesTest {
         assertThat(Scene.users(scene.leader())).isEqualTo(1);
     }
 
-    // Put back by letting a leader count its own disk alone, in Leader.agreedIndex: red, COMMITTED_ON_MAJORITY.
+    // Fails with COMMITTED_ON_MAJORITY if Leader.agreedIndex counts only the leader's own disk.
     @Test
-    void bug13ALeaderThatSleptDecidesNothingWhenItWakes() {
+    void bug13PausedLeaderDecidesNothingAfterResuming() {
         Scene scene = Scene.of(3, 13);
         SimulatedNode paused = scene.leader();
         paused.pauseUntil(scene.world().timeline().nowMicros() + 20 * Scene.ELECTION_MICROS);
@@ -91,7 +91,7 @@ class OthersBugsOfNodesTest {
         scene.write(leader, Scene.register("r1", "S1"));
         long committed = scene.world().invariants().highestCommitted();
 
-        // As it wakes it still believes that it leads, and its own timers have run out.
+        // On resuming, the node still believes that it is the leader, and its timers have expired.
         var expiry = paused.proposeHere(Scene.register("expiry", "expired"), 1_000);
         var read = scene.read(paused);
         scene.await("answers", () -> expiry.isDone() && read.isDone());
@@ -103,9 +103,9 @@ class OthersBugsOfNodesTest {
         assertThat(Scene.users(paused)).isEqualTo(1);
     }
 
-    // Put back by sending the leader's last heartbeats on while its disk hangs, in SimulatedNode.tick: red.
+    // Fails if SimulatedNode.tick keeps sending the leader's heartbeats while its disk hangs.
     @Test
-    void bug14ALeaderWhoseDiskHangsIsReplacedAndComesBackByItself() {
+    void bug14LeaderWithAHangingDiskIsReplacedAndRejoins() {
         Scene scene = Scene.of(5, 14);
         SimulatedNode sick = scene.leader();
         long term = scene.term(sick);
@@ -122,9 +122,9 @@ class OthersBugsOfNodesTest {
         assertThat(sick.standing().life()).isEqualTo(1);
     }
 
-    // Put back by leaving the requests out of what SimulatedDisk.snapshot copies: red, applied a second time.
+    // Fails, by applying a request twice, if SimulatedDisk.snapshot omits the request ids.
     @Test
-    void bug26ARequestIdIsKnownToWhoHasItFromASnapshot() {
+    void bug26SnapshotIncludesTheRequestIds() {
         Scene scene = Scene.of(3, 26, Fault.SHORT_LOGS);
         SimulatedNode leader = scene.leader();
         SimulatedNode away = scene.allBut(leader).getFirst();
@@ -146,9 +146,9 @@ class OthersBugsOfNodesTest {
         assertThat(Scene.users(away)).isEqualTo(90);
     }
 
-    // Put back by writing how far the state has come after what it speaks of, in SimulatedDisk.write: red.
+    // Fails if SimulatedDisk.write stores the applied index separately, after the state.
     @Test
-    void bug27HowFarTheStateHasComeIsFoundWithWhatItSpeaksOf() {
+    void bug27AppliedIndexIsStoredAtomicallyWithTheState() {
         for (long seed = 1; seed <= 20; seed++) {
             Scene scene = Scene.of(3, seed, Fault.POWER_CUT);
             SimulatedNode node = scene.allBut(scene.leader()).getFirst();
@@ -161,15 +161,15 @@ class OthersBugsOfNodesTest {
 
             node.start();
 
-            // What is applied anew on top of what was found makes the same state: EQUAL_STATES sees to that.
+            // EQUAL_STATES checks that reapplying entries to the recovered state gives the same state.
             scene.awaitSame(scene.all());
             assertThat(Scene.users(node)).isEqualTo(6);
         }
     }
 
-    // Put back by letting SimulatedNode.begin pass the disk of before to the node that starts: red.
+    // Fails if SimulatedNode.begin gives the starting node its previous disk.
     @Test
-    void aLostDiskComesBackEmptyAndIsFilledWhileTheOthersServe() {
+    void nodeThatLostItsDiskCatchesUpWhileTheOthersServe() {
         Scene scene = Scene.of(3, 1, Fault.SHORT_LOGS);
         SimulatedNode leader = scene.leader();
         SimulatedNode lost = scene.allBut(leader).getFirst();
@@ -189,9 +189,9 @@ class OthersBugsOfNodesTest {
         assertThat(Scene.users(lost)).isEqualTo(81);
     }
 
-    // Put back by taking CheckQuorum out of Replication.onTick: red, the old leader never gives up.
+    // Fails if CheckQuorum is removed from Replication.onTick, because the old leader never steps down.
     @Test
-    void bug15AMajorityElectsThoughOneOfThemStillHearsTheOldLeader() {
+    void bug15MajorityElectsALeaderAlthoughOneNodeStillReachesTheOldLeader() {
         Scene scene = Scene.of(5, 15);
         SimulatedNode old = scene.leader();
         List<SimulatedNode> others = scene.allBut(old);

@@ -32,7 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A bug for each invariant, of the kind that it is there to find. */
+/** For each invariant, an injected bug that the invariant must detect. */
 final class PlantedDefects {
     private static final NodeId SICK = new NodeId("n1");
 
@@ -249,8 +249,8 @@ final class PlantedDefects {
     }
 
     /**
-     * As a leader stands that commits what a majority has, whatever its term. Also seen red without any defect here, by
-     * leaving the term out of Replication.commit.
+     * Simulates a leader that commits any entry on a majority, regardless of its term. The invariant also fails if the
+     * term check is removed from Replication.commit.
      */
     private static Defect oldTermsAreCounted() {
         return new Defect() {
@@ -289,8 +289,8 @@ final class PlantedDefects {
     }
 
     /**
-     * The disks hold many changes that are not committed. Also seen red without any defect here, by leaving either of
-     * the first two obstacles out of MemberChanges.
+     * Fills the disks with uncommitted membership changes. The invariant also fails if either of the first two checks
+     * is removed from MemberChanges.
      */
     private static Defect everyCommandChangesMembers() {
         return writing((node, entries) -> entries.stream()

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Each invariant finds the bug that it is there for. That it says nothing where there is none, {@link
- * ClusterProperties} shows.
+ * Checks that each invariant detects its injected bug. {@link ClusterProperties} checks that there are no false alarms.
  */
 class PlantedDefectsTest {
     private static final int SEEDS_MAX = 300;
@@ -23,7 +22,7 @@ class PlantedDefectsTest {
 
     @ParameterizedTest
     @EnumSource(Invariant.class)
-    void anInvariantFindsWhatItIsThereFor(Invariant invariant) {
+    void eachInvariantDetectsItsInjectedDefect(Invariant invariant) {
         Optional<InvariantBroken> found = LongStream.rangeClosed(firstSeed(invariant), SEEDS_MAX)
                 .mapToObj(
                         seed -> broken(scenario(invariant, seed), Set.of(invariant), PlantedDefects.against(invariant)))
@@ -46,19 +45,19 @@ class PlantedDefectsTest {
     }
 
     @Test
-    void aPromiseThatALostDiskGaveIsNotTheNewOnes() {
+    void treatingANewDiskAsTheLostOneIsDetected() {
         assertThat(found(Invariant.COMMITTED_ON_MAJORITY, PlantedDiskDefects::disksAreNotToldApart))
                 .isTrue();
     }
 
     @Test
-    void aSnapshotHasTheRequestIds() {
+    void snapshotWithoutRequestIdsIsDetected() {
         assertThat(found(Invariant.REQUEST_ONCE, PlantedDiskDefects::snapshotsForgetRequests, 246))
                 .isTrue();
     }
 
     @Test
-    void aSnapshotHasTheWholeState() {
+    void snapshotWithIncompleteStateIsDetected() {
         assertThat(found(Invariant.EQUAL_STATES, PlantedDiskDefects::snapshotsForgetEvents))
                 .isTrue();
     }
@@ -67,7 +66,7 @@ class PlantedDefectsTest {
         return found(invariant, defect, 1);
     }
 
-    /** @param firstSeed is one that is known to show a rare defect, which saves a minute of searching */
+    /** @param firstSeed a seed known to reveal a rare defect, which saves a minute of searching */
     private static boolean found(Invariant invariant, Supplier<Defect> defect, long firstSeed) {
         return LongStream.range(firstSeed, firstSeed + SEEDS_MAX)
                 .mapToObj(seed -> new Scenario(seed, 3, 4_000, LOST_AND_SENT))
@@ -76,7 +75,7 @@ class PlantedDefectsTest {
     }
 
     @Test
-    void everyInvariantIsPutToTheTest() {
+    void everyInvariantIsActuallyChecked() {
         var checked = EnumSet.noneOf(Invariant.class);
         for (long seed = 1; seed <= 10 && checked.size() < Invariant.values().length; seed++) {
             checked.addAll(Simulation.run(new Scenario(seed, 3, 8_000, Set.of(Fault.LOSS, Fault.CRASH)))
@@ -97,7 +96,10 @@ class PlantedDefectsTest {
         };
     }
 
-    /** Some bugs show only where two elections and a crash come close together, or where a wrong clock leads. */
+    /**
+     * Returns a scenario suited to the invariant. Some bugs need two elections and a crash in quick succession, or a
+     * leader with a wrong clock.
+     */
     private static Scenario scenario(Invariant invariant, long seed) {
         int nodes = seed % 2 == 0 ? 3 : 5;
         return switch (invariant) {
@@ -105,7 +107,7 @@ class PlantedDefectsTest {
                 new Scenario(seed, nodes, 3_000, EnumSet.of(Fault.LOSS, Fault.DELAY, Fault.CRASH, Fault.CRASH_IN_TURN));
             case STAMP_IS_AGREED, RELEASED_IN_TIME, REFUSED_IN_TIME ->
                 new Scenario(seed, nodes, 12_000, EnumSet.of(Fault.CLOCK_JUMP, Fault.TRANSFER));
-            // A seat is freed while two people wait only after hundreds of commands. One node commits the most.
+            // It takes hundreds of commands until a seat is freed while two users wait. A single node commits fastest.
             case NOBODY_WAITS_IN_VAIN -> new Scenario(seed, 1, 14_000, Set.of());
             case HELD_FOR_ONE,
                     QUOTA_KEPT,
@@ -119,7 +121,7 @@ class PlantedDefectsTest {
         };
     }
 
-    /** What production code throws itself, where it notices a bug, is not what is looked for here. */
+    /** Returns the violated invariant, if any. Exceptions from the production code's own checks don't count. */
     private static Optional<InvariantBroken> broken(Scenario scenario, Set<Invariant> watched, Defect defect) {
         try {
             new SimulatedCluster(scenario, watched, defect).run();

@@ -9,11 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Bugs with disks that are lost and snapshots that are sent. */
+/** Injected bugs that involve lost disks and snapshots. */
 final class PlantedDiskDefects {
     private PlantedDiskDefects() {}
 
-    /** Whatever disk a node has, it says that it is the one it had first. */
+    /** Makes each node always report the number of its first disk. */
     static Defect disksAreNotToldApart() {
         SortedMap<NodeId, Long> first = new TreeMap<>();
         return new Defect() {
@@ -46,21 +46,21 @@ final class PlantedDiskDefects {
         };
     }
 
-    /** A snapshot has the seats, and not who asked for them. */
+    /** Omits the request ids from snapshots. */
     static Defect snapshotsForgetRequests() {
         return sending(change -> new StateChange(
                 change.applied(), change.events(), change.forgotten(), List.of(), change.requestsKeptFrom()));
     }
 
-    /** A snapshot has all but what happened. */
+    /** Omits the events from snapshots. */
     static Defect snapshotsForgetEvents() {
         return sending(change -> new StateChange(
                 change.applied(), List.of(), change.forgotten(), change.requests(), change.requestsKeptFrom()));
     }
 
     /**
-     * Log and state of a leader give way to the snapshot that it sends. In Following.onSnapshot that takes more than
-     * one mistake: the role, the commit index and the log itself, which has all that is committed, stand in the way.
+     * Makes a leader replace its own log and state with the snapshot that it sends. In Following.onSnapshot this would
+     * take several bugs, because the checks of the role, the commit index and the log each prevent it.
      */
     static Defect leadersInstallWhatTheySend() {
         return new Defect() {

@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Bugs in the library's rules. Each one changes commands on their way to the state. */
+/** Injected bugs in the booking rules. Each alters commands before they are applied. */
 final class PlantedRuleDefects {
 
     private PlantedRuleDefects() {}
 
-    /** Each reserves another slot than it was asked for, so that the rules see no conflict. */
+    /** Changes the slot of each reservation command, so that the rules see no conflict. */
     static Defect slotsAreMixedUp() {
         return PlantedDefects.requests((index, request) -> request.command() instanceof SeatCommand.Reserve reserve
                 ? new Request(request.requestId(), request.actor(), moved(reserve, index))

@@ -23,16 +23,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Works out from the commands alone who has proven their presence, and compares that with outcomes and states. */
+/**
+ * Derives from the commands alone which users have proven their presence, and checks outcomes and states against it.
+ */
 final class PresenceInvariants {
 
-    // The order is written a second time here, because the rule under test can't vouch for itself.
+    // Reimplements the order of passages, so that the rule under test is not used to verify itself.
     private static final Comparator<Passage> ORDER =
             Comparator.comparing(Passage::time).thenComparing(Passage::number);
 
     private final Watch watch;
 
-    /** Each user's newest passage, by the index from which it is the newest. */
+    /** Each user's newest gate passage, keyed by the log index at which it became the newest. */
     private final SortedMap<UserId, NavigableMap<Long, Passage>> passages = new TreeMap<>();
 
     private final SortedSet<ReservationId> checkedIn = new TreeSet<>();

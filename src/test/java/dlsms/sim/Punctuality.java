@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Holds what the log's stamps say, and what the rules make of them, against the right time, which no node knows. */
+/** Checks log timestamps and time-based rules against the true time, which no node knows. */
 final class Punctuality {
-    /** Said here a second time: the policy that is under test can't vouch for itself. */
+    /** The check-in grace period, repeated here so that the policy under test is not used to verify itself. */
     static final Duration GRACE = Duration.ofMinutes(15);
 
-    /** Clocks that are near enough to agree, and readings of them that took long. */
+    /** The tolerated timestamp error, which covers small clock differences and slow clock readings. */
     private static final Duration OFF_MAX = Duration.ofSeconds(5);
 
     private final Watch watch;
@@ -40,7 +40,7 @@ final class Punctuality {
     private final Set<String> ticks = new HashSet<>();
     private long newestIndex;
 
-    /** From the question to its answer, in right time. */
+    /** The interval from a request to its answer, in true time. */
     record Span(Instant from, Instant to) {
         boolean mayBeBefore(Instant moment) {
             return from.minus(OFF_MAX).isBefore(moment);
@@ -64,7 +64,7 @@ final class Punctuality {
         return Instant.ofEpochSecond(micros / 1_000_000, micros % 1_000_000 * 1_000);
     }
 
-    /** A leader writes what it has stamped in this turn. */
+    /** Checks the timestamp of an entry that a leader has appended in this turn. */
     void appended(NodeId leader, LogEntry entry) {
         if (entry.kind() != LogEntry.Kind.COMMAND || appended.containsKey(entry.position())) {
             return;
@@ -77,18 +77,18 @@ final class Punctuality {
         appended.put(entry.position(), now());
     }
 
-    /** A reservation is there, and nobody will come any more: then it ends by itself. */
+    /** Records the time at which a reservation must expire if its user takes no further action. */
     void reserved(Reservation reservation, Instant end) {
         ends.put(reservation.id(), end);
     }
 
-    /** Some entries are applied, and {@code state} is what came of them. Who comes after others shows nothing new. */
+    /** Checks the state after entries were applied. Ignores entries that another node has already applied. */
     void applied(List<LogEntry> entries, SeatState state) {
         if (entries.getLast().index() <= newestIndex) {
             return;
         }
         newestIndex = entries.getLast().index();
-        // Each entry is looked at, for one that comes later may be its repetition.
+        // Check every entry, because a later entry may be a retry of an earlier one.
         Optional<Instant> tick = entries.stream()
                 .filter(entry -> entry.kind() == LogEntry.Kind.COMMAND && isNewTick(entry))
                 .flatMap(entry -> Optional.ofNullable(appended.get(entry.position())).stream())
@@ -110,7 +110,7 @@ final class Punctuality {
                 () -> id + " is still held at " + moment + ", after " + end)));
     }
 
-    /** One that is repeated under its request id gets its first answer, and does nothing. */
+    /** Returns whether the entry is a tick with a new request id. A retried tick has no effect. */
     private boolean isNewTick(LogEntry entry) {
         Request request = CommandCodec.decode(entry.command());
         return request.command() instanceof SeatCommand.Tick
@@ -124,7 +124,7 @@ final class Punctuality {
                 .isPresent();
     }
 
-    /** Somebody asked for a slot that is theirs alone. */
+    /** Checks the timing of the answer to a reservation of an uncontended slot. */
     void answeredReserve(Slot slot, Span when, Outcome outcome) {
         boolean right = isRefused(outcome, Refusal.ALREADY_OVER)
                 ? when.mayBeAfter(slot.end())
@@ -132,7 +132,7 @@ final class Punctuality {
         watch.holds(REFUSED_IN_TIME, right, () -> "reserving " + slot + " in " + when + " is answered " + outcome);
     }
 
-    /** Somebody came to the seat that is theirs. */
+    /** Checks the timing of the answer to a user's check-in. */
     void answeredCheckIn(Slot slot, Span when, Outcome outcome) {
         Instant latest = slot.start().plus(GRACE);
         boolean right = switch (outcome) {

@@ -28,7 +28,7 @@ final class Questions {
 
     private record Question(String id, byte[] command, long floorBefore, boolean insists, Consumer<Outcome> then) {}
 
-    /** @param name the beginning of all request ids */
+    /** @param name the prefix of all request ids */
     Questions(String name, World world, RandomGenerator dice) {
         this.name = name;
         this.world = world;
@@ -40,7 +40,7 @@ final class Questions {
         ask(actor, command, false, then);
     }
 
-    /** Also repeats the command when its answer is lost. Runs {@code then} once, after the first answer. */
+    /** Proposes a command and retries it even if its answer is lost. Runs {@code then} once, after the first answer. */
     void insist(Actor actor, SeatCommand command, Runnable then) {
         var answered = new AtomicBoolean();
         ask(actor, command, true, outcome -> {
@@ -95,7 +95,7 @@ final class Questions {
         world.timeline().in(dice.nextLong(100_000), () -> attempt(question));
     }
 
-    // What follows from an answer happens after the turn that gave it.
+    // Handles an answer. Follow-up actions run after the turn that produced the answer.
     private void hears(Question question, ProposalOutcome result) {
         world.log().line(name + " hears of " + question.id() + ": " + result);
         switch (result) {

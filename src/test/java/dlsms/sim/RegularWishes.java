@@ -34,17 +34,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** Draws the next command of the {@link Regulars}: first their accounts, seats and rules, then their daily use. */
+/** Generates the next command of the {@link Regulars}: first their accounts, seats and rules, then their daily use. */
 final class RegularWishes {
     static final String BRANCH = "Science Library";
 
-    /** A check-in needs a code here. */
+    /** The area in which a check-in needs a code. */
     static final Scope DESKS = new Scope(BRANCH, "Desks");
 
-    /** A reservation needs one guest who confirms, and approval by staff. */
+    /** The area in which a reservation needs one confirmed guest and approval by staff. */
     static final Scope ROOMS = new Scope(BRANCH, "Rooms");
 
-    /** No-shows are stored only where a rule counts them. No run reaches this number. */
+    /** A no-show limit that no run reaches. It is set because no-shows are stored only if a rule counts them. */
     static final int NO_SHOWS_MAX = 100;
 
     static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, Regulars.NAME);
@@ -64,7 +64,7 @@ final class RegularWishes {
         this.dice = dice;
     }
 
-    /** {@link Wishes} counts on the first numbers of users and seats, so those must have been given out. */
+    /** Returns whether the users and seats of {@link Wishes} exist. They must get the first ids. */
     static boolean mayBegin(SeatState state) {
         return state.user(Wishes.VISITOR).isPresent() && state.seats().size() >= Wishes.SEATS;
     }
@@ -100,7 +100,7 @@ final class RegularWishes {
         return dice.nextInt(6) == 0 ? byDevice(now) : at(any(seats), open(state), now);
     }
 
-    /** One more person gets an account again and again, and each of these accounts ends. */
+    /** Repeatedly creates and ends the account of one extra user. */
     private SeatCommand leaving(SeatState state) {
         Optional<User> leaver = state.userByStudentId("leaver");
         if (leaver.isEmpty()) {
@@ -243,7 +243,7 @@ final class RegularWishes {
                 0, others.stream().map(guest -> Guest.invited(guest, false)).toList());
     }
 
-    /** The network's address is too weak a proof for the desks. */
+    /** Picks a random proof of presence. The network address is not sufficient for the desks. */
     private Optional<Proof> proof() {
         return any(List.of(Optional.empty(), Optional.of(Proof.NETWORK), Optional.of(Proof.CODE)));
     }
@@ -258,7 +258,7 @@ final class RegularWishes {
         return byStaff(passages.getLast());
     }
 
-    /** Some scans and passages are reported late, and so after newer ones. */
+    /** Returns a recent time. Some scans and passages are reported late, and thus out of order. */
     private Instant recently(Instant now) {
         return switch (dice.nextInt(6)) {
             case 0 -> now.minusMillis(dice.nextLong(1_500));

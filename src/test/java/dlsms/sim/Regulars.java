@@ -3,8 +3,8 @@ package dlsms.sim;
 import java.util.random.RandomGenerator;
 
 /**
- * The people, screens and gates of a branch that needs proofs of presence and has rooms for groups. They choose each
- * command from the state of a random node, which may be stale, as a page that was loaded a while ago is.
+ * The users, screens and gates of a branch that requires proof of presence and has group rooms. They choose each
+ * command from the state of a random node, which may be stale, like a page that was loaded a while ago.
  */
 final class Regulars {
     static final String NAME = "regular";
@@ -19,7 +19,7 @@ final class Regulars {
     private final Questions questions;
     private final RegularWishes wishes;
 
-    // An answer that comes after its caller has gone on carries an older number.
+    // A counter for each caller, used to ignore answers that arrive after the caller has moved on.
     private final long[] turns = new long[AT_ONCE];
 
     Regulars(World world, RandomGenerator dice) {

@@ -17,13 +17,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Gives the commands of the {@link Regulars} and their outcomes to the invariants, once and in the log's order. */
+/** Passes the commands of the {@link Regulars} and their outcomes to the invariants, once each and in log order. */
 final class RegularsLog {
 
     /** A command that was not refused. */
     record Accepted(long index, SeatCommand command, Outcome outcome) {
 
-        /** The reservations that the outcome shows. */
+        /** Returns the reservations contained in the outcome. */
         List<Reservation> reservations() {
             return switch (outcome) {
                 case Outcome.Reserved(Reservation one) -> List.of(one);
@@ -40,8 +40,8 @@ final class RegularsLog {
     private final PresenceInvariants presence;
     private final RoomInvariants rooms;
 
-    // A node may die after it has stored an entry's effect and before anybody has seen the outcome. Later entries then
-    // wait here until another node applies that one.
+    // Entries that wait for the outcome of an earlier entry. A node may crash after storing an entry's effect but
+    // before its outcome is observed, and then another node must apply it first.
     private final SortedMap<Long, Applied> waiting = new TreeMap<>();
     private final SortedSet<String> requests = new TreeSet<>();
     private final SortedMap<String, Long> accepted = new TreeMap<>();
@@ -52,7 +52,7 @@ final class RegularsLog {
         this.presence = new PresenceInvariants(watch);
     }
 
-    /** The number of accepted commands of each kind. */
+    /** Returns the number of accepted commands of each kind. */
     SortedMap<String, Long> accepted() {
         return new TreeMap<>(accepted);
     }

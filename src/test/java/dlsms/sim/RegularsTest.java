@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The invariants of presence and rooms would hold in any run in which all of their commands were refused. */
+/**
+ * Checks that the presence and room invariants are exercised. They would hold trivially if all commands were refused.
+ */
 class RegularsTest {
     private static final int SEEDS_MAX = 100;
     private static final List<String> KINDS = List.of(
@@ -31,7 +33,7 @@ class RegularsTest {
             "ReviewAccounts");
 
     @Test
-    void everyCommandOfPresenceAndRoomsIsAcceptedUnderFaults() {
+    void everyPresenceAndRoomCommandIsAcceptedUnderFaults() {
         var accepted = new TreeSet<String>();
         for (long seed = 1; seed <= SEEDS_MAX && !accepted.containsAll(KINDS); seed++) {
             var scenario = new Scenario(seed, 3, 12_000, EnumSet.of(Fault.LOSS, Fault.DELAY, Fault.CRASH));

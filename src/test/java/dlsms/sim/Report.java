@@ -3,14 +3,14 @@ package dlsms.sim;
 import java.util.SortedMap;
 
 /**
- * What came of a run.
+ * The result of a run.
  *
- * @param events that happened, the settling included
- * @param faults how often each struck
- * @param checks how often invariants were put to the test
+ * @param events the number of events, including those of the final convergence
+ * @param faults how often each fault occurred
+ * @param checks how often invariants were checked
  * @param accepted the number of accepted commands of {@link Regulars}, by kind
  * @param commands the number of accepted commands of all callers, by class
- * @param logHash over every line of the event log
+ * @param logHash the hash of all lines of the event log
  */
 record Report(
         Scenario scenario,

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Nodes that have just come back count for those who need them. */
+/** Checks that a node that has just restarted counts towards a leader's majority. */
 class ReturningNodeTest {
 
-    /** Whose election timeouts are long beside a write and a way there and back. */
+    /** Returns clusters whose election timeout is long compared with a disk write and a round trip. */
     static Stream<Scene> scenes() {
         return LongStream.rangeClosed(1, 20)
                 .mapToObj(seed -> Scene.of(5, seed))
@@ -20,12 +20,12 @@ class ReturningNodeTest {
     }
 
     /**
-     * Of five, one is dead and one has just started when the leader dies; a third that elected the next leader dies at
-     * once. What is left is a majority, but the new leader is still to connect to the one that came back.
+     * One of five nodes is down and one has just restarted when the leader dies. A third node dies right after voting
+     * for the next leader. A majority remains, but the new leader has not yet connected to the restarted node.
      */
     @ParameterizedTest
     @MethodSource("scenes")
-    void aNewLeaderWaitsForOneThatHasJustComeBack(Scene scene) {
+    void newLeaderWaitsForANodeThatHasJustRestarted(Scene scene) {
         SimulatedNode old = scene.leader();
         List<SimulatedNode> others = scene.allBut(old);
         SimulatedNode returning = others.getFirst();
@@ -47,8 +47,8 @@ class ReturningNodeTest {
     }
 
     /**
-     * Of five, one is dead. Each follower stops as soon as the one before it hears the leader again, so the leader's
-     * majority needs the node that has just come back.
+     * One of five nodes is down. Each follower stops as soon as the previous one hears from the leader again, so the
+     * leader's majority depends on the node that has just restarted.
      */
     @ParameterizedTest
     @MethodSource("scenes")

@@ -21,7 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Works out from the commands alone what each room waits for, and compares that with outcomes and states. */
+/** Derives from the commands alone what each room reservation waits for, and checks outcomes and states against it. */
 final class RoomInvariants {
 
     private final Watch watch;
@@ -51,7 +51,7 @@ final class RoomInvariants {
         }
         for (Reservation each : done.reservations()) {
             if (isRoom(each) && each.status() == Reservation.Status.CHECKED_IN && checkedIn.add(each.id())) {
-                // A room that is given again after a no-show has a new number.
+                // A reservation that is reinstated after a no-show has a new id, so use the original id.
                 ReservationId first = ReservationDetails.Origin.of(each).id();
                 watch.holds(PENDING_IS_NOT_USED, isSettled(first), () -> "the room still waits in " + done);
             }
@@ -88,7 +88,7 @@ final class RoomInvariants {
         }
     }
 
-    /** An account stores each no-show as the start of the reservation. Only those of rooms count. */
+    /** Checks that no room no-show was still pending. Accounts store each no-show as the reservation's start time. */
     private void noShowsWereSettled(User user) {
         List<Instant> noShows = user.standing().noShows();
         boolean wereSettled = noShows.stream()

@@ -8,10 +8,10 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * A run: everything that happens in it follows from this.
+ * The parameters that fully determine a run.
  *
- * @param events that happen before the faults stop
- * @param faults that may happen
+ * @param events the number of events before the faults stop
+ * @param faults the faults that may occur
  */
 record Scenario(long seed, int nodes, int events, Set<Fault> faults, Workload workload) {
     private static final int NODES = 5;
@@ -22,13 +22,13 @@ record Scenario(long seed, int nodes, int events, Set<Fault> faults, Workload wo
         this(seed, nodes, events, faults, Workload.CLIENTS);
     }
 
-    /** The run of a seed: its length and its mix of faults are drawn too. */
+    /** Returns the scenario of a seed, with a random length and a random set of faults. */
     static Scenario of(long seed) {
         var dice = new SplittableRandom(seed);
         return new Scenario(seed, NODES, dice.nextInt(EVENTS_MIN, EVENTS_MAX), drawn(dice), Workload.of(seed));
     }
 
-    // Every other seed has all of them.
+    // Picks a random set of faults. Half of the seeds get all faults.
     private static Set<Fault> drawn(RandomGenerator dice) {
         double share = dice.nextBoolean() ? 1 : dice.nextDouble();
         var faults = EnumSet.noneOf(Fault.class);
@@ -53,7 +53,7 @@ record Scenario(long seed, int nodes, int events, Set<Fault> faults, Workload wo
                 has(Fault.REORDERING));
     }
 
-    // Where everything fails nothing is done, and then nothing can go wrong.
+    // Returns a random value that is usually small, because a run in which everything fails tests nothing.
     private static double seldomMuch(RandomGenerator dice, double max) {
         double share = dice.nextDouble();
         return share * share * max;
@@ -87,7 +87,7 @@ record Scenario(long seed, int nodes, int events, Set<Fault> faults, Workload wo
         return Math.max(dice.nextLong(min, max), dice.nextLong(min, max));
     }
 
-    /** How long a node is busy after a turn, at most. */
+    /** Picks the maximum time that a node is busy after a turn. */
     long busyMicrosMax(RandomGenerator dice) {
         return has(Fault.SLOW_TURNS) ? 1 + (long) (seldomMuch(dice, 60_000)) : 1;
     }

@@ -25,9 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
-/** A simulated cluster driven by hand: nothing goes wrong but what the test does. All invariants are watched. */
+/** A simulated cluster that a test drives directly. It has no random faults, and all invariants are checked. */
 final class Scene {
-    /** The longest that an election takes, at most. */
+    /** The maximum duration of an election. */
     static final long ELECTION_MICROS = 2 * 16 * 25_000;
 
     private static final long PATIENCE_MICROS = 60_000_000;
@@ -42,12 +42,12 @@ final class Scene {
         cluster.begin();
     }
 
-    /** Nodes n1, n2, …; what is left to chance follows from the seed. */
+    /** Creates a cluster of nodes n1, n2 and so on. The seed determines all random choices. */
     static Scene of(int nodes, long seed, Fault... nature) {
         return new Scene(new Scenario(seed, nodes, 0, new TreeSet<>(List.of(nature))), Defect.NONE);
     }
 
-    /** The same, with somebody who hears every message as it leaves. */
+    /** Creates a cluster with a listener that sees every message as it is sent. */
     static Scene heardBy(int nodes, long seed, BiConsumer<NodeId, Envelope> listener) {
         return new Scene(new Scenario(seed, nodes, 0, Set.of()), new Defect() {
             @Override
@@ -78,7 +78,7 @@ final class Scene {
         return all().stream().filter(each -> !List.of(without).contains(each)).toList();
     }
 
-    /** The shortest election timeout. */
+    /** Returns the shortest election timeout. */
     long electionMicros() {
         return cluster.electionMicros();
     }
@@ -88,7 +88,7 @@ final class Scene {
         while (world.timeline().nowMicros() < until && world.timeline().next()) {}
     }
 
-    /** Fails where that doesn't come true within a simulated minute. */
+    /** Runs the cluster until the condition holds, and fails after one simulated minute. */
     void await(String what, BooleanSupplier condition) {
         long until = world.timeline().nowMicros() + PATIENCE_MICROS;
         while (!condition.getAsBoolean()
@@ -97,13 +97,13 @@ final class Scene {
         assertThat(condition.getAsBoolean()).as(what).isTrue();
     }
 
-    /** The one that leads in the newest term of those who are up; waits for one. */
+    /** Waits for a leader, and returns the running leader with the highest term. */
     SimulatedNode leader() {
         await("a leader", () -> newestLeader().isPresent());
         return newestLeader().orElseThrow();
     }
 
-    /** The same among these. */
+    /** Waits until one of the given nodes is the leader, and returns it. */
     SimulatedNode leaderAmong(List<SimulatedNode> some) {
         await(
                 "a leader among " + some.stream().map(SimulatedNode::id).toList(),
@@ -121,7 +121,7 @@ final class Scene {
         return node.standing().status().term();
     }
 
-    /** Nobody reaches it, and it reaches nobody. */
+    /** Partitions the given nodes from the rest of the cluster. */
     void cutOff(SimulatedNode... group) {
         var ids = new TreeSet<NodeId>();
         List.of(group).forEach(each -> ids.add(each.id()));
@@ -137,7 +137,7 @@ final class Scene {
         return CommandCodec.encode(new Request(requestId, new Actor(new UserId(0), Role.STAFF, "staff"), command));
     }
 
-    /** Asks this node, which has to do it. */
+    /** Proposes a command at the node and waits for its outcome. Fails unless it is applied. */
     Outcome write(SimulatedNode node, byte[] command) {
         CompletableFuture<ProposalOutcome> answer = node.propose(command, DEADLINE_MICROS);
         await("an answer", answer::isDone);
@@ -145,7 +145,7 @@ final class Scene {
         return SeatAnswer.of(((AppliedProposal) answer.join()).answer()).outcome();
     }
 
-    /** Asks this node, whatever comes of it. */
+    /** Proposes a command at the node without waiting. */
     CompletableFuture<ProposalOutcome> propose(SimulatedNode node, byte[] command) {
         return node.propose(command, DEADLINE_MICROS);
     }
@@ -154,7 +154,7 @@ final class Scene {
         return node.read(new ReadLevel.Linearizable(), Optional.empty(), DEADLINE_MICROS);
     }
 
-    /** All of these have applied all that was ever committed. */
+    /** Waits until the given nodes have applied every committed entry. */
     void awaitSame(List<SimulatedNode> nodes) {
         await(
                 "one state",

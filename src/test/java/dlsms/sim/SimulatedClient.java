@@ -20,9 +20,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * A caller with one thing on its mind at a time: it writes, and asks again with the same request id wherever it
- * can't know what became
- * of it; or it reads, and insists on what it and others have been told.
+ * A simulated client with one request at a time. It retries a write with the same request id if the outcome is unknown,
+ * and checks that its reads reflect all acknowledged writes.
  */
 final class SimulatedClient {
     private static final long TRAVEL_MICROS_MAX = 2_000;
@@ -31,7 +30,7 @@ final class SimulatedClient {
 
     private record Write(String request, byte[] command, SeatCommand meant, long floorBefore) {}
 
-    /** What it does next. */
+    /** The client's next action. */
     private enum Steps {
         ANYTHING,
         PROBE_WRITES,
@@ -47,7 +46,7 @@ final class SimulatedClient {
     private final List<Reservation> own = new ArrayList<>();
     private final double readShare;
     private long requests;
-    // Answers to what the client has given up waiting for carry an older number.
+    // The number of the awaited answer, used to ignore answers that arrive after a timeout.
     private long awaited;
     private boolean stopped;
     private Steps steps = Steps.ANYTHING;
@@ -65,19 +64,19 @@ final class SimulatedClient {
         world.timeline().in(dice.nextLong(200_000), this::act);
     }
 
-    /** Ends after what it is doing now. */
+    /** Stops the client after its current request. */
     void stop() {
         stopped = true;
     }
 
-    /** Writes once and then reads once, however often that has to be tried. */
+    /** Makes one write and then one read, retrying each until it succeeds. */
     void probe() {
         steps = Steps.PROBE_WRITES;
         write(new Wishes.Wish(
                 new Actor(new UserId(0), Role.STAFF, name), new SeatCommand.Operation("probe", "simulator")));
     }
 
-    /** After {@link #probe}: both have succeeded. */
+    /** Returns whether the write and the read of {@link #probe} have succeeded. */
     boolean isDone() {
         return steps == Steps.PROBE_DONE;
     }
@@ -116,7 +115,7 @@ final class SimulatedClient {
         }
     }
 
-    /** Which reservation is another one by it, or none. */
+    /** Returns the reservation that the command changes or removes, if any. */
     private static Optional<ReservationId> changed(SeatCommand command) {
         return switch (command) {
             case SeatCommand.Cancel(ReservationId id) -> Optional.of(id);
@@ -126,7 +125,7 @@ final class SimulatedClient {
         };
     }
 
-    /** Proposes a command until it is answered, or given up. */
+    /** Proposes a command and retries until it is answered or the client gives up. */
     private void write(Wishes.Wish wish) {
         requests += 1;
         String request = name + "/" + requests;
@@ -199,7 +198,7 @@ final class SimulatedClient {
         SimulatedNode node = anyNode();
         Optional<Reservation> sought = history.anyAcknowledged(dice);
         long floorBefore = history.floor();
-        // Whoever asks for at least what others have been told sees no less than by asking the leader.
+        // A read at the highest acknowledged index must be as fresh as a linearizable read.
         ReadLevel level = dice.nextInt(5) == 0 ? new ReadLevel.AtLeast(floorBefore) : new ReadLevel.Linearizable();
         long waited = expectAnswer(() -> finished(false));
         world.timeline().in(dice.nextLong(TRAVEL_MICROS_MAX), () -> {
@@ -225,7 +224,7 @@ final class SimulatedClient {
         }
     }
 
-    /** Whatever is not answered in time is as good as lost. */
+    /** Starts a timeout that runs {@code otherwise} if no answer arrives in time. */
     private long expectAnswer(Runnable otherwise) {
         awaited += 1;
         long waited = awaited;
@@ -238,7 +237,7 @@ final class SimulatedClient {
         return waited;
     }
 
-    /** An answer travels back; where nobody waits for it any more, it is not looked at. */
+    /** Delivers an answer after a network delay, unless the client has stopped waiting for it. */
     private void answer(long waited, SimulatedNode node, Runnable arrives) {
         world.timeline().at(node.clock().micros() + dice.nextLong(TRAVEL_MICROS_MAX), () -> {
             if (waited == awaited) {

@@ -3,8 +3,8 @@ package dlsms.sim;
 import dlsms.engine.node.Clock;
 
 /**
- * The clocks of one node. The monotonic one follows simulated time at its own rate; the wall clock says the right time
- * until it is made wrong, and again when it is set.
+ * The clocks of one node. The monotonic clock follows simulated time at its own rate. The wall clock is correct unless
+ * a fault is injected.
  */
 final class SimulatedClock implements Clock {
     private static final long START_WALL_MICROS = 1_767_225_600_000_000L; // 2026-01-01
@@ -14,7 +14,11 @@ final class SimulatedClock implements Clock {
     private Wrong wrong = new Wrong(0, 0, 0);
     private long aheadMicros;
 
-    /** How wrong the wall clock is. @param drift how much more wrong it gets with each microsecond */
+    /**
+     * The error of the wall clock.
+     *
+     * @param drift the growth of the error per microsecond
+     */
     private record Wrong(long sinceMicros, long byMicros, double drift) {
         long atMicros(long micros) {
             return byMicros + (long) ((micros - sinceMicros) * drift);
@@ -26,15 +30,12 @@ final class SimulatedClock implements Clock {
         this.rate = rate;
     }
 
-    /** What all clocks would say if all were right. */
+    /** Returns the true wall-clock time. */
     static long rightMicros(Timeline timeline) {
         return START_WALL_MICROS + timeline.nowMicros();
     }
 
-    /**
-     * Simulated time as this node lives it: within a turn it runs ahead of the timeline by what the turn's writes
-     * take.
-     */
+    /** Returns this node's simulated time. During a turn it is ahead of the timeline by the duration of its writes. */
     long micros() {
         return timeline.nowMicros() + aheadMicros;
     }
@@ -43,22 +44,26 @@ final class SimulatedClock implements Clock {
         aheadMicros += micros;
     }
 
-    /** The turn has ended. */
+    /** Realigns this clock with the timeline at the end of a turn. */
     void catchUp() {
         aheadMicros = 0;
     }
 
-    /** How much simulated time passes while this clock goes on by so much. */
+    /** Returns the simulated time that passes while this clock advances by {@code micros}. */
     long lasting(long micros) {
         return (long) (micros / rate) + 1;
     }
 
-    /** From now on the wall clock is wrong. @param drift by how much too fast it goes besides; negative: too slow */
+    /**
+     * Offsets the wall clock from the true time.
+     *
+     * @param drift the rate at which the clock also gains time; negative if it loses time
+     */
     void jumpWall(long micros, double drift) {
         wrong = new Wrong(micros(), micros, drift);
     }
 
-    /** From now on the wall clock is right. */
+    /** Resets the wall clock to the true time. */
     void setWall() {
         jumpWall(0, 0);
     }

@@ -21,10 +21,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A whole cluster in one thread: production nodes on a simulated network, disk and clock, with clients that use it
- * and faults that strike
- * it. What happens follows from the scenario alone. First chaos; then a random majority is healed, the rest stay
- * dead, and it must settle.
+ * A deterministic single-threaded cluster: production nodes on a simulated network, disk and clock, with clients and
+ * faults. A run first injects faults. Then it heals a random majority, leaves the other nodes down and requires the
+ * cluster to converge.
  */
 final class SimulatedCluster {
     private static final int ELECTION_TICKS_MAX = 16;
@@ -60,7 +59,7 @@ final class SimulatedCluster {
         this(scenario, EnumSet.allOf(Invariant.class), Defect.NONE);
     }
 
-    /** @param watched the invariants that end the run when they break */
+    /** @param watched the invariants whose violation ends the run */
     SimulatedCluster(Scenario scenario, Set<Invariant> watched, Defect defect) {
         this.scenario = scenario;
         this.watch = new Watch(watched);
@@ -88,7 +87,7 @@ final class SimulatedCluster {
                 .map(generator -> new GeneratedLoad(world, generator, dice.split()));
     }
 
-    /** Each has a disk that knows all of them. */
+    /** Creates the founding members, each with a disk that lists all of them. */
     private Membership founders() {
         List<Member> members = new ArrayList<>();
         for (int number = 1; number <= scenario.nodes(); number++) {
@@ -113,7 +112,7 @@ final class SimulatedCluster {
         return spares;
     }
 
-    /** The shortest time after which who hears no leader stands. */
+    /** Returns the shortest election timeout. */
     long electionMicros() {
         return tuning.electionTicks() * tuning.tickMicros();
     }
@@ -180,7 +179,7 @@ final class SimulatedCluster {
         return world;
     }
 
-    /** Starts the founders, and nothing else. */
+    /** Starts the founding nodes, without clients or faults. */
     void begin() {
         world.invariants()
                 .committedMembership()
@@ -188,7 +187,7 @@ final class SimulatedCluster {
                 .forEach(id -> nodes.get(id).start());
     }
 
-    /** What came of the run. */
+    /** Returns the result of the run. */
     Report report() {
         History history = world.invariants().history();
         return new Report(
@@ -221,7 +220,7 @@ final class SimulatedCluster {
         return log;
     }
 
-    /** @throws InvariantBroken with the newest events, where an invariant does not hold */
+    /** @throws InvariantBroken if an invariant is violated; its message includes the newest events */
     void run() {
         begin();
         generated.ifPresentOrElse(GeneratedLoad::start, this::startClients);
@@ -259,7 +258,7 @@ final class SimulatedCluster {
         }
     }
 
-    /** Those that live on are a majority of whichever members may be in force. */
+    /** Heals and returns a set of nodes that is a majority of every membership that may be in effect. */
     private List<SimulatedNode> heal() {
         var shuffled = new ArrayList<>(nodes.values());
         Collections.shuffle(shuffled, new Random(dice.nextLong()));
@@ -281,12 +280,12 @@ final class SimulatedCluster {
                 node.crash();
             }
         }
-        healed.forEach(node -> node.clock().setWall()); // there may be no more of them than a majority
+        healed.forEach(node -> node.clock().setWall()); // they may be only a bare majority
         healed.forEach(this::restart);
         return healed;
     }
 
-    // As good as dead to whoever asks it, but heard: it must not keep the others from going on.
+    // Lets the node send but not receive. Its messages must not keep the other nodes from making progress.
     private void deafen(SimulatedNode node) {
         log.line(node.id() + " hears nobody any more");
         nodes.keySet().forEach(other -> world.network().cut(new SimulatedNetwork.Link(other, node.id())));
@@ -297,7 +296,7 @@ final class SimulatedCluster {
                 .allMatch(each -> disks.suffice(living, each));
     }
 
-    // Where bits have flipped, the operator has seen it by now.
+    // Restarts a node, replacing its disk first if that is corrupt.
     private void restart(SimulatedNode node) {
         if (disks.of(node.id()).isDamaged()) {
             node.crash();

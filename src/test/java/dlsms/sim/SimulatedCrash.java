@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-/** The process dies here, in the middle of a turn: nothing after this happens. */
+/** Thrown to simulate a crash in the middle of a node's turn. */
 final class SimulatedCrash extends RuntimeException {
     private static final long serialVersionUID = 1;
 

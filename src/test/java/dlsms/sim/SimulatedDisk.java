@@ -18,26 +18,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One data folder: hard state, log, state and the snapshot that gathers beside them. What is written to it goes into
- * one journal: a synced write takes along all that was written before it, and a crash keeps a beginning of the rest.
+ * A node's simulated data folder: hard state, log, state and a staged snapshot. All writes share one journal: a synced
+ * write makes all earlier writes durable, and a crash keeps only a prefix of the unsynced writes.
  */
 final class SimulatedDisk {
-    /** What a crash may take with it. */
+    /** A write that a crash may lose. */
     private sealed interface Unsynced {
         record State(StateChange change) implements Unsynced {}
 
         record Compaction(LogBase base) implements Unsynced {}
     }
 
-    /** A snapshot on its way in. @param taken chunks that are here */
+    /**
+     * A snapshot that is being received.
+     *
+     * @param taken the number of chunks received
+     */
     private record Staged(SimulatedSnapshot snapshot, int taken) {}
 
     private final NodeId node;
     private final long number;
     private Membership founders;
     private HardState hardState = HardState.INITIAL;
-    private LogBase oldest = LogBase.NONE; // what stands before the first of the entries that survive a crash
-    private LogBase base = LogBase.NONE; // the same, as the process sees it
+    private LogBase oldest = LogBase.NONE; // the log base that survives a crash
+    private LogBase base = LogBase.NONE; // the log base that the running process sees
     private final List<LogEntry> entries = new ArrayList<>();
     private final List<MembershipAt> memberships = new ArrayList<>();
     private final List<StateChange> synced = new ArrayList<>();
@@ -46,7 +50,7 @@ final class SimulatedDisk {
     private Optional<Staged> staged = Optional.empty();
     private boolean damaged;
 
-    /** @param founders {@link Membership#NONE} where the node still has to ask for them */
+    /** @param founders the founding members, or {@link Membership#NONE} if the node must still fetch them */
     SimulatedDisk(NodeId node, long number, Membership founders) {
         this.node = node;
         this.number = number;
@@ -85,7 +89,7 @@ final class SimulatedDisk {
         return entries.isEmpty() ? oldest.position() : entries.getLast().position();
     }
 
-    /** 0 where it isn't known, and at index 0. */
+    /** Returns the rolling hash at the index, or 0 if it is unknown or the index is 0. */
     long chainAt(long index) {
         if (index == oldest.index()) {
             return oldest.chain();
@@ -93,7 +97,7 @@ final class SimulatedDisk {
         return index > oldest.index() && index <= lastIndex() ? entry(index).chain() : 0;
     }
 
-    /** What stands at {@code index}; {@link LogPosition#NONE} where that isn't known. */
+    /** Returns the position of the entry at {@code index}, or {@link LogPosition#NONE} if it is unknown. */
     LogPosition positionAt(long index) {
         if (index == oldest.index()) {
             return oldest.position();
@@ -102,34 +106,34 @@ final class SimulatedDisk {
     }
 
     /**
-     * Whether the log reaches {@code index} and is, up to there, the one whose rolling hash is {@code chain}. What was
-     * taken away is taken to have been right: it was compared as it was committed.
+     * Returns whether the log has the rolling hash {@code chain} at {@code index}. Compacted entries count as matching,
+     * because they were checked when they were committed.
      */
     boolean holds(long index, long chain) {
         return index < oldest.index() || index <= lastIndex() && chainAt(index) == chain;
     }
 
-    /** Whether the log reaches {@code index} and is, up to there, as far as both know it, the same as another. */
+    /** Returns whether this log matches the other log up to {@code index}, ignoring compacted entries. */
     boolean agrees(SimulatedDisk other, long index) {
         return index < other.oldest.index() || holds(index, other.chainAt(index));
     }
 
-    /** Of one after the base. */
+    /** Returns the entry at an index after the log base. */
     LogEntry entry(long index) {
         return entries.get(Math.toIntExact(index - oldest.index() - 1));
     }
 
-    /** The newest that the log holds. */
+    /** Returns the newest membership in the log. */
     MembershipAt membership() {
         return memberships.isEmpty() ? new MembershipAt(0, founders) : memberships.getLast();
     }
 
-    /** How many entries after {@code index} change the members. */
+    /** Returns the number of membership changes after {@code index}. */
     long membershipsAfter(long index) {
         return memberships.stream().filter(each -> each.index() > index).count();
     }
 
-    /** Synced: a crash can't take it, nor anything before it. */
+    /** Writes and syncs, so that this write and all earlier writes survive a crash. */
     void write(Optional<HardState> newHardState, List<LogEntry> newEntries) {
         newHardState.ifPresent(each -> hardState = each);
         if (!newEntries.isEmpty()) {
@@ -146,13 +150,13 @@ final class SimulatedDisk {
         sync();
     }
 
-    /** Not synced. */
+    /** Does not sync, so a crash may undo the change. */
     void write(StateChange change) {
         unsynced.add(new Unsynced.State(change));
         records.write(change);
     }
 
-    /** Not synced. */
+    /** Does not sync, so a crash may undo the change. */
     LogBase compact(long throughIndex) {
         if (throughIndex > base.index()) {
             LogPosition position = entry(throughIndex).position();
@@ -162,7 +166,7 @@ final class SimulatedDisk {
         return base;
     }
 
-    /** Whatever was written survives from now on. */
+    /** Makes all earlier writes durable. */
     void sync() {
         for (Unsynced each : unsynced) {
             switch (each) {
@@ -185,7 +189,7 @@ final class SimulatedDisk {
         return unsynced.size();
     }
 
-    /** The process has ended; of what was not synced the first {@code kept} are found again. */
+    /** Simulates a crash that only the first {@code kept} unsynced writes survive. */
     void crash(int kept) {
         boolean loses = kept < unsynced.size();
         unsynced.subList(kept, unsynced.size()).clear();
@@ -205,7 +209,7 @@ final class SimulatedDisk {
         return records;
     }
 
-    /** Some bits of it have flipped: whoever reads it finds out. */
+    /** Corrupts the disk, so that the next read fails. */
     void damage() {
         damaged = true;
     }
@@ -262,7 +266,7 @@ final class SimulatedDisk {
         return entries.stream().mapToLong(LogEntry::size).sum();
     }
 
-    /** The state as it is now. */
+    /** Returns a snapshot of the current state. */
     SimulatedSnapshot snapshot(long id) {
         check();
         LogPosition applied = records.applied();
@@ -283,7 +287,7 @@ final class SimulatedDisk {
                 .orElse(new MembershipAt(0, founders));
     }
 
-    /** The number of the chunk that is wanted next. Another snapshot's chunks are dropped. */
+    /** Starts or resumes receiving a snapshot, dropping any other. Returns the number of the next expected chunk. */
     int stage(SimulatedSnapshot snapshot) {
         if (!isStaged(snapshot.meta())) {
             staged = Optional.of(new Staged(snapshot, 0));
@@ -295,13 +299,13 @@ final class SimulatedDisk {
         return staged.filter(each -> each.snapshot().meta().equals(meta)).isPresent();
     }
 
-    /** The number of the chunk that is wanted next; empty where another snapshot has begun to come since. */
+    /** Returns the number of the next expected chunk, or empty if another snapshot has been staged since. */
     Optional<Integer> wanted(SimulatedSnapshot snapshot) {
         return staged.filter(each -> each.snapshot().meta().equals(snapshot.meta()))
                 .map(Staged::taken);
     }
 
-    /** Takes a chunk; any but the one that is wanted next is passed over. @return whether it is whole now */
+    /** Accepts the chunk if it is the next expected one, and returns whether the snapshot is complete. */
     boolean take(SimulatedSnapshot snapshot, int chunk) {
         if (wanted(snapshot).filter(next -> next == chunk).isPresent()) {
             staged = Optional.of(new Staged(snapshot, chunk + 1));
@@ -309,14 +313,14 @@ final class SimulatedDisk {
         return wanted(snapshot).filter(next -> next == snapshot.chunks()).isPresent();
     }
 
-    /** Whether this snapshot is here as a whole. */
+    /** Returns whether this snapshot has been received completely. */
     boolean hasStaged(SnapshotMeta meta) {
         return isStaged(meta)
                 && staged.orElseThrow().taken()
                         == staged.orElseThrow().snapshot().chunks();
     }
 
-    /** The staged snapshot takes the place of log and state, at once and durably. A log is never ahead of the term. */
+    /** Atomically and durably replaces log and state with the staged snapshot, raising the term if necessary. */
     void install(SnapshotMeta meta) {
         long term = meta.base().position().term();
         if (term > hardState.term()) {

@@ -3,12 +3,12 @@ package dlsms.sim;
 import dlsms.engine.node.Disk;
 import dlsms.engine.raft.SnapshotMeta;
 
-/** A node's way to its disk as a whole: takes time, may fail, and is where a node may die. */
+/** The simulated {@link Disk}. Its operations take time, may fail and may crash the node. */
 final class SimulatedDiskPort implements Disk {
     private final SimulatedLogStore.Parts parts;
     private final Runnable reopened;
 
-    /** @param reopened is told that the node begins anew with what it finds on the disk */
+    /** @param reopened called when the node restarts from the contents of its disk */
     SimulatedDiskPort(SimulatedLogStore.Parts parts, Runnable reopened) {
         this.parts = parts;
         this.reopened = reopened;

@@ -10,9 +10,9 @@ import dlsms.engine.raft.RecoveredState;
 import java.util.List;
 import java.util.Optional;
 
-/** A node's way to its log on disk: takes time, may fail, and is where a node may die. */
+/** The simulated {@link LogStore}. Its writes take time, may fail and may crash the node. */
 final class SimulatedLogStore implements LogStore {
-    /** What it works on. */
+    /** The dependencies of the log store. */
     record Parts(
             NodeId node,
             SimulatedDisk disk,
@@ -31,7 +31,7 @@ final class SimulatedLogStore implements LogStore {
         this.parts = parts;
     }
 
-    /** Whether this turn has come past its write. */
+    /** Returns whether the current turn has completed its log write. */
     boolean isWritten() {
         return written;
     }
@@ -67,7 +67,7 @@ final class SimulatedLogStore implements LogStore {
         written = true;
     }
 
-    // What a sync that failed has left on the disk, nobody knows.
+    // Decides at random whether a write whose sync failed still reaches the disk.
     private void leave(LogWrite write) {
         if (parts.trouble().keepsWhatFailed()) {
             put(write);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** Links between nodes, each way on its own, that lose, delay, duplicate and reorder what they carry. */
+/** One-way links between nodes that lose, delay, duplicate and reorder messages. */
 final class SimulatedNetwork {
     private static final long TRAVEL_MICROS_MIN = 200;
     private static final long TRAVEL_MICROS_MAX = 1_500;
@@ -19,18 +19,18 @@ final class SimulatedNetwork {
     private static final long ECHO_MICROS_MAX = 3_000_000;
 
     /**
-     * How bad the network is.
+     * The fault rates of the network.
      *
-     * @param loss share of what never arrives
-     * @param late share of what arrives late, by up to {@code lateMicrosMax}
-     * @param duplication share of what arrives twice
-     * @param reorders whether what is sent later may arrive earlier
+     * @param loss the share of messages that are lost
+     * @param late the share of messages that are delayed, by up to {@code lateMicrosMax}
+     * @param duplication the share of messages that arrive twice
+     * @param reorders whether messages may arrive out of order
      */
     record Quality(double loss, double late, long lateMicrosMax, double duplication, boolean reorders) {
         static final Quality PERFECT = new Quality(0, 0, 1, 0, false);
     }
 
-    /** One way from a node to another. */
+    /** A one-way link between two nodes. */
     record Link(NodeId from, NodeId to) implements Comparable<Link> {
         private static final Comparator<Link> ORDER =
                 Comparator.comparing(Link::from).thenComparing(Link::to);
@@ -57,10 +57,10 @@ final class SimulatedNetwork {
         this.luck = luck;
     }
 
-    /** Something that was carried once. */
+    /** An earlier message that can be delivered again. */
     private record Past(NodeId to, Runnable arrive) {}
 
-    /** Carries something that leaves at {@code departsMicros}: it arrives once, or twice, or never. */
+    /** Sends a message at {@code departsMicros}. It arrives once, twice or never. */
     void carry(Link link, long departsMicros, Runnable arrive) {
         remember(link, arrive);
         carryOnce(link, departsMicros, arrive);
@@ -70,7 +70,7 @@ final class SimulatedNetwork {
         }
     }
 
-    // Of all that was carried, some: a new one drives out any.
+    // Keeps a bounded sample of past messages. A new message evicts a random old one.
     private void remember(Link link, Runnable arrive) {
         var one = new Past(link.to(), arrive);
         if (past.size() < PAST_MAX) {
@@ -80,7 +80,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /** Some of what came to {@code to} in the past comes again now. */
+    /** Delivers some earlier messages to {@code to} again. */
     void echo(NodeId to) {
         past.stream().filter(each -> each.to().equals(to)).forEach(each -> {
             if (dice.nextBoolean()) {
@@ -89,7 +89,7 @@ final class SimulatedNetwork {
         });
     }
 
-    // Now and then so late that it comes from another age: after elections and restarts, to a log that has changed.
+    // Delivers a duplicate, sometimes so late that elections, restarts and log changes have happened since.
     private void repeat(Link link, long departsMicros, Runnable arrive) {
         if (dice.nextBoolean()) {
             timeline.at(departsMicros + dice.nextLong(ECHO_MICROS_MAX), arrive);
@@ -98,7 +98,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /** As {@link #carry}, but never twice. */
+    /** Like {@link #carry}, but never duplicates the message. */
     void carryOnce(Link link, long departsMicros, Runnable arrive) {
         if (cut.contains(link)) {
             return;
@@ -134,17 +134,17 @@ final class SimulatedNetwork {
         cut.add(link);
     }
 
-    /** Whether each of the two reaches the other. */
+    /** Returns whether the two nodes can reach each other in both directions. */
     boolean connects(NodeId one, NodeId other) {
         return !cut.contains(new Link(one, other)) && !cut.contains(new Link(other, one));
     }
 
-    /** The connection breaks: what is on its way is lost, what leaves from now on isn't. */
+    /** Drops the messages in flight on the link. Later messages are not affected. */
     void breakConnection(Link link) {
         brokenMicros.put(link, timeline.nowMicros());
     }
 
-    /** Nobody in {@code group} reaches anybody outside, nor the other way round. */
+    /** Cuts all links between {@code group} and the other nodes, in both directions. */
     void partition(Set<NodeId> group, Set<NodeId> all) {
         for (NodeId inside : group) {
             for (NodeId outside : all) {
@@ -156,7 +156,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /** Of each two nodes, by chance, neither reaches the other; they may both reach a third. */
+    /** Disconnects random pairs of nodes, which may both still reach a third node. */
     void partitionInPart(Set<NodeId> all) {
         for (NodeId one : all) {
             for (NodeId other : all) {
@@ -168,7 +168,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /** All links work again, as well or as badly as the network is. */
+    /** Restores all links. The network's fault rates still apply. */
     void mend() {
         cut.clear();
     }
@@ -177,7 +177,7 @@ final class SimulatedNetwork {
         cut.remove(link);
     }
 
-    /** From now on the network is as it should be. */
+    /** Restores all links and turns off all network faults. */
     void perfect() {
         cut.clear();
         quality = Quality.PERFECT;

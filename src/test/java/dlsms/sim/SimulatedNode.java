@@ -24,18 +24,18 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One node: the production node between simulated ports, and what of it outlives a crash. Asked while it is up. */
+/** A production node with simulated ports, and the state that survives its crashes. Query it only while it is up. */
 final class SimulatedNode {
-    /** What a node is made of before it is started for the first time. */
+    /** The parts of a node that exist before its first start. */
     record Make(
             NodeId id, Tuning tuning, SimulatedClock clock, DiskTrouble trouble, Latency writing, Latency resting) {}
 
     private static final long ASKS_AGAIN_MICROS = 200_000;
 
-    /** A tick, and the longest that a write, a turn and what waits before it may take. */
+    /** The allowed delay after a deadline: a tick, plus the longest write, turn and queueing time. */
     private static final long ANSWER_LATE_MICROS_MAX = 1_500_000;
 
-    /** A turn that took longer is a pause to who waits. */
+    /** A turn that takes longer than this counts as a pause of the node. */
     private static final long TURN_MICROS_MAX = 500_000;
 
     private final Make make;
@@ -47,7 +47,7 @@ final class SimulatedNode {
     private int lives;
     private long pausedUntilMicros;
 
-    /** From a start to the next crash. */
+    /** The state of one run of the node, from a start to the next crash. */
     private record Life(int number, Node node, SimulatedLogStore log, SeatMachine machine, SimulatedDisk disk) {}
 
     private int reopenings;
@@ -89,7 +89,7 @@ final class SimulatedNode {
         return world.defect().standing(standing);
     }
 
-    /** Nothing happens where it is up already. One with an empty disk asks the others first who takes part. */
+    /** Starts the node unless it is up. A node with an empty disk first asks the other nodes for the membership. */
     void start() {
         if (isUp()) {
             return;
@@ -170,7 +170,7 @@ final class SimulatedNode {
         after.run();
     }
 
-    /** Runs {@code after} once, where this node finds that bits have flipped on its disk, and has ended. */
+    /** Runs {@code after} once, when this node has detected disk corruption and stopped. */
     void whenDamageIsFound(Runnable after) {
         afterDamage = after;
     }
@@ -186,7 +186,7 @@ final class SimulatedNode {
         }
     }
 
-    /** The next turn comes as soon as the node is free for it. */
+    /** Schedules a turn for as soon as the node is idle. */
     private void wake() {
         if (!turnIsDue) {
             turnIsDue = true;
@@ -233,7 +233,7 @@ final class SimulatedNode {
         }
     }
 
-    /** The node is closed, and then the process ends. */
+    /** Shuts the node down gracefully. */
     void stop() {
         life.ifPresent(now -> {
             now.node().close();
@@ -241,14 +241,14 @@ final class SimulatedNode {
         });
     }
 
-    /** The process ends now, between two turns. */
+    /** Crashes the node now, between two turns. */
     void crash() {
         if (isUp()) {
             die("between turns");
         }
     }
 
-    /** The process ends when it comes to this point, and then {@code after} is run. */
+    /** Crashes the node when it reaches the given point, and then runs {@code after}. */
     void crashAt(CrashPoint point, Runnable after) {
         plan.at(point);
         afterCrash = after;
@@ -271,7 +271,7 @@ final class SimulatedNode {
         after.run();
     }
 
-    // Where a process ends, its system tells the others; where a machine does, nobody can.
+    // Notifies peers of broken connections, as the operating system does after a process crash but not a power cut.
     private void connectionsBreak() {
         for (SimulatedNode other : world.nodes().values()) {
             if (other != this) {
@@ -309,7 +309,7 @@ final class SimulatedNode {
         return life.orElseThrow().disk();
     }
 
-    /** Another chunk than the one that is wanted next is passed over. */
+    /** Receives a snapshot chunk, and ignores it unless it is the next expected one. */
     void takeChunk(SimulatedSnapshot snapshot, int chunk) {
         life.filter(now -> now.disk().take(snapshot, chunk)).ifPresent(now -> {
             now.node().snapshotReceived(snapshot.meta());
@@ -321,7 +321,7 @@ final class SimulatedNode {
         pausedUntilMicros = micros;
     }
 
-    /** Whatever was to go wrong does not, and a pause ends now. */
+    /** Cancels all planned faults and ends a pause. */
     void spare() {
         plan.forget();
         afterCrash = () -> {};
@@ -339,7 +339,7 @@ final class SimulatedNode {
         tell(node -> node.received(from, message));
     }
 
-    /** What it says of its clock; a node that is down says nothing. */
+    /** Returns the node's clock report, or empty if the node is down. */
     Optional<Peers.ClockReport> clockReport() {
         return life.map(now -> now.node().clockReport());
     }
@@ -359,13 +359,13 @@ final class SimulatedNode {
         return answeredInTime(answer.thenApply(world.defect()::answering), micros);
     }
 
-    /** Of a node that is up: what another node forwards. */
+    /** Proposes a command as if another node had forwarded it. The node must be up. */
     CompletableFuture<ProposalOutcome> proposeHere(byte[] command, long micros) {
         wake();
         return life.orElseThrow().node().proposeHere(command, deadline(micros));
     }
 
-    /** Of a node that is up: reads what {@link History.Seen} says. */
+    /** Reads a {@link History.Seen} from the node, which must be up. */
     CompletableFuture<ReadResult<History.Seen>> read(ReadLevel level, Optional<Reservation> sought, long micros) {
         wake();
         Life now = life.orElseThrow();
@@ -374,7 +374,7 @@ final class SimulatedNode {
         return answeredInTime(answer, micros);
     }
 
-    /** Unless the node has died since, or stood still, there must be an answer some turns after the deadline. */
+    /** Checks that the answer arrives shortly after the deadline, unless the node crashes or is paused. */
     private <R> CompletableFuture<R> answeredInTime(CompletableFuture<R> found, long micros) {
         CompletableFuture<R> answer = world.defect().answersNobody() ? new CompletableFuture<>() : found;
         int number = lives;

@@ -16,9 +16,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** A node's way to the others, in one of its lives. */
+/** The simulated {@link Peers} of a node, valid until the node crashes. */
 final class SimulatedPeers implements Peers {
-    /** What it works on. @param alive whether the life is not over */
+    /**
+     * The dependencies of the peer links.
+     *
+     * @param alive whether the node has not crashed since they were created
+     */
     record Parts(
             NodeId self,
             SimulatedClock clock,
@@ -61,7 +65,7 @@ final class SimulatedPeers implements Peers {
                         () -> there.receive(self, arriving.message()));
     }
 
-    /** What broke off is gone on with where it comes to the same node again. */
+    /** Sends a snapshot, resuming an interrupted transfer to the same node. */
     @Override
     public void sendSnapshot(NodeId to) {
         if (!sending.add(to)) {
@@ -155,7 +159,7 @@ final class SimulatedPeers implements Peers {
         return answer;
     }
 
-    // An answer to a life that is over reaches nobody.
+    // Completes the future, unless the node that asked has crashed since.
     private <T> void complete(CompletableFuture<T> answer, T result) {
         if (parts.alive().getAsBoolean()) {
             answer.complete(result);

@@ -12,7 +12,7 @@ import dlsms.core.storage.StoredHistory;
 import java.util.List;
 import java.util.Optional;
 
-/** A node's way to its state on disk: written without a sync, so that a crash may lose the newest of it. */
+/** The simulated {@link SeatRecords}. Writes are not synced, so a crash may lose the newest ones. */
 final class SimulatedRecords implements SeatRecords {
     private final SimulatedDisk disk;
     private final DiskTrouble trouble;

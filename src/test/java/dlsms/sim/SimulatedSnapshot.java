@@ -4,7 +4,7 @@ import dlsms.core.storage.StateChange;
 import dlsms.engine.raft.SnapshotMeta;
 import java.util.List;
 
-/** The whole state of a node as it was at one moment: all that was ever written into it. */
+/** A node's complete state at one moment, as the list of all changes that were written to it. */
 record SimulatedSnapshot(SnapshotMeta meta, List<StateChange> changes) {
     private static final int CHANGES_PER_CHUNK = 8;
 

@@ -8,7 +8,7 @@ import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.NodeId;
 import java.util.List;
 
-/** A node's way to its state: where a node may die, and where is seen what it applies. */
+/** Wraps a node's state machine to inject crashes and to report applied entries to the invariants. */
 final class SimulatedStateMachine implements StateMachine {
     private final NodeId node;
     private final SeatMachine machine;
@@ -37,7 +37,7 @@ final class SimulatedStateMachine implements StateMachine {
         return results;
     }
 
-    // Who reads meanwhile sees what could not be written: that is a state like any other.
+    // Applies the entries. Reads see the new state even if writing it fails, so it is checked like any other state.
     private List<AppliedProposal> applied(List<LogEntry> entries) {
         try {
             return machine.apply(world.invariants().history().time().shift(entries));

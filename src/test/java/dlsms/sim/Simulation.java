@@ -9,21 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Runs scenarios by hand, as {@code bin/simulate} does; says of one that fails what happened last, and how to see
- * it again.
- */
+/** Runs scenarios for {@code bin/simulate}. On a failure, it prints the last events and how to replay the run. */
 final class Simulation {
     private Simulation() {}
 
-    /** Runs it to its end. @throws AssertionError with the newest events, where it fails */
+    /**
+     * Runs the scenario to its end.
+     *
+     * @throws AssertionError if the run fails; its message includes the newest events
+     */
     static SimulatedCluster run(Scenario scenario) {
         var cluster = new SimulatedCluster(scenario);
         run(cluster, scenario);
         return cluster;
     }
 
-    /** The same, and gives each event's line to {@code reader}. */
+    /** Runs the scenario and passes each line of the event log to {@code reader}. */
     static Report run(Scenario scenario, Consumer<String> reader) {
         var cluster = new SimulatedCluster(scenario);
         cluster.log().tell(reader);
@@ -39,7 +40,7 @@ final class Simulation {
         }
     }
 
-    /** Exits with 1 where a run failed, with 2 where the arguments can't be read. */
+    /** Exits with 1 if a run failed, and with 2 if the arguments are invalid. */
     public static void main(String[] arguments) throws InterruptedException {
         try {
             var options = Options.of(List.of(arguments));
@@ -63,7 +64,7 @@ final class Simulation {
         return failure.isEmpty();
     }
 
-    /** The same run once more, each of its events in a file. */
+    /** Replays a failed run and writes all its events to a file. */
     private static void explain(Campaign.Failure failure) {
         Scenario scenario = failure.scenario();
         Path file = Path.of("target", "simulate-" + scenario.seed() + ".log");

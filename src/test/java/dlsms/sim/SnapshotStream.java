@@ -7,14 +7,18 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A snapshot on its way from one node to another, chunk by chunk: each leaves when the one before it has been
- * acknowledged. It ends once, whole or broken off.
+ * A snapshot transfer between two nodes. Each chunk is sent after the previous one is acknowledged. The transfer ends
+ * exactly once, complete or interrupted.
  */
 final class SnapshotStream {
     private static final long PATIENCE_MICROS = 1_000_000;
     private static final long RESTART_MICROS_MAX = 500_000;
 
-    /** Who sends what to whom. @param ended hears whether it has arrived as a whole */
+    /**
+     * The sender, receiver and snapshot of a transfer.
+     *
+     * @param ended called with whether the snapshot arrived completely
+     */
     record Parts(
             NodeId from,
             SimulatedNode to,
@@ -25,7 +29,7 @@ final class SnapshotStream {
 
     private final Parts parts;
     private final World world;
-    private long progress; // what was begun under an older number is void
+    private long progress; // invalidates the callbacks of earlier steps
     private boolean over;
 
     SnapshotStream(Parts parts) {
@@ -33,14 +37,14 @@ final class SnapshotStream {
         this.world = parts.world();
     }
 
-    /** Asks from which chunk to go on, and goes on. */
+    /** Asks the receiver for the next expected chunk, and starts sending there. */
     void start() {
         await();
         long asked = progress;
         carry(() -> answer(asked, parts.to().disk().stage(parts.snapshot())));
     }
 
-    // The stream has a connection of its own, in order: a chunk comes once, or the stream breaks.
+    // Sends over the stream's own ordered connection: a chunk arrives exactly once, or the stream breaks.
     private void carry(Runnable arrives) {
         var way = new Link(parts.from(), parts.to().id());
         world.network().carryOnce(way, world.timeline().nowMicros(), () -> {

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What came of many runs together. Any thread. */
+/** The combined statistics of many runs. Thread-safe. */
 final class Tally {
     private final EnumMap<Fault, Long> faults = new EnumMap<>(Fault.class);
     private final SortedMap<String, Long> accepted = new TreeMap<>();
@@ -39,13 +39,21 @@ final class Tally {
         return seeds;
     }
 
-    /** In one line. @param taken by the wall clock */
+    /**
+     * Returns a one-line summary.
+     *
+     * @param taken the elapsed wall-clock time
+     */
     synchronized String line(Duration taken) {
         return seeds + " seeds held, " + "%.1f".formatted(micros / 3_600e6) + " simulated hours, " + events
                 + " events (" + events * 1_000 / Math.max(1, taken.toMillis()) + " per second)";
     }
 
-    /** Everything. @param taken by the wall clock */
+    /**
+     * Returns the full report.
+     *
+     * @param taken the elapsed wall-clock time
+     */
     synchronized String text(Duration taken) {
         var text = new StringBuilder(line(taken)).append('\n');
         text.append("at least ").append(seeds == 0 ? 0 : fewestEvents).append(" events per seed, ");

@@ -3,8 +3,7 @@ package dlsms.sim;
 import java.util.PriorityQueue;
 
 /**
- * Simulated time: a queue of what will happen. What falls on one moment happens in the order in which it was asked
- * for.
+ * Simulated time, as a queue of future events. Events at the same time run in the order in which they were scheduled.
  */
 final class Timeline {
     private record Event(long micros, long sequence, Runnable action) implements Comparable<Event> {
@@ -24,12 +23,12 @@ final class Timeline {
         return nowMicros;
     }
 
-    /** How many events have. */
+    /** Returns the number of events that have run. */
     long happened() {
         return happened;
     }
 
-    /** A moment that has passed means now. */
+    /** Schedules an action. A time in the past means now. */
     void at(long micros, Runnable action) {
         sequence += 1;
         events.add(new Event(Math.max(micros, nowMicros), sequence, action));
@@ -39,7 +38,7 @@ final class Timeline {
         at(nowMicros + micros, action);
     }
 
-    /** Lets the next event happen. False: nothing is left to happen. */
+    /** Runs the next event. Returns false if there is none. */
     boolean next() {
         Event event = events.poll();
         if (event == null) {

@@ -17,18 +17,18 @@ record Tuning(
         NodeSettings.Upkeep upkeep,
         Policy policy) {
 
-    /** With few clients, each on a node of its own, two that are answered together are many. */
+    /** Batch from two proposals on, because the simulation has few clients and each uses its own node. */
     private static final NodeSettings.Gather GATHER = new NodeSettings.Gather(
             NodeSettings.Gather.DEFAULT.underWayMax(), NodeSettings.Gather.DEFAULT.pauseMax(), 2);
 
-    /** Nearer to each other than usual, so that a few seconds are too much; readings are old after a short while. */
+    /** Stricter clock settings than in production: a skew of a few seconds is too much, and readings expire quickly. */
     static final NodeSettings.Clocks CLOCKS = new NodeSettings.Clocks(
             NodeSettings.Clocks.DEFAULT.every(),
             Duration.ofSeconds(2),
             NodeSettings.Clocks.DEFAULT.patience(),
             new ClockReadings.Limits(10_000_000, 5_000));
 
-    /** The same for a node whose ticks are so much longer. */
+    /** Returns a copy whose tick duration is multiplied by {@code longer}. */
     Tuning ticking(double longer) {
         Duration other = Duration.ofNanos((long) (tick.toNanos() * longer));
         return new Tuning(other, electionTicks, heartbeatTicks, raftLimits, nodeLimits, upkeep, policy);

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What the state says of itself while it can't be written. */
+/** Tests the applied index that the state machine reports while its writes fail. */
 class UnwrittenStateTest {
     private final Timeline timeline = new Timeline();
     private final DiskTrouble trouble = new DiskTrouble(new SimulatedClock(timeline, 1), new SplittableRandom(1));
@@ -34,9 +34,9 @@ class UnwrittenStateTest {
                 0, new LogPosition(1, index), LogEntry.Kind.COMMAND, 1_000_000, CommandCodec.encode(request));
     }
 
-    /** Seen by seed 43: a read that was told "as of 29" had seen what entry 30 did. */
+    /** Regression test: a read that reported index 29 had seen the effect of entry 30. */
     @Test
-    void aReadHearsOfTheStateThatItSawThoughThatIsNotWritten() {
+    void readReportsTheIndexOfTheStateItSawEvenIfThatIsUnwritten() {
         machine.apply(List.of(register(1)));
         trouble.failUntil(1_000);
 
@@ -47,7 +47,7 @@ class UnwrittenStateTest {
     }
 
     @Test
-    void whatWasNotWrittenIsForgottenWhenTheDiskIsReadAgain() {
+    void unwrittenStateIsDiscardedOnReload() {
         machine.apply(List.of(register(1)));
         trouble.failUntil(1_000);
         assertThatThrownBy(() -> machine.apply(List.of(register(2)))).isInstanceOf(DiskException.class);

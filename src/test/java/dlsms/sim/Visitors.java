@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * People who want a seat for right now, each one of their own: some come in time, some too early, some never, and some
- * ask for what is over. Whose question is lost gives up.
+ * Simulated users who each want a different seat right now. Some check in on time, some too early and some never, and
+ * some request a slot in the past. A user whose request is lost gives up.
  */
 final class Visitors {
     private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "visitor");
@@ -57,7 +57,7 @@ final class Visitors {
             return;
         }
         Duration before = switch (dice.nextInt(4)) {
-            case 0 -> Punctuality.GRACE.minusMillis(dice.nextLong(6_000, 30_000)); // is about to lose it
+            case 0 -> Punctuality.GRACE.minusMillis(dice.nextLong(6_000, 30_000)); // just before the deadline
             case 1 -> Duration.ofMinutes(5);
             case 2 -> Duration.ofMinutes(-10);
             default -> STAY.plusMinutes(30);
@@ -100,7 +100,7 @@ final class Visitors {
         switch (dice.nextInt(3)) {
             case 0 -> ask(new SeatCommand.End(id), ended -> {});
             case 1 -> ask(new SeatCommand.StepAway(id), away -> ask(new SeatCommand.CheckIn(id), back -> {}));
-            default -> {} // stays until it is over
+            default -> {} // stays until the reservation ends
         }
     }
 

@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What must hold of terms, votes and promises. */
+/** Checks the invariants of terms, votes and acknowledgements. */
 final class VoteInvariants {
-    /** A voter is its name and its disk: with another disk the node is another voter, once the members name it so. */
+    /**
+     * A vote, identified by node and disk: a node with a new disk is a new voter once the membership names that disk.
+     */
     private record Ballot(NodeId voter, long disk, long term) implements Comparable<Ballot> {
         private static final Comparator<Ballot> ORDER = Comparator.comparing(Ballot::voter)
                 .thenComparingLong(Ballot::disk)
@@ -41,7 +43,7 @@ final class VoteInvariants {
         this.disks = disks;
     }
 
-    /** Before a write reaches the disk. */
+    /** Called before a log write reaches the disk. */
     void writing(NodeId node, Optional<HardState> hardState) {
         hardState.ifPresent(next -> {
             HardState last = disks.of(node).hardState();
@@ -65,7 +67,7 @@ final class VoteInvariants {
                 () -> voter + " votes for " + candidate + " in term " + term + ", and did for " + known);
     }
 
-    /** After a turn. */
+    /** Called after each turn of a node. */
     void turned(NodeObservation before, NodeObservation after) {
         if (after.leads()) {
             long term = after.status().term();
@@ -83,10 +85,7 @@ final class VoteInvariants {
                 () -> after.id() + " has applied " + after.appliedIndex() + " of " + after.status());
     }
 
-    /**
-     * The log that a candidate says it has is on its disk. One that gave up in the same turn may have another by
-     * now.
-     */
+    /** Checks that the log that a candidate advertises is on its disk, unless it stepped down in the same turn. */
     private void claimIsDurable(NodeObservation after, Optional<Message.RequestVote> claim) {
         boolean stands = after.status().role() == RaftStatus.RoleName.CANDIDATE;
         SimulatedDisk disk = disks.of(after.id());
@@ -106,7 +105,7 @@ final class VoteInvariants {
         watch.holds(NEVER_BACK, before.life() != after.life() || ahead, () -> "from " + before + " to " + after);
     }
 
-    /** As a message leaves a node. */
+    /** Called when a node sends a message. */
     void sending(NodeId from, Envelope envelope) {
         SimulatedDisk disk = disks.of(from);
         if (envelope.message() instanceof Message.RequestVote request) {
@@ -140,15 +139,12 @@ final class VoteInvariants {
         return vote.granted() ? isDurable(durable, vote.term(), candidate) : durable.term() >= vote.term();
     }
 
-    // Who has gone on to a later term can't vote in the earlier one again, whatever the vote was.
+    // Returns whether the vote is on disk. A later term also counts, since it prevents another vote in this term.
     private static boolean isDurable(HardState durable, long term, NodeId vote) {
         return durable.term() > term || durable.equals(new HardState(term, Optional.of(vote)));
     }
 
-    /**
-     * What is acknowledged stands on the disk, and is what the leader of that term has at the same place, while it
-     * leads.
-     */
+    /** Returns whether the acknowledged entries are on disk and match the log of that term's leader, while it leads. */
     private boolean isDurable(SimulatedDisk disk, Message.Appended appended, NodeId leader) {
         SimulatedDisk there = disks.of(leader);
         boolean leads =

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Which invariants are watched in a run, and how often each was put to the test. */
+/** The invariants that are enabled in a run, and how often each was checked. */
 final class Watch {
     private final Set<Invariant> watched;
     private final EnumMap<Invariant, Long> checks = new EnumMap<>(Invariant.class);
@@ -15,7 +15,7 @@ final class Watch {
         this.watched = watched;
     }
 
-    /** @throws InvariantBroken where it doesn't hold, unless nobody watches it */
+    /** @throws InvariantBroken if the invariant is enabled and does not hold */
     void holds(Invariant invariant, boolean holds, Supplier<String> otherwise) {
         checks.merge(invariant, 1L, Long::sum);
         if (!holds && watched.contains(invariant)) {

@@ -24,13 +24,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** What a client wants next: slots that nobody else wants, slots that all want, and now and then to give one back. */
+/** Generates a client's commands: reservations of uncontended and contended slots, and occasional cancellations. */
 final class Wishes {
     static final int SEATS = 3;
     static final int USERS = 3;
     static final int CLIENTS_MAX = 8;
 
-    /** Whose seats nobody else wants: staff reserve for them. */
+    /** The user for whom staff reserve uncontended seats. */
     static final UserId VISITOR = new UserId(USERS + 1);
 
     private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "client");
@@ -50,10 +50,10 @@ final class Wishes {
         this.first = client == 0 ? founding() : new ArrayDeque<>();
     }
 
-    /** What it asks for, and as whom. */
+    /** A command and the actor who sends it. */
     record Wish(Actor actor, SeatCommand command) {}
 
-    /** Rules first: whoever comes later is held to them. */
+    /** Returns the setup commands. The rules come first, so that they apply to all later commands. */
     private static Deque<SeatCommand> founding() {
         var commands = new ArrayDeque<SeatCommand>();
         commands.add(new SeatCommand.RaiseLevel(Level.NEWEST, 0));
@@ -83,17 +83,17 @@ final class Wishes {
         return commands;
     }
 
-    /** @param own reservations that the client may give back or change */
+    /** @param own the reservations that the client may cancel or change */
     Wish next(List<Reservation> own) {
         return first.isEmpty() ? drawn(own) : new Wish(STAFF, first.poll());
     }
 
-    /** Whether others still wait for this client's rules, users and seats. */
+    /** Returns whether this client is still creating the rules, users and seats that other clients need. */
     boolean isFounding() {
         return !first.isEmpty();
     }
 
-    /** Whether nothing else makes sense before this is done. */
+    /** Returns whether the command is a setup command, which must be retried until it is applied. */
     boolean insistsOn(SeatCommand command) {
         return command instanceof SeatCommand.Register
                 || command instanceof SeatCommand.AddSeat
@@ -119,13 +119,13 @@ final class Wishes {
         };
     }
 
-    /** Or open again. Refused where somebody has reserved the seat: what clients have stays theirs. */
+    /** Closes or reopens a seat. It is refused if the seat is reserved, so clients never lose a reservation. */
     private SeatCommand closing(SeatId seat) {
         Slot slot = dice.nextBoolean() ? shared() : new Slot(SHARED, SHARED);
         return new SeatCommand.ChangeSeat(seat, SeatChanges.closed(slot, "Painters"), SeatCommand.WhenReserved.REFUSE);
     }
 
-    /** For a certain seat at any time, or for any seat at a certain one. */
+    /** Joins the waitlist, either for a specific seat at any time or for any seat at a specific time. */
     private SeatCommand waiting(UserId user, SeatId seat) {
         if (dice.nextBoolean()) {
             return new SeatCommand.JoinWaitlist(user, Optional.of(seat), "", Optional.empty());
@@ -160,7 +160,7 @@ final class Wishes {
         return new Wish(new Actor(user, Role.STUDENT, "student " + user), command);
     }
 
-    /** Side by side. */
+    /** Returns the given seat with a slot that adjacent seats share. */
     private SeatCommand.SeatTime at(int seat) {
         ownSlots += seat == 1 ? 1 : 0;
         return new SeatCommand.SeatTime(new SeatId(seat), ownHour());
@@ -170,7 +170,7 @@ final class Wishes {
         return hour(OWN, ownSlots * CLIENTS_MAX + client);
     }
 
-    /** These overlap each other in part. */
+    /** Returns one of the contended slots, which partly overlap each other. */
     private Slot shared() {
         Instant start = SHARED.plus(Duration.ofMinutes(30L * dice.nextInt(SHARED_SLOTS)));
         return new Slot(start, start.plus(Duration.ofMinutes(30L * dice.nextInt(1, 5))));

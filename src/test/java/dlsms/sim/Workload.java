@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Who sends the commands of a run. Workloads are not mixed: the generators erase users, change rules and skip months,
- * whereas the clients check promises that depend on fixed users and rules.
+ * The source of a run's commands. Workloads are not mixed: the generators erase users, change rules and skip months,
+ * whereas the clients check guarantees that depend on fixed users and rules.
  */
 enum Workload {
     /** {@link SimulatedClient}s, {@link Visitors} and {@link Regulars}. */
@@ -25,7 +25,7 @@ enum Workload {
         this.policy = policy;
     }
 
-    /** Of four consecutive seeds, two have clients and one has each generator. */
+    /** Returns the seed's workload. Of four consecutive seeds, two use the clients and one uses each generator. */
     static Workload of(long seed) {
         return switch (Math.floorMod(seed, 4)) {
             case 2 -> STEPS;

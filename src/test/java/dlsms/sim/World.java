@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What all in one run share. */
+/** The objects shared by all parts of one simulation run. */
 record World(
         Timeline timeline,
         EventLog log,
@@ -16,7 +16,7 @@ record World(
         Luck luck,
         SortedMap<NodeId, SimulatedNode> nodes) {
 
-    /** The same, to who knows of these nodes only. */
+    /** Returns a view of this world that contains only the given nodes. */
     World among(List<SimulatedNode> some) {
         var known = new TreeMap<NodeId, SimulatedNode>();
         some.forEach(node -> known.put(node.id(), node));

@@ -7,9 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Annotations that move a test class or method out of the quick tier (docs/contributing/testing.md). A test without
- * one runs in {@code bin/check} and {@code mvn test}. Each has its tag twice, because
- * jqwik ignores Jupiter's tags.
+ * Annotations that move a test class or method out of the quick tier (docs/contributing/testing.md). A test without one
+ * runs in {@code bin/check} and {@code mvn test}. Each annotation has two tags, because jqwik ignores Jupiter's.
  */
 public final class Tier {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class TiersTest {
 
     @Test
-    void mavenKnowsEveryTag() throws IOException {
+    void pomMentionsEveryTierTag() throws IOException {
         String slow = Files.readString(Path.of("pom.xml")).replaceFirst("(?s).*<tags.slow>(.*)</tags.slow>.*", "$1");
 
         assertThat(Stream.of(Tier.class.getClasses())
