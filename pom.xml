@@ -15,10 +15,10 @@
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
     <grpc.version>1.85.1</grpc.version>
-    <!-- The newest generator that is to be had; it and the runtime above are tested together. -->
+    <!-- The newest available generator. Our tests cover its combination with the runtime above. -->
     <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <!-- The one that grpc-netty brings; lettuce would bring an older one beside it. -->
+    <!-- The version that grpc-netty uses. Lettuce would otherwise add an older one. -->
     <netty.version>4.2.17.Final</netty.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <picocli.version>4.7.7</picocli.version>
@@ -63,7 +63,7 @@
     <zxing.version>3.5.4</zxing.version>
 
     <ecj.version>3.46.100</ecj.version>
-    <!-- Maven 3.8 cannot load newer ones. -->
+    <!-- Maven 3.8 cannot load newer versions. -->
     <plexus-compiler.version>2.13.0</plexus-compiler.version>
 
     <!-- The tiers of docs/contributing/testing.md, as JUnit tags (dlsms.tier.Tier). "mvn test" runs the tests
@@ -132,7 +132,7 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>
-    <!-- Loaded where it can be: see IoLoop. -->
+    <!-- Loaded if the platform supports it; see IoLoop. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
@@ -253,7 +253,7 @@
       <artifactId>biweekly</artifactId>
       <version>${biweekly.version}</version>
       <exclusions>
-        <!-- For calendars in JSON. -->
+        <!-- Needed only for calendars in JSON. -->
         <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
@@ -285,7 +285,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- bin/test -->
+      <!-- For bin/test. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-console</artifactId>
       <scope>test</scope>
@@ -349,7 +349,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Only for the script that it has inside. -->
+      <!-- Used only for the axe script that it contains. -->
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
       <version>${axe-core.version}</version>
@@ -362,13 +362,13 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- A mail server. -->
+      <!-- A mail server for tests. -->
       <groupId>com.icegreen</groupId>
       <artifactId>greenmail</artifactId>
       <version>${greenmail.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- The classes of angus-mail again, in another jar. -->
+        <!-- Duplicates the classes of angus-mail. -->
         <exclusion><groupId>org.eclipse.angus</groupId><artifactId>jakarta.mail</artifactId></exclusion>
         <exclusion><groupId>junit</groupId><artifactId>junit</artifactId></exclusion>
       </exclusions>
@@ -400,7 +400,7 @@
   </dependencies>
 
   <build>
-    <!-- With the version in its name, the jar of an earlier build would stay beside the new one. -->
+    <!-- No version in the name, or the jar of an earlier build would remain next to the new one. -->
     <finalName>dlsms</finalName>
     <plugins>
       <plugin>
@@ -449,7 +449,7 @@
           <sourceDirectories>
             <sourceDirectory>proto</sourceDirectory>
           </sourceDirectories>
-          <!-- Programs in other languages need them. For Java a library has them. -->
+          <!-- Clients in other languages need these files. For Java, a library provides their classes. -->
           <excludes><exclude>google/**</exclude></excludes>
           <binaryMavenPlugins>
             <binaryMavenPlugin>
@@ -466,7 +466,8 @@
             <goals><goal>generate</goal></goals>
           </execution>
           <execution>
-            <!-- With its comments, which the OpenAPI document is made of. Apart, for such a file is made anew each time. -->
+            <!-- A descriptor set with comments, for the OpenAPI document. It has its own execution, because it is
+                 regenerated in every build. -->
             <id>api</id>
             <goals><goal>generate</goal></goals>
             <configuration>
@@ -545,7 +546,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- What the pages use. Nodes serve it with them. -->
+            <!-- The libraries that the pages use. The nodes serve them with the pages. -->
             <id>pages</id>
             <phase>process-resources</phase>
             <goals><goal>unpack</goal></goals>
@@ -561,7 +562,7 @@
                   </fileMappers>
                 </artifactItem>
                 <artifactItem>
-                  <!-- Its types, for checking the pages' scripts. -->
+                  <!-- The type declarations of lit-html, for checking the pages' scripts. -->
                   <groupId>org.webjars.npm</groupId>
                   <artifactId>lit-html</artifactId>
                   <version>${lit-html.version}</version>
@@ -609,11 +610,11 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Merges nearly all libraries into one jar. Java itself, Vert.x and Micrometer each search all jars for services
-             and settings at each start, which took a tenth of the start with 106 jars. picocli stays apart, because the
-             class archive can't hold its classes, and so does RocksDB, whose native libraries are as large as all the rest.
-             Our classes stay apart, or each build would merge everything again. If two libraries have a file of the same
-             name, only one is left; the plugin warns of it. -->
+        <!-- Merges nearly all libraries into one jar. Java, Vert.x and Micrometer each scan all jars for services
+             and settings, which took a tenth of the startup time with 106 jars. picocli stays separate, because the
+             class archive can't hold its classes, and so does RocksDB, whose native libraries are as large as all the
+             rest. Our classes stay separate, so that a build need not merge everything again. If two libraries have a
+             file with the same name, the plugin keeps one and prints a warning. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
@@ -701,7 +702,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Lists what a package has inside; bin/package runs it. -->
+        <!-- Lists the libraries in a package; bin/package runs it. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
         <version>2.9.1</version>
@@ -794,7 +795,7 @@
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <!-- A real account service of a university, for the tests of signing in with it. -->
+                <!-- A real identity provider, for the sign-in tests. -->
                 <id>keycloak</id>
                 <phase>pre-integration-test</phase>
                 <goals><goal>copy</goal></goals>
@@ -812,7 +813,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- A store that speaks Amazon's S3, for the tests of backups. -->
+                <!-- An S3-compatible store, for the backup tests. -->
                 <id>s3</id>
                 <phase>pre-integration-test</phase>
                 <goals><goal>copy</goal></goals>

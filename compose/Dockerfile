@@ -1,4 +1,4 @@
-# One node, and the operator's tool. Built from the checkout: docker build -f compose/Dockerfile -t dlsms:local .
+# The image of a node and the command-line tool. Build it with: docker build -f compose/Dockerfile -t dlsms:local .
 
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
@@ -10,7 +10,7 @@ RUN --mount=type=cache,target=/root/.m2 \
     && mkdir -p /opt/dlsms \
     && cp -r target/lib target/native /opt/dlsms/ \
     && cp target/dlsms.jar /opt/dlsms/dlsms.jar
-# RocksDB's jar has its library for 15 platforms, 90 MB; the one that is used lies in `native`.
+# RocksDB's jar has native libraries for 15 platforms (90 MB). Remove them, because the needed one is in `native`.
 RUN cd "$(mktemp -d)" \
     && jar --extract --file /opt/dlsms/lib/rocksdbjni-*.jar \
     && rm librocksdbjni* \
@@ -21,7 +21,7 @@ RUN useradd --system --uid 10001 --user-group --no-create-home --shell /usr/sbin
     && install -d -o dlsms -g dlsms -m 700 /data /backups
 COPY --from=build /opt/dlsms /opt/dlsms
 COPY compose/image /opt/dlsms/bin
-# Here and not in the stage above: the cache holds for this very JVM and these very files.
+# Train in the final stage, because the AOT cache is valid only for this exact JVM and these files.
 RUN /opt/dlsms/bin/train
 ENV PATH=/opt/dlsms/bin:$PATH
 USER dlsms

@@ -22,20 +22,20 @@ x-logging: &logging
     max-file: "5"
 
 x-node: &node
-  # Made by n1's `build`; no registry has it.
+  # The service n1 builds this image; it is not in any registry.
   pull_policy: never
   command: ["node"]
-  # Its first process takes leave of what a health check that was broken off left behind; Java and Redis don't.
+  # An init process reaps the zombies of killed health checks, which Java and Redis don't do.
   init: true
   restart: unless-stopped
-  # A node hands over, ends what is in flight, and is gone after 10 s.
+  # A node transfers leadership, finishes the calls in flight and exits within 10 s.
   stop_grace_period: 15s
   read_only: true
   tmpfs: ["/tmp"]
   cap_drop: ["ALL"]
   security_opt: ["no-new-privileges:true"]
   secrets: [staff_password, postgres_password, redis_password]
-  # Any other option of a node. Files that it names lie in compose/private/node, which is /etc/dlsms for the nodes.
+  # Further node options. Put the files that they name into compose/private/node, which is mounted at /etc/dlsms.
   env_file: &options
     - {path: private/node.env, required: false}
   healthcheck:
@@ -49,7 +49,7 @@ x-node: &node
     resources:
       limits:
         cpus: "2"
-        # RocksDB and the network need memory beside the heap (DLSMS_HEAP); the rest caches files.
+        # RocksDB and the network need memory in addition to the heap (DLSMS_HEAP). The rest serves as page cache.
         memory: ${DLSMS_MEMORY:-1g}
         pids: 512
   logging: *logging
@@ -58,7 +58,7 @@ x-node-environment: &node-environment
   DLSMS_PEERS: n1@n1:9190,n2@n2:9190,n3@n3:9190,n4@n4:9190,n5@n5:9190
   DLSMS_DATA: /data
   DLSMS_BIND: 0.0.0.0
-  # Who else is in a node's networks is said in docs/running/install.md.
+  # docs/running/install.md lists the services that share a node's networks and can thus reach its peer port.
   DLSMS_PEER_BIND: 0.0.0.0
   DLSMS_HEAP: ${DLSMS_HEAP:-384m}
   DLSMS_LOG_LEVEL: ${DLSMS_LOG_LEVEL:-INFO}
@@ -78,7 +78,7 @@ services:
     build:
       context: ..
       dockerfile: compose/Dockerfile
-    # It shows in its metrics how the last backup ended, and when nginx's certificate ends.
+    # n1's metrics show the result of the last backup and the expiry of nginx's certificate.
     environment: {<<: *node-environment, DLSMS_ID: n1, DLSMS_BACKUPS: /backups, DLSMS_FRONT_CERTIFICATE: /front/front.crt}
     volumes: ["n1-data:/data", "./private/node:/etc/dlsms:ro", "backups:/backups:ro", "./private/front:/front:ro"]
     networks: {cluster: {ipv4_address: 10.190.0.11}, stores: {}}
@@ -107,7 +107,7 @@ services:
     volumes: ["n5-data:/data", "./private/node:/etc/dlsms:ro"]
     networks: {cluster: {ipv4_address: 10.190.0.15}, stores: {}}
 
-  # Each night: makes a backup, restores it for trial, verifies that, and deletes all but the newest ones.
+  # Makes a backup each night, verifies it with a trial restore, and deletes all but the newest backups.
   backup:
     profiles: [backups]
     image: dlsms:${DLSMS_VERSION:-local}
@@ -124,7 +124,7 @@ services:
     env_file: *options
     environment:
       DLSMS_NODES: n1:9090,n2:9090,n3:9090,n4:9090,n5:9090
-      # n1 writes it; it opens all nodes.
+      # n1 writes this token, which is valid on all nodes.
       DLSMS_TOKEN_FILE: /data/operator-token
       BACKUP_AT: ${BACKUP_AT:-03:00}
       BACKUP_COUNT: ${BACKUP_COUNT:-14}
@@ -149,7 +149,7 @@ services:
     entrypoint: ["nginx", "-e", "stderr", "-p", "/tmp", "-c", "/etc/nginx/nginx.conf"]
     user: "101:101"
     restart: unless-stopped
-    # Calls in flight may end.
+    # A graceful shutdown lets calls in flight finish.
     stop_signal: SIGQUIT
     stop_grace_period: 15s
     read_only: true
@@ -166,7 +166,7 @@ services:
       - ./nginx/${FRONT_LISTEN:-listen}-http.conf:/etc/nginx/dlsms/listen-http.conf:ro
       - ./private/front:/etc/nginx/front:ro
     networks: [cluster]
-    # It starts without the nodes, too, and finds each one when it is there.
+    # nginx also starts without the nodes, and uses each node as soon as it is up.
     depends_on: [n1, n2, n3, n4, n5]
     healthcheck:
       test: ["CMD-SHELL", "wget -q -O /dev/null http://127.0.0.1:8080/healthz || wget -q -O /dev/null --no-check-certificate https://127.0.0.1:8080/healthz"]
@@ -185,8 +185,8 @@ services:
   postgres:
     image: postgres:18
     restart: unless-stopped
-    # It accepts 100 connections, of which the nodes use 20 at most. If it refuses a node, the node's projector is
-    # `away` and retries. A fast shutdown: sessions are ended, the rest is written.
+    # PostgreSQL accepts 100 connections, of which the nodes use at most 20. If it refuses a node, the node's projector
+    # is `away` and retries. SIGINT is a fast shutdown: it ends the sessions and flushes all data.
     stop_signal: SIGINT
     stop_grace_period: 60s
     shm_size: 128m
@@ -199,8 +199,8 @@ services:
     volumes: ["postgres-data:/var/lib/postgresql"]
     networks: [stores]
     healthcheck:
-      # A query, because pg_isready is content without the database. Over TCP: while PostgreSQL sets itself up it
-      # listens on its socket only.
+      # Run a query, because pg_isready succeeds even without the database. Use TCP, because PostgreSQL listens only on
+      # its socket during initialization.
       test: ["CMD-SHELL", "PGPASSWORD=$$(cat /run/secrets/postgres_password) psql -XqtA -h 127.0.0.1 -U dlsms -d dlsms -c 'SELECT 1'"]
       interval: 5s
       timeout: 3s
@@ -222,7 +222,7 @@ services:
     restart: unless-stopped
     stop_grace_period: 10s
     read_only: true
-    # /data is a volume of the image: without this line each new container would leave one behind.
+    # The image declares /data as a volume. Without this line, each new container would leave a volume behind.
     tmpfs: ["/tmp", "/data"]
     cap_drop: ["ALL"]
     security_opt: ["no-new-privileges:true"]
@@ -309,15 +309,15 @@ services:
     logging: *logging
 
 networks:
-  # A node listens in all its networks, so whoever shares one with it reaches its peer port and could speak as a node:
-  # here nginx and Prometheus, in `stores` PostgreSQL and Redis. Nothing else belongs in either.
+  # A node listens on all its networks, so any service that shares one can reach its peer port and impersonate a node.
+  # These are nginx and Prometheus here, and PostgreSQL and Redis in `stores`. Don't add other services to either.
   #
-  # The nodes have fixed addresses: nginx must start while a node is away, when its name means nothing. Another subnet:
-  # change it here, above and in compose/nginx.
+  # The nodes have fixed addresses, because nginx must start even if a node is down and its name does not resolve. To
+  # use another subnet, change it here, above and in compose/nginx.
   cluster:
     ipam:
       config: [{subnet: 10.190.0.0/24}]
-  # PostgreSQL and Redis reach the nodes and nothing beyond, and only the nodes reach them.
+  # PostgreSQL and Redis can reach only the nodes, and only the nodes can reach them.
   stores:
     internal: true
   monitoring: {}

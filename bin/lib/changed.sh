@@ -1,14 +1,14 @@
 # shellcheck shell=bash disable=SC2154
 # For bin/check: selects tests by what has changed. Needs lib/run.sh.
 
-# The newest commit that this one shares with the remote's main branch.
+# Prints the merge base of HEAD and the remote's main branch.
 landed_commit() {
   git merge-base HEAD refs/remotes/origin/HEAD 2>/dev/null || git merge-base HEAD refs/remotes/origin/main 2>/dev/null ||
     fail 2 "there is no main branch of a remote; say since which commit: --changed COMMIT"
 }
 
-# Prints the packages that have changed since a commit, and those whose tests read all sources. Prints * if a change
-# can affect any package. Usage: changed_packages COMMIT
+# Prints the packages that have changed since a commit, and those whose tests read all sources. Prints * if a change can
+# affect any package. Usage: changed_packages COMMIT
 changed_packages() {
   {
     printf '%s\n' arch release
@@ -21,7 +21,7 @@ changed_packages() {
   } | sort -u
 }
 
-# The sources that the tests with a tag depend on.
+# The sources that the tests of each tag depend on.
 declare -A sources_of=(
   [upgrade]="pom.xml proto src/main/resources/dlsms/projection src/test/java/dlsms/process $(echo \
     src/main/java/dlsms/{core,engine,feature/cluster,integration/projection,server})"

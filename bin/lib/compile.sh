@@ -1,16 +1,16 @@
 # shellcheck shell=bash
-# For scripts that run classes of the tests: compiles what has changed since the last time. Needs lib/run.sh.
+# Incremental compilation for scripts that run test classes. Needs lib/run.sh.
 
 tests_classpath=target/tests.classpath
 
-# Everything, by Maven: the first time, and where the dependencies may have changed.
+# Compiles everything with Maven. Needed the first time and whenever the dependencies may have changed.
 compile_all() {
   echo "building the tests" >&2
   JAVA_HOME=$java_home mvn -q -B -Dspotless.skip=true test-compile dependency:build-classpath \
     -DincludeScope=test -Dmdep.outputFile="$tests_classpath" >&2
 }
 
-# Generates the code from proto/. Files that come out unchanged keep their time, so that they are not compiled again.
+# Generates the code from proto/. Unchanged files keep their timestamps, so that they are not recompiled.
 generate_code() {
   local generated=target/generated-sources/protobuf before file
   before=$(mktemp -d target/generated.XXXXXX)
@@ -22,20 +22,20 @@ generate_code() {
   rm -rf "$before"
 }
 
-# Copies the changed files below $1 to $2.
+# Copies the changed files under $1 to $2.
 copy_changed() {
   (cd "$1" && find . -type f -newer "$home/$tests_classpath" -exec cp --parents -t "$home/$2" {} +)
 }
 
 run_javac() { # folder for the classes, files
-  # So few files that the second compiler would cost more than it gains.
+  # With so few files, the C2 JIT compiler would cost more than it saves.
   "$java_home/bin/javac" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -proc:none \
     -Xlint:all,-processing,-classfile,-path -Werror -d "$1" \
     -cp "target/classes:target/test-classes:$(cat "$tests_classpath")" "${@:2}"
 }
 
-# What other classes can see of the classes in folder $1 that come from the same sources as those in $2: a line for each
-# member, behind the name of its source.
+# Prints the non-private members of the classes in folder $1 that have the same source files as the classes in $2. Each
+# line starts with the name of the source.
 visible_parts() {
   (cd "$2" && find . -name '*.class') | sed 's/[$.][^/]*$//' | sort -u | while IFS= read -r name; do
     compgen -G "$1/$name.class"
@@ -44,8 +44,8 @@ visible_parts() {
     awk -F'"' '/^Compiled from / { source = $2 } { print source ": " $0 }' | sort
 }
 
-# The names of the types in folder $1 that look different from those in $2 to other classes. Sealed ones always do:
-# javap doesn't show what they permit.
+# Prints the types whose interface differs between folders $1 and $2. Sealed types are always included, because javap
+# doesn't show their permitted subtypes.
 altered_types() {
   {
     diff <(visible_parts "$1" "$1") <(visible_parts "$2" "$1") | sed -n 's/^[<>] \(.*\)\.java: .*/\1/p' || true
@@ -53,14 +53,14 @@ altered_types() {
   } | sort -u
 }
 
-# The sources below folder $1 that mention one of the types named behind it.
+# Prints the sources under folder $1 that mention any of the types in the remaining arguments.
 mentioning() {
   [[ $# -gt 1 ]] || return 0
   grep -rlwE --include='*.java' "$(IFS='|' && echo "${*:2}")" "$1" || true
 }
 
-# Compiles the changed sources below $1 into $2, and those that mention a type which looks different now. The others
-# keep their classes. Adds the names of such types to the array altered.
+# Compiles the changed sources under $1 into $2, and the sources that mention a type whose interface has changed. Adds
+# the names of those types to the array `altered`.
 compile_changed() {
   local sources=$1 classes=$2 new files more
   mapfile -t files < <(
@@ -89,7 +89,7 @@ delete_orphans() {
     while IFS= read -r name; do rm -f "$classes/$name.class" "$classes/$name\$"*.class; done
 }
 
-# Usage: compile_tests, in the checkout's folder.
+# Compiles the changed main and test sources. Must be called in the checkout's folder.
 compile_tests() {
   local began altered=()
   tune_maven
@@ -107,7 +107,7 @@ compile_tests() {
     compile_changed src/main/java target/classes
     compile_changed src/test/java target/test-classes
   fi
-  # As old as the start: what changed meanwhile is compiled again the next time. Nobody changes generated code.
+  # Use the start time, so that files edited during the build are recompiled next time. Generated code is never edited.
   find target/generated-sources -name '*.java' -newer "$began" -exec touch -r "$began" {} +
   touch -r "$began" "$tests_classpath"
   rm -f "$began"

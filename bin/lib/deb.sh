@@ -1,8 +1,9 @@
 # shellcheck shell=bash
-# Debian's package out of the files of a release. For bin/package, and for bin/check-packages, which has a stand-in for the program.
+# Builds the Debian package from the files of a release. Used by bin/package, and by bin/check-packages with a stub.
 
-# make_deb SOURCE PROGRAM VERSION TO: PROGRAM is what will be /usr/lib/dlsms, and its folder `share` what will be in /usr/share. It
-# is moved. Prints the name of the package. SOURCE_DATE_EPOCH is the time of all files, MAINTAINER whom users write to.
+# make_deb SOURCE PROGRAM VERSION TO: builds the package and prints its name. PROGRAM is moved to /usr/lib/dlsms in the
+# package, and its folder `share` to /usr/share. SOURCE_DATE_EPOCH sets the time of all files, and MAINTAINER the
+# contact address.
 make_deb() {
   local source=$1 program=$2 version=$3 deb=$2.deb package=dlsms_$3_amd64.deb doc
   doc=$deb/usr/share/doc/dlsms
@@ -10,7 +11,7 @@ make_deb() {
   mv "$program" "$deb/usr/lib/dlsms"
   mv "$deb"/usr/lib/dlsms/share/* "$deb/usr/share/"
   rmdir "$deb/usr/lib/dlsms/share"
-  rm "$deb/usr/lib/dlsms/LICENSE" # `copyright` says where Debian has it
+  rm "$deb/usr/lib/dlsms/LICENSE" # `copyright` points to Debian's copy
   ln -s ../lib/dlsms/bin/dlsms "$deb/usr/bin/dlsms"
   cp "$source"/package/*.{service,timer} "$deb/usr/lib/systemd/system/"
   cp "$source/package/front" "$deb/usr/lib/dlsms/bin/"

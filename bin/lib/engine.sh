@@ -1,11 +1,11 @@
 # shellcheck shell=bash disable=SC2154
-# For bin/check-containers: Docker's engine and base images out of Debian's packages. Everything lies below $work and is
-# unpacked there; nothing is installed, and no registry is asked.
+# For bin/check-containers: builds the Docker engine and base images from Debian's packages. Everything is unpacked
+# under $work; nothing is installed, and no registry is used.
 
 unshare_pid=''
-debian_release=trixie # its engine knows start_interval, and its nginx, Redis and PostgreSQL are near those of compose
+debian_release=trixie # its Docker supports start_interval; its nginx, Redis and PostgreSQL are close to compose's
 
-# Writes the private settings of apt: the sources of the machine's mirror for $debian_release, and no installed packages.
+# Writes a private apt configuration that uses this machine's mirror for $debian_release and has no installed packages.
 configure_apt() {
   local uri key
   # shellcheck disable=SC2016
@@ -27,7 +27,7 @@ C
   APT_CONFIG=$work/apt/conf apt-get update -qq
 }
 
-# unpack FOLDER PACKAGE...: these and all that they need, without their installation scripts.
+# unpack FOLDER PACKAGE...: unpacks the packages and their dependencies, without running their installation scripts.
 unpack() {
   local folder=$1 deb
   shift
@@ -45,14 +45,14 @@ unpack() {
   rm -f "$work"/apt/cache/archives/*.deb
 }
 
-# The programs of the engine, and the compose and buildx plugins. Go programs: they run on the libc of Debian 12 too.
+# Fetches the Docker engine and its compose and buildx plugins. They are Go programs, so they also run on Debian 12.
 fetch_engine() {
   [[ ! -e $work/engine/complete ]] || return 0
   rm -rf "$work/engine"
   mkdir -p "$work/engine/debs"
   (cd "$work/engine/debs" && APT_CONFIG=$work/apt/conf apt-get download -qq docker.io docker-cli docker-compose \
     docker-buildx containerd) || return 1
-  # These need the machine's own libc.
+  # runc and tini must match this machine's libc.
   (cd "$work/engine/debs" && apt-get download -qq -o APT::Sandbox::User=root runc tini) || return 1
   local deb
   for deb in "$work"/engine/debs/*.deb; do dpkg-deb -x "$deb" "$work/engine"; done
@@ -62,8 +62,8 @@ fetch_engine() {
   touch "$work/engine/complete"
 }
 
-# Containers share the processors with all other processes as if they were none: the kernel would give the group of all
-# containers as much as a single process, and on a busy machine they would stand still.
+# Raises the CPU weight of the containers' cgroup. By default, the kernel gives all containers together the share of a
+# single process, which starves them on a busy machine.
 weigh_containers() { # cgroup
   local folder
   for folder in "/sys/fs/cgroup/cpu$1/cpu.shares=10240" "/sys/fs/cgroup$1/cpu.weight=1000"; do
@@ -73,8 +73,8 @@ weigh_containers() { # cgroup
   done
 }
 
-# Starts the engine in namespaces of its own: its bridges, firewall rules, mounts and containers are invisible to the rest
-# of the machine, and end with it. Sets engine_pid, the first process in them.
+# Starts the engine in private namespaces, so that its bridges, firewall rules, mounts and containers are invisible to
+# the host and end with it. Sets engine_pid to the first process in the namespaces.
 start_engine() {
   export PATH=$work/engine/usr/sbin:$work/engine/usr/bin:$PATH
   export DOCKER_CONFIG=$work/config DOCKER_HOST=unix://$work/run/docker.sock
@@ -104,7 +104,7 @@ start_engine() {
   return 1
 }
 
-# Ends the engine and all that runs in it.
+# Stops the engine and all its containers.
 stop_engine() {
   [[ -n ${unshare_pid:-} ]] || return 0
   if [[ -n ${engine_pid:-} ]]; then

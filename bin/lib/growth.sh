@@ -18,7 +18,7 @@ check_one_server() {
   say "the server was upgraded and has the reservation"
 }
 
-# As install.md has it, with a seat and a reservation.
+# Sets up a single server as install.md describes, with a seat and a reservation.
 begin_alone() {
   cp "$work"/packages/old/*.deb "$work/machines/lib1/root/root/"
   on lib1 'cd; apt-get install -y ./dlsms_*_amd64.deb; systemctl enable --now dlsms' >"$work/machines/alone.log" 2>&1 ||

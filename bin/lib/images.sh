@@ -1,11 +1,10 @@
 # shellcheck shell=bash disable=SC2154
-# For bin/check-containers: makes the images that compose/ names, out of unpacked packages of Debian, the JDK and the
-# Maven that build this checkout. What is declared in them is what the real ones declare, as far as compose.yaml relies
-# on it.
+# For bin/check-containers: builds substitutes for the images that compose/ names, from unpacked Debian packages and
+# this checkout's JDK and Maven. They declare the same as the real images, as far as compose.yaml relies on it.
 
 postgres_version=17
 
-# Users that installation scripts would have made, and the names that they would have linked.
+# Adds the users and symbolic links that the packages' installation scripts would have created.
 complete_root() { # root folder
   install -d -m 1777 "$1/tmp"
   install -d -m 755 "$1"/{etc,proc,sys,dev,run,root,var/tmp,var/lib/postgresql,usr/local/bin}
@@ -18,7 +17,7 @@ complete_root() { # root folder
   ln -sf mawk "$1/usr/bin/awk"
 }
 
-# What the entrypoint of the image postgres:18 does, as far as compose.yaml relies on it.
+# Writes an entrypoint that imitates that of the image postgres:18, as far as compose.yaml relies on it.
 write_postgres_entrypoint() { # file
   cat >"$1" <<'S'
 #!/bin/bash
@@ -40,7 +39,7 @@ S
   chmod 755 "$1"
 }
 
-# image NAME... <DOCKERFILE: builds it once, from no files, and gives it these names.
+# image NAME... <DOCKERFILE: builds an image without a build context and tags it with the names.
 image() {
   local name tags=()
   for name in "$@"; do tags+=(-t "$name"); done
@@ -77,12 +76,12 @@ ENTRYPOINT ["start-postgres"]
 D
 }
 
-# The image that compose.yaml gives a service.
+# Prints the image of a service in compose.yaml.
 image_of() {
   sed -n "/^  $1:/,/image:/s/^    image: //p" compose/compose.yaml
 }
 
-# Puts the libraries that this checkout is built with into the cache that the Dockerfile mounts: it is built offline.
+# Copies this checkout's Maven dependencies into the cache that the Dockerfile mounts, so that it builds offline.
 seed_maven() { # Maven's repository
   docker build -q --network none -f - "$1" >/dev/null <<'D'
 FROM check/java

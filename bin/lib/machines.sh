@@ -1,13 +1,13 @@
 # shellcheck shell=bash disable=SC2154
-# For bin/check-servers: machines with a Debian of their own, out of namespaces. Everything lies below $work.
+# For bin/check-servers: simulates Debian machines with namespaces. All their files are under $work.
 
 debian_release=trixie
 groups=$(findmnt -n -t cgroup2 -o TARGET | head -1)/dlsms-servers
 
-# What the machines install. It is downloaded with their Debian, for they have no way to the network.
+# The packages that the machines install. They are downloaded in advance, because the machines have no network access.
 to_install=(nginx nftables adduser prometheus postgresql)
 
-# make_base FOLDER: a Debian as its installer leaves it, with ssh.
+# make_base FOLDER: creates a minimal Debian installation with ssh.
 make_base() {
   local base=$1 mirror
   # shellcheck disable=SC2016
@@ -21,12 +21,12 @@ make_base() {
     chroot "$base" apt-get install -y -qq openssh-server curl
     chroot "$base" apt-get install -y -qq --download-only "${to_install[@]}"
   ) || return 1
-  echo nameserver 127.0.0.1 >"$base/etc/resolv.conf" # nobody answers there
+  echo nameserver 127.0.0.1 >"$base/etc/resolv.conf" # no name server listens there
   : >"$base/etc/machine-id"
   touch "$base/complete"
 }
 
-# The network of all machines, which this computer is in, too.
+# Creates the network that connects the machines and this computer.
 make_network() { # address
   ip link set lo up
   ip link add lan type bridge
@@ -54,7 +54,7 @@ start_machine() {
   nsenter --target "$(<"$folder/pid")" --net bash -c "ip link set lo up; ip address add $2/24 dev eth0; ip link set eth0 up"
 }
 
-# The first process of a machine: mounts what a kernel would give it, and becomes systemd.
+# The first process of a machine: mounts the kernel's file systems and executes systemd.
 boot() { # root folder
   set -e
   cd "$1"
@@ -78,12 +78,12 @@ boot() { # root folder
   ln -s fd/2 dev/stderr
   pivot_root . mnt
   umount -l /mnt
-  # The kernel's modules, clock and log belong to all.
+  # Drop the capabilities for kernel modules, the clock and the kernel log, which are shared with the host.
   exec env -i container=check PATH=/usr/sbin:/usr/bin \
     setpriv --bounding-set=-sys_module,-sys_time,-syslog,-sys_rawio /sbin/init
 }
 
-# in_machine NAME COMMAND...: as root.
+# in_machine NAME COMMAND...: runs the command as root in the machine.
 in_machine() {
   local pid
   pid=$(<"$work/machines/$1/pid")
@@ -94,7 +94,7 @@ in_machine() {
 
 is_up() { in_machine "$1" systemctl is-active ssh; }
 
-# allow_ssh FROM TO...: without questions.
+# allow_ssh FROM TO...: lets FROM connect to the other machines by ssh without prompts.
 allow_ssh() {
   local from=$work/machines/$1/root/root/.ssh machine=$1
   shift
@@ -106,8 +106,8 @@ allow_ssh() {
   done
 }
 
-# Switches a machine off as if somebody pulled its plug. Its other processes may still accept calls until the first one
-# is gone.
+# Stops a machine abruptly, like a power cut. Its other processes may still accept calls until its first process is
+# gone.
 stop_machine() {
   local pid
   pid=$(<"$work/machines/$1/pid")
@@ -115,7 +115,7 @@ stop_machine() {
   await "$1 is off" test ! -e "/proc/$pid"
 }
 
-# When the last process of the machines has ended, which may take a moment.
+# Removes the machines' cgroups once their last process has exited, which may take a moment.
 remove_groups() {
   local i
   for ((i = 0; i < 50; i++)); do

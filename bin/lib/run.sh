@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# For the scripts beside it: finds a JDK, builds once, runs our main class.
+# Shared functions of the scripts in bin/: find a JDK, build if necessary and run the main class.
 
-# The folder of the checkout. Who reads this file has found it without links.
+# The checkout's folder. Scripts must source this file by a path without symbolic links.
 home=${BASH_SOURCE[0]%/*/*/*}
 
 java_release=25
@@ -11,7 +11,7 @@ fail() { # exit code, text
   exit "$1"
 }
 
-# Whether the folder holds a JDK that is new enough. Reads its `release` file, for starting a JVM takes time.
+# Succeeds if the folder holds a recent enough JDK. Reads its `release` file, because starting a JVM is slow.
 is_jdk() {
   [[ -x $1/bin/javac && -r $1/release ]] || return 1
   local line
@@ -42,8 +42,8 @@ find_jdk() {
   fail 2 "no JDK of release $java_release or later found; set DLSMS_JAVA_HOME or JAVA_HOME"
 }
 
-# What runs are copies of the jars under target/app that are replaced as a whole: a build does not disturb the nodes
-# that run.
+# Nodes run copies of the jars under target/app. These are replaced atomically, so a build does not disturb running
+# nodes.
 app_jar=$home/target/app/dlsms.jar
 shaded_jar=$home/target/app/shaded.jar
 
@@ -55,7 +55,7 @@ is_built() {
   [[ -z $(find "$home/src/main" "$home/proto" "$home/pom.xml" -newer "$app_jar" -print -quit) ]]
 }
 
-# Each build ends before the JVM's second compiler would pay: compiling the sources takes a third less processor time.
+# Builds are too short for the C2 JIT compiler to pay off. Without it, compiling takes a third less CPU time.
 tune_maven() {
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
 }
@@ -79,7 +79,7 @@ show_build_steps() {
   done
 }
 
-# Builds the jar, the libraries and the native libraries in target/ of a folder with our sources.
+# Builds the jar, the libraries and the native libraries into target/ of the given source folder.
 make_jar() { # folder, options of mvn
   command -v mvn >/dev/null || fail 2 "there is no mvn to build it with"
   local log=$1/target/build.log
@@ -96,17 +96,17 @@ make_jar() { # folder, options of mvn
   }
 }
 
-replace() { # file, by which
+replace() { # file, its replacement
   cp "$2" "$1.new"
-  # As old as the start of the build: what changed during it is built again the next time.
+  # Use the build's start time, so that files edited during the build are rebuilt next time.
   touch -r "$started" "$1.new"
   rm -f "$home"/target/app/{*.aot,trained} # they are valid only for the old jar
   mv "$1.new" "$1"
 }
 
-# Whether somebody's own build by Maven, such as that of bin/check, has made the jars of today's sources.
+# Succeeds if a separate Maven build, such as that of bin/check, has already built the jars from the current sources.
 has_jars() {
-  local begun=$home/target/classes/dlsms/api/v1.binpb # anew in each build
+  local begun=$home/target/classes/dlsms/api/v1.binpb # rewritten by each build
   [[ $home/target/dlsms.jar -nt $begun && $home/target/lib/shaded.jar -nt $begun ]] || return 1
   [[ -z $(find "$home/src/main" "$home/proto" "$home/pom.xml" -newer "$begun" -print -quit) ]] || return 1
   touch -r "$begun" "$started"
@@ -176,26 +176,26 @@ train_once() {
 # shellcheck source-path=SCRIPTDIR source=../../compose/image/jvm.sh
 . "$home/compose/image/jvm.sh"
 
-# Sets the array jvm: what runs a command of ours, but for the main class. Usage: jvm_command COMMAND
+# Sets the array jvm to the java command line for a dlsms command, without the main class. Usage: jvm_command COMMAND
 jvm_command() {
-  # The archives hold for this class path only. Picocli's classes are in a format that they can't take: it comes first,
-  # so that the JVM need not open the other jars to find them.
+  # The archives are valid only for this class path. They can't hold picocli's classes, whose format is too old, so
+  # picocli comes first and the JVM need not open the other jars to find them.
   local IFS=:
   local jars=("$home"/target/lib/picocli-*.jar "$home"/target/lib/rocksdbjni-*.jar "$shaded_jar" "$app_jar")
   set_jvm_options "$1" "$home/target/native" "$home/target/app"
   jvm=("$java_home/bin/java" "${jvm_options[@]}" "-Ddlsms.home=$home" -cp "${jars[*]}")
 }
 
-# Replaces this process by a JVM. Usage: exec_java ARGUMENT...
+# Replaces this process with a JVM that runs the main class. Usage: exec_java ARGUMENT...
 exec_java() {
   jvm_command "${1:-}"
-  # The one who sets DLSMS_JAVA_OPTS wants its words apart.
+  # DLSMS_JAVA_OPTS is deliberately split into words.
   # shellcheck disable=SC2086
   exec "${jvm[@]}" ${DLSMS_JAVA_OPTS:-} dlsms.cli.Main "$@"
 }
 
-# What is built only for trying the project out lies with its tests, and needs their classes and libraries. Replaces this
-# process by a JVM with them. Usage: exec_test_java HEAP MAIN-CLASS ARGUMENT...
+# Replaces this process with a JVM on the test class path, for the development tools that live with the tests.
+# Usage: exec_test_java HEAP MAIN-CLASS ARGUMENT...
 exec_test_java() {
   local heap=$1
   shift

@@ -9,7 +9,7 @@ print_slowest_classes() {
   sed -n 1,10p target/check/classes
 }
 
-# Prints a line for each class and reason.
+# Prints one line for each class with skipped tests and each reason.
 skipped_tests() {
   reports | awk -F'"' '
     /^ *<testcase / { class = $4 }
@@ -23,7 +23,7 @@ print_test_count() {
     END { printf "check: %d passed, %d failed, %d skipped\n", all - failed - skipped, failed, skipped }'
 }
 
-# Netty reports some of the buffers that were never released, in the tests and in the nodes that they start.
+# Checks the logs of the tests and their nodes for Netty's reports of leaked buffers.
 has_no_leaks() {
   local leaks
   leaks=$(find target -name '*.log' -newer target/check/began -exec grep -h -A 40 'LEAK: ' {} + || true)

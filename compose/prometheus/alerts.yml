@@ -1,5 +1,5 @@
-# What somebody should look at. Each alert names the part of the runbook that says what to do; /metrics of a node what each
-# metric means. Where the package is installed, docs/ is in /usr/share/doc/dlsms.
+# Alerts for operators. Each links to the runbook section that says what to do, and a node's /metrics explains each
+# metric. The package installs docs/ in /usr/share/doc/dlsms.
 groups:
   - name: dlsms
     rules:
@@ -11,7 +11,7 @@ groups:
           summary: "No node knows a leader, so nothing can be written"
           runbook: docs/runbook.md#no-majority-runs
       - alert: OneMoreStopsWrites
-        # A server that is alone always is one failure away from that.
+        # A single-node cluster is excluded, because any failure stops its writes.
         expr: count(up{job="dlsms"} == 1) <= floor(max(dlsms_members_voting) / 2) + 1 and max(dlsms_members_voting) > 1
         for: 1m
         labels: {severity: critical}
@@ -207,7 +207,7 @@ groups:
           summary: "PostgreSQL is {{ $value }} s behind"
           runbook: docs/runbook.md
       - alert: RedisAway
-        # Without Redis both figures stay 0.
+        # If Redis is not configured, both metrics stay at 0.
         expr: sum(dlsms_cache_redis_connected) == 0 and sum(dlsms_cache_redis_not_asked_total) > 0
         for: 5m
         labels: {severity: warning}

@@ -1,4 +1,4 @@
-# Asks each node by itself: through nginx it would be another one every time.
+# Scrapes each node directly, because nginx would pick a different node each time.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

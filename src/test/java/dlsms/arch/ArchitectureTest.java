@@ -147,7 +147,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void inFeaturesOnlyApiClassesAndTheirConversionsUseWireTypes() {
+    void featurePackagesUseWireTypesOnlyInApiAndConversionClasses() {
         assertThat(violations((from, to) -> from.getPackageName().startsWith(BASE + "feature.")
                         && to.getPackageName().startsWith(BASE + "wire.")
                         && !from.getName().matches("[^$]*(Api|Messages)(\\$.*)?")))

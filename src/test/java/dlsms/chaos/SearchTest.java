@@ -52,31 +52,31 @@ class SearchTest {
     }
 
     @Test
-    void doubleBooking() {
+    void overlappingReservationsAreRejected() {
         call(0, 9, reserve(TEN), reserved(1)).call(1, 8, reserve(FIFTEEN), reserved(2));
         isWrong();
     }
 
     @Test
-    void neighboursDoNotMeet() {
+    void adjacentReservationsAreAccepted() {
         call(0, 9, reserve(TEN), reserved(1)).call(1, 8, reserve(TWENTY), reserved(2));
         fits();
     }
 
     @Test
-    void aConflictWithNothing() {
+    void conflictWithoutAReservationIsRejected() {
         call(0, 1, reserve(FIFTEEN), new Told.Taken(TEN));
         isWrong();
     }
 
     @Test
-    void aConflictWithWhatIsReservedMeanwhile() {
+    void conflictWithAConcurrentReservationIsAccepted() {
         call(0, 9, reserve(FIFTEEN), new Told.Taken(TEN)).call(1, 8, reserve(TEN), reserved(1));
         fits();
     }
 
     @Test
-    void aConflictThatNamesTheLaterOfTwo() {
+    void conflictNamingTheLaterOfTwoReservationsIsRejected() {
         call(0, 1, reserve(TEN), reserved(1))
                 .call(2, 3, reserve(TWENTY), reserved(2))
                 .call(4, 5, reserve(FIFTEEN), new Told.Taken(TWENTY));
@@ -84,19 +84,19 @@ class SearchTest {
     }
 
     @Test
-    void aLostAcknowledgement() {
+    void lossOfAnAcknowledgedReservationIsRejected() {
         call(0, 1, reserve(TEN), reserved(1)).call(2, 3, new Ask.Listing(), holds());
         isWrong();
     }
 
     @Test
-    void aStaleRead() {
+    void staleReadIsRejected() {
         call(0, 1, reserve(TEN), reserved(1)).call(2, 3, new Ask.Free(TEN), new Told.Available(true));
         isWrong();
     }
 
     @Test
-    void aReadWhileItIsReservedMaySeeEither() {
+    void readConcurrentWithAReservationMaySeeEitherState() {
         call(0, 9, reserve(TEN), reserved(1))
                 .call(1, 2, new Ask.Free(TEN), new Told.Available(true))
                 .call(3, 4, new Ask.Free(TEN), new Told.Available(false));
@@ -104,7 +104,7 @@ class SearchTest {
     }
 
     @Test
-    void aReadFromThePastAfterOneFromThePresent() {
+    void staleReadAfterAFreshReadIsRejected() {
         call(0, 9, reserve(TEN), reserved(1))
                 .call(1, 2, new Ask.Free(TEN), new Told.Available(false))
                 .call(3, 4, new Ask.Free(TEN), new Told.Available(true));
@@ -112,7 +112,7 @@ class SearchTest {
     }
 
     @Test
-    void aCancelledReservationThatIsBack() {
+    void cancelledReservationThatReappearsIsRejected() {
         call(0, 1, reserve(TEN), reserved(1))
                 .call(2, 3, new Ask.Cancel(1), new Told.Done())
                 .call(4, 5, new Ask.Look(1), new Told.Seen(confirmed(1, TEN)));
@@ -120,7 +120,7 @@ class SearchTest {
     }
 
     @Test
-    void aCancelledReservationThatIsBackAfterItWasSeenGone() {
+    void reservationThatReappearsAfterAnUnansweredCancellationIsRejected() {
         call(0, 1, reserve(TEN), reserved(1))
                 .lost(2, new Ask.Cancel(1))
                 .call(4, 5, new Ask.Listing(), holds())
@@ -129,7 +129,7 @@ class SearchTest {
     }
 
     @Test
-    void aCancellationThatWasLostMayComeLate() {
+    void unansweredCancellationMayTakeEffectLate() {
         call(0, 1, reserve(TEN), reserved(1))
                 .lost(2, new Ask.Cancel(1))
                 .call(4, 5, new Ask.Listing(), holds(confirmed(1, TEN)))
@@ -138,13 +138,13 @@ class SearchTest {
     }
 
     @Test
-    void doneBeforeItWasAsked() {
+    void reservationVisibleBeforeItsRequestIsRejected() {
         call(0, 1, new Ask.Listing(), holds(confirmed(1, TEN))).lost(2, reserve(TEN));
         isWrong();
     }
 
     @Test
-    void cancelledTwice() {
+    void secondSuccessfulCancellationIsRejected() {
         call(0, 1, reserve(TEN), reserved(1))
                 .call(2, 3, new Ask.Cancel(1), new Told.Done())
                 .call(4, 5, new Ask.Cancel(1), new Told.Done());
@@ -152,25 +152,25 @@ class SearchTest {
     }
 
     @Test
-    void appliedTwiceSoThatTheRetryMetItsOwnFirstTry() {
+    void retryThatConflictsWithItsOwnFirstAttemptIsRejected() {
         call(0, 9, reserve(TEN), new Told.Taken(TEN));
         isWrong();
     }
 
     @Test
-    void cancelledByItsOwnFirstTry() {
+    void retriedCancellationThatSeesItsOwnEffectIsRejected() {
         call(0, 1, reserve(TEN), reserved(1)).call(2, 9, new Ask.Cancel(1), new Told.Wrong(Status.CANCELLED));
         isWrong();
     }
 
     @Test
-    void oneNumberForTwo() {
+    void sameIdForTwoReservationsIsRejected() {
         call(0, 1, reserve(TEN), reserved(1)).call(2, 3, reserve(TWENTY), reserved(1));
         isWrong();
     }
 
     @Test
-    void theOrderOfTwoCallsSeenTurnedRound() {
+    void readThatSeesOnlyTheLaterOfTwoWritesIsRejected() {
         call(0, 1, reserve(TEN), reserved(1))
                 .call(2, 3, reserve(TWENTY), reserved(2))
                 .call(0, 9, new Ask.Listing(), holds(confirmed(2, TWENTY)));
@@ -178,7 +178,7 @@ class SearchTest {
     }
 
     @Test
-    void readersWhoDisagreeOnTheOrder() {
+    void readsThatDisagreeOnTheOrderOfWritesAreRejected() {
         call(0, 20, reserve(TEN), reserved(1))
                 .call(0, 20, reserve(TWENTY), reserved(2))
                 .call(1, 9, new Ask.Listing(), holds(confirmed(1, TEN)))
@@ -187,7 +187,7 @@ class SearchTest {
     }
 
     @Test
-    void aLostReservationMayHaveHappenedAndGetsItsNumberWhenSeen() {
+    void unansweredReservationMayTakeEffectAndGetsItsIdWhenListed() {
         lost(0, reserve(TEN))
                 .call(1, 2, reserve(FIFTEEN), new Told.Taken(TEN))
                 .call(3, 4, new Ask.Listing(), holds(confirmed(7, TEN)))
@@ -197,7 +197,7 @@ class SearchTest {
     }
 
     @Test
-    void aLostReservationThatChangesItsNumber() {
+    void unansweredReservationWhoseIdChangesIsRejected() {
         lost(0, reserve(TEN))
                 .call(3, 4, new Ask.Listing(), holds(confirmed(7, TEN)))
                 .call(5, 6, new Ask.Listing(), holds(confirmed(8, TEN)));
@@ -205,13 +205,13 @@ class SearchTest {
     }
 
     @Test
-    void aLostReservationMayNeverHappen() {
+    void unansweredReservationMayNeverTakeEffect() {
         lost(0, reserve(TEN)).call(1, 2, reserve(FIFTEEN), reserved(1)).call(3, 4, new Ask.Cancel(1), new Told.Done());
         fits();
     }
 
     @Test
-    void aLostReservationHappensOnce() {
+    void unansweredReservationTakesEffectAtMostOnce() {
         lost(0, reserve(TEN))
                 .call(1, 2, new Ask.Listing(), holds(confirmed(7, TEN)))
                 .call(3, 4, new Ask.Cancel(7), new Told.Done())
@@ -220,7 +220,7 @@ class SearchTest {
     }
 
     @Test
-    void ofManyLostOnesTheRightOnesHappened() {
+    void searchFindsWhichUnansweredReservationsTookEffect() {
         for (int i = 0; i < 12; i++) {
             lost(i, reserve(new Span(3000 + 10 * i, 3010 + 10 * i)));
         }
@@ -232,7 +232,7 @@ class SearchTest {
     }
 
     @Test
-    void ofManyLostOnesNoneExplainsThat() {
+    void historyThatNoUnansweredReservationExplainsIsRejected() {
         for (int i = 0; i < 12; i++) {
             lost(i, reserve(new Span(3000 + 10 * i, 3010 + 10 * i)));
         }
@@ -242,13 +242,13 @@ class SearchTest {
     }
 
     @Test
-    void nobodyChecksInBeforeItBegins() {
+    void checkInBeforeTheStartIsRejected() {
         call(0, 1, reserve(TEN), reserved(1)).call(2, 3, new Ask.CheckIn(1), new Told.Done());
         isWrong();
     }
 
     @Test
-    void tooEarlyForWhatWasCancelled() {
+    void tooEarlyAnswerForACancelledReservationIsRejected() {
         call(0, 1, reserve(TEN), reserved(1))
                 .call(2, 3, new Ask.Cancel(1), new Told.Done())
                 .call(4, 5, new Ask.CheckIn(1), new Told.TooEarly());
@@ -256,7 +256,7 @@ class SearchTest {
     }
 
     @Test
-    void whoIsCheckedInIsNoNoShow() {
+    void checkedInReservationCannotBecomeANoShow() {
         call(0, 1, reserve(WALK_IN), reserved(1))
                 .call(2, 3, new Ask.CheckIn(1), new Told.Done())
                 .call(4, 5, new Ask.Listing(), holds(new Booking(1, WALK_IN, Status.CHECKED_IN)))
@@ -265,7 +265,7 @@ class SearchTest {
     }
 
     @Test
-    void whoDoesNotComeLosesTheSeat() {
+    void noShowFreesTheSeatForAnotherReservation() {
         call(0, 1, reserve(WALK_IN), reserved(1))
                 .call(2, 3, reserve(WALK_IN), reserved(2))
                 .call(4, 5, new Ask.Look(1), new Told.Seen(new Booking(1, WALK_IN, Status.NO_SHOW)));
@@ -273,7 +273,7 @@ class SearchTest {
     }
 
     @Test
-    void whoHasLostTheSeatDoesNotGetItBack() {
+    void checkInAfterANoShowIsRejected() {
         call(0, 1, reserve(WALK_IN), reserved(1))
                 .call(2, 3, new Ask.Free(WALK_IN), new Told.Available(true))
                 .call(4, 5, new Ask.CheckIn(1), new Told.Done());
@@ -281,7 +281,7 @@ class SearchTest {
     }
 
     @Test
-    void whatLiesAheadIsNoNoShow() {
+    void futureReservationCannotBecomeANoShow() {
         call(0, 1, reserve(TEN), reserved(1)).call(2, 3, new Ask.Free(TEN), new Told.Available(true));
         isWrong();
     }

@@ -84,7 +84,7 @@ class NginxHttpIT {
     }
 
     @Test
-    void aDeleteOrPutThatReachedNoNodeGoesToAnother() {
+    void deleteOrPutThatReachedNoNodeIsRetriedOnAnotherNode() {
         var front = cluster.open(Map.of());
         cluster.nodes().getFirst().close();
         for (var method : List.of("DELETE", "PUT")) {

@@ -48,7 +48,7 @@ class SlowHandshakeIT {
     }
 
     @Test
-    void aGrpcCallWaitsForASingleNode() throws Exception {
+    void grpcCallWaitsForTheSlowHandshakeOfASingleNode() throws Exception {
         Nginx nginx = front(SINGLE_NODE);
         var trust = TlsChannelCredentials.newBuilder()
                 .trustManager(keys.resolve("ca.crt").toFile())
@@ -64,7 +64,7 @@ class SlowHandshakeIT {
     }
 
     @Test
-    void anHttpRequestWaitsForASingleNode() throws Exception {
+    void httpRequestWaitsForTheSlowHandshakeOfASingleNode() throws Exception {
         assertServedOnce(front(SINGLE_NODE), "GET", "/v1/seats", 0);
     }
 

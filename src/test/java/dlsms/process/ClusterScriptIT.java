@@ -79,7 +79,7 @@ class ClusterScriptIT {
     }
 
     @Test
-    void anEmptyClusterHasNoSeatAndNoVisitors() throws IOException {
+    void emptyOptionStartsAClusterWithoutSeatsOrVisitors() throws IOException {
         Files.writeString(folder.resolve("ids"), "n1\n"); // one node starts faster than five
         assertThat(cluster(words("up", words("--empty", bases)))).contains("bin/dlsms staff add");
         cluster("down");

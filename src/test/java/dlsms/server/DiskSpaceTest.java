@@ -51,7 +51,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void aRealFolderHasSomeSpace(@TempDir Path folder) throws IOException {
+    void freeSpaceOfARealFolderCanBeRead(@TempDir Path folder) throws IOException {
         assertThat(DiskSpace.Disk.of(folder).usableBytes()).isPositive();
     }
 }

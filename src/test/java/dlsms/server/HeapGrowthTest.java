@@ -11,7 +11,7 @@ class HeapGrowthTest {
     private static final long MIB = 1 << 20;
 
     @Test
-    void aLargeStateIsCollectedOnlyWhenItHasDoubled() {
+    void largeHeapIsGarbageCollectedOnlyAfterItHasDoubled() {
         var growth = new HeapGrowth();
 
         assertThat(growth.isDue(10 * MIB, 57 * MIB)).isFalse();

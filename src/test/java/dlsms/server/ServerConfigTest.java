@@ -29,7 +29,7 @@ class ServerConfigTest {
     private Path folder;
 
     @Test
-    void aNameIsEnoughForAClusterOfOne() {
+    void singleNodeClusterNeedsOnlyANodeId() {
         ServerConfig config = ServerConfig.read(Map.of(NodeOption.ID, "n1"), Map.of());
 
         assertThat(config.peers()).isEmpty();

@@ -78,7 +78,7 @@ class ServerTest {
     }
 
     @Test
-    void theReadyLineNamesNodePortsAndData() {
+    void readyLineContainsTheNodeIdPortsAndDataFolder() {
         assertThat(server.readyLine())
                 .matches("READY node=n1 grpc=127\\.0\\.0\\.1:[0-9]+ peer=none http=127\\.0\\.0\\.1:[0-9]+ data=.+");
     }

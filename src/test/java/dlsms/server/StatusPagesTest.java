@@ -36,7 +36,7 @@ class StatusPagesTest {
     }
 
     @Test
-    void aNodeWithItsAccountsIsReady(@TempDir Path folder) throws Exception {
+    void nodeIsReadyOnceItsFirstAccountsExist(@TempDir Path folder) throws Exception {
         try (var one = OneNode.withSampleData(folder)) {
             Page page = readyz(Optional.of(one.gateway.readiness()));
 

@@ -154,14 +154,14 @@ final class Chaos {
 
     private void heal() {
         world.log().line("mend the network");
-        world.network().heal();
+        world.network().mend();
     }
 
     private void cutOneWay(NodeId from, NodeId to) {
         struck(Fault.ONE_WAY_CUT, "cut " + from + " -> " + to);
         var link = new Link(from, to);
         world.network().cut(link);
-        later(() -> world.network().heal(link));
+        later(() -> world.network().mend(link));
     }
 
     private void breakConnection(SimulatedNode one, SimulatedNode other) {

@@ -21,7 +21,7 @@ class LibraryTimeTest {
     private final LibraryTime time = new LibraryTime();
 
     @Test
-    void aNodeThatAppliesAnEntryAfterASkipGetsTheSameStamp() {
+    void entryKeepsItsStampOnANodeThatAppliesItAfterATimeSkip() {
         time.skip(HOUR);
         List<LogEntry> first = apply(1, new SeatCommand.Tick());
         time.skip(HOUR);

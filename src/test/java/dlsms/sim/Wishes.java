@@ -160,7 +160,7 @@ final class Wishes {
         return new Wish(new Actor(user, Role.STUDENT, "student " + user), command);
     }
 
-    /** Returns the given seat with a slot that adjacent seats share. */
+    /** Returns an uncontended slot for the seat. Seat 1 starts a new hour, which the next seat shares. */
     private SeatCommand.SeatTime at(int seat) {
         ownSlots += seat == 1 ? 1 : 0;
         return new SeatCommand.SeatTime(new SeatId(seat), ownHour());

@@ -60,7 +60,7 @@ class CheckScriptsTest {
     }
 
     @Test
-    void thereIsNoRecordForUncommittedOrMissingSources() throws IOException {
+    void passIsNotRecordedForUncommittedOrMissingSources() throws IOException {
         write("proto/loans.proto", "1");
         assertThat(run(RECORD).exitCode()).isNotZero();
 
