@@ -42,7 +42,7 @@ class SeatProperties {
 
     @Property(tries = 300)
     void answersMatchTheNaiveModel(@ForAll("steps") List<Step> steps) {
-        SeatChecks.answersAreThoseOfTheNaiveLibrary(steps, rules -> rules::decide);
+        SeatChecks.answersMatchTheNaiveModel(steps, rules -> rules::decide);
     }
 
     @Property(tries = 100)
@@ -126,7 +126,7 @@ class SeatProperties {
                 new Step(Step.Kind.SET_BOOKING_RULES, 0, 0, 1, 1, 0, 1),
                 new Step(Step.Kind.JOIN, 0, 0, 1, 1, -6, 22),
                 new Step(Step.Kind.SET_BOOKING_RULES, 1, 0, 1, 1, 0, 1));
-        SeatChecks.answersAreThoseOfTheNaiveLibrary(setAgain, rules -> rules::decide);
+        SeatChecks.answersMatchTheNaiveModel(setAgain, rules -> rules::decide);
         var otherArea = List.of(
                 new Step(Step.Kind.CHANGE_SEAT, 0, 0, 1, 1, 1, 2),
                 new Step(Step.Kind.JOIN, 0, 0, 3, 1, 14, 159),
@@ -163,7 +163,7 @@ class SeatProperties {
     @Example
     void propertyDetectsRefusalOfAdjacentReservations() {
         assertFound(steps ->
-                SeatChecks.answersAreThoseOfTheNaiveLibrary(steps, rules -> (state, actor, now, command) -> {
+                SeatChecks.answersMatchTheNaiveModel(steps, rules -> (state, actor, now, command) -> {
                     Decision right = rules.decide(state, actor, now, command);
                     return right.outcome() instanceof Outcome.Reserved(Reservation given)
                             ? touching(state, given)
