@@ -29,7 +29,9 @@ final class AccountsCommand {
     private static final String NEVER = "never";
     private static final List<String> HEADER = List.of("USER", "STUDENT ID", "NAME", "GROUP", "MAIL", "ENDS");
 
-    @Command(name = "show", description = "Shows how much of the cluster's capacity is used, and when unused accounts expire.")
+    @Command(
+            name = "show",
+            description = "Shows how much of the cluster's capacity is used, and when unused accounts expire.")
     int show(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             var request = GetAccountEndsRequest.getDefaultInstance();
@@ -44,8 +46,7 @@ final class AccountsCommand {
     int unused(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "MONTHS|never", description = "3 to 120 months, counted from now")
-                    String text) {
+            @Parameters(paramLabel = "MONTHS|never", description = "3 to 120 months, counted from now") String text) {
         if (!text.matches(NEVER + "|[1-9][0-9]{0,2}")) {
             throw new FatalCondition(ExitCode.USAGE, "give 3 to 120 months or 'never', not '" + text + "'");
         }
@@ -74,7 +75,10 @@ final class AccountsCommand {
                 description = "days until the accounts end, 1 to 365 (${DEFAULT-VALUE})")
         private int days;
 
-        @Option(names = "--except-group", paramLabel = "GROUP", description = "keep the accounts of this group; can be repeated")
+        @Option(
+                names = "--except-group",
+                paramLabel = "GROUP",
+                description = "keep the accounts of this group; can be repeated")
         private List<String> groups = List.of();
 
         @Option(
@@ -92,7 +96,9 @@ final class AccountsCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin Missing options,
-            @Parameters(paramLabel = "FILE", description = "spreadsheet of all people at the university, as for 'user import'")
+            @Parameters(
+                            paramLabel = "FILE",
+                            description = "spreadsheet of all people at the university, as for 'user import'")
                     Path file) {
         var request = FindMissingUsersRequest.newBuilder()
                 .setFile(TableFiles.read(file))
@@ -134,7 +140,8 @@ final class AccountsCommand {
     int keep(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "STUDENT_ID", arity = "1..*", description = "the users whose accounts are kept") List<String> ids) {
+            @Parameters(paramLabel = "STUDENT_ID", arity = "1..*", description = "the users whose accounts are kept")
+                    List<String> ids) {
         try (LibraryClient client = cluster.open()) {
             var request = KeepUsersRequest.newBuilder();
             for (String id : ids) {

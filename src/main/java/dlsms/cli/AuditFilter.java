@@ -11,10 +11,16 @@ import picocli.CommandLine.Parameters;
 /** The options of {@code log search}, which select entries of the audit log. */
 final class AuditFilter {
 
-    @Parameters(paramLabel = "WORDS", arity = "0..*", description = "search words, such as Cancelled; an entry must contain all of them")
+    @Parameters(
+            paramLabel = "WORDS",
+            arity = "0..*",
+            description = "search words, such as Cancelled; an entry must contain all of them")
     private final List<String> words = new ArrayList<>();
 
-    @Option(names = "--user", paramLabel = "USER", description = "only entries by or about this user: " + ReservationCommand.WHO)
+    @Option(
+            names = "--user",
+            paramLabel = "USER",
+            description = "only entries by or about this user: " + ReservationCommand.WHO)
     private String user;
 
     @Option(
@@ -24,7 +30,11 @@ final class AuditFilter {
             description = "start of the period in UTC, such as 2025-10-11T14:00; a week ago by default")
     private Timestamp from;
 
-    @Option(names = "--until", paramLabel = "TIME", converter = TimeText.class, description = "end of the period, exclusive")
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            converter = TimeText.class,
+            description = "end of the period, exclusive")
     private Timestamp until;
 
     ListAuditEntriesRequest.Builder request() {

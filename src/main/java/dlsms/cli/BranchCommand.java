@@ -47,7 +47,8 @@ final class BranchCommand {
     int areas(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'") String branch) {
+            @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'")
+                    String branch) {
         var request = ListAreasRequest.newBuilder().setBranch(branch).build();
         try (LibraryClient client = cluster.open()) {
             List<Area> all =
@@ -93,14 +94,14 @@ final class BranchCommand {
 
     @Command(
             name = "change",
-            description =
-                    "Changes how a branch or an area is shown to users. Commands and links keep using the"
-                            + " original name.")
+            description = "Changes how a branch or an area is shown to users. Commands and links keep using the"
+                    + " original name.")
     int change(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin Details details,
-            @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'") String branch) {
+            @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'")
+                    String branch) {
         try (LibraryClient client = cluster.open()) {
             Message changed = details.area == null ? branch(client, details, branch) : area(client, details, branch);
             output.print(() -> "changed", () -> Json.of(changed));

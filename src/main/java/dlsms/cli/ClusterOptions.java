@@ -29,9 +29,8 @@ final class ClusterOptions {
             names = "--token-file",
             paramLabel = "FILE",
             defaultValue = "${env:DLSMS_TOKEN_FILE}",
-            description =
-                    "file with the access token (default: DLSMS_TOKEN_FILE, then the newest"
-                            + " operator-token of the local nodes)")
+            description = "file with the access token (default: DLSMS_TOKEN_FILE, then the newest"
+                    + " operator-token of the local nodes)")
     private String tokenFile = "";
 
     @Option(
@@ -45,9 +44,8 @@ final class ClusterOptions {
             names = "--ca",
             paramLabel = "FILE",
             defaultValue = "${env:DLSMS_CA}",
-            description =
-                    "use TLS and trust this ca.crt, of the authority that signs the nodes' certificates"
-                            + " (DLSMS_CA; not needed on a node's own server)")
+            description = "use TLS and trust this ca.crt, of the authority that signs the nodes' certificates"
+                    + " (DLSMS_CA; not needed on a node's own server)")
     private String authority = "";
 
     @Option(

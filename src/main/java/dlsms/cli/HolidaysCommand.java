@@ -37,8 +37,10 @@ final class HolidaysCommand implements Callable<Integer> {
     @Option(names = "--branch", paramLabel = "BRANCH", defaultValue = "", description = "only this branch")
     private String branch;
 
-    @Option(names = "--cancel-reservations", description = "cancel the reservations on these days; without this option, such reservations"
-            + " prevent the change")
+    @Option(
+            names = "--cancel-reservations",
+            description = "cancel the reservations on these days; without this option, such reservations"
+                    + " prevent the change")
     private boolean cancel;
 
     @Option(names = "--list", description = "only list the days, and show on which of them the library would close")

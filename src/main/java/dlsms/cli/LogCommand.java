@@ -68,7 +68,8 @@ final class LogCommand {
                     ListAuditEntriesResponse::getEntriesList,
                     ListAuditEntriesResponse::getNextPageToken);
             if (file == null) {
-                output.print(() -> TextTable.of(AUDIT_HEADER, found, LogCommand::row), () -> Json.list(found, Json::of));
+                output.print(
+                        () -> TextTable.of(AUDIT_HEADER, found, LogCommand::row), () -> Json.list(found, Json::of));
             } else {
                 TableFiles.save(output, file, AUDIT_HEADER, found, LogCommand::row);
             }

@@ -48,9 +48,7 @@ final class MessageCommand {
                 message.getProblem());
     }
 
-    @Command(
-            name = "retry",
-            description = "Retries all messages whose last attempt failed, without the usual delay.")
+    @Command(name = "retry", description = "Retries all messages whose last attempt failed, without the usual delay.")
     int retry(@Mixin ClusterOptions cluster, @Mixin Output output) {
         int all = 0;
         try (LibraryClient client = cluster.open()) {

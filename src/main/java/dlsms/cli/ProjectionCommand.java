@@ -22,7 +22,9 @@ import picocli.CommandLine.Option;
 @Command(description = "Manages the copy of the cluster's data in PostgreSQL.", synopsisSubcommandLabel = "COMMAND")
 final class ProjectionCommand {
 
-    @Command(name = "status", description = "Shows how up to date PostgreSQL is. Exits with code 10 if an operator must intervene.")
+    @Command(
+            name = "status",
+            description = "Shows how up to date PostgreSQL is. Exits with code 10 if an operator must intervene.")
     int status(@Mixin ClusterOptions cluster, @Mixin Output output) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NODE", "STATE", "INDEX", "LAG", "SECONDS", "EPOCH", "DATABASE", "PROBLEM"));
@@ -79,7 +81,9 @@ final class ProjectionCommand {
     int rebuild(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Option(names = "--adopt", description = "rebuild even if the database contains the rows of another cluster")
+            @Option(
+                            names = "--adopt",
+                            description = "rebuild even if the database contains the rows of another cluster")
                     boolean adopt) {
         try (LibraryClient client = cluster.open()) {
             client.call(
@@ -101,8 +105,8 @@ final class ProjectionCommand {
             @Mixin Output output,
             @Option(
                             names = "--whole-history",
-                            description = "check the whole audit log for tampering, not only the newest"
-                                    + " million rows")
+                            description =
+                                    "check the whole audit log for tampering, not only the newest" + " million rows")
                     boolean wholeHistory) {
         var request = VerifyProjectionRequest.newBuilder()
                 .setWholeHistory(wholeHistory)

@@ -33,10 +33,15 @@ final class RebuildCommand implements Callable<Integer> {
             description = "the other nodes, if the folder doesn't have their current addresses")
     private String peers;
 
-    @Option(names = "--tls", paramLabel = "DIR", description = "folder with the node's keys, if the data folder doesn't name it")
+    @Option(
+            names = "--tls",
+            paramLabel = "DIR",
+            description = "folder with the node's keys, if the data folder doesn't name it")
     private Path tls;
 
-    @Option(names = "--force", description = "delete the data even if the other nodes may lack it or may need this node")
+    @Option(
+            names = "--force",
+            description = "delete the data even if the other nodes may lack it or may need this node")
     private boolean force;
 
     @Option(names = "--yes", description = "don't ask for confirmation")

@@ -22,9 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code report} command: shows the usage report of a branch. */
-@Command(
-        name = "report",
-        description = "Shows the seat usage of a branch, by default for the last four weeks.")
+@Command(name = "report", description = "Shows the seat usage of a branch, by default for the last four weeks.")
 final class ReportCommand implements Callable<Integer> {
 
     private static final List<String> HEADER =
@@ -63,9 +61,8 @@ final class ReportCommand implements Callable<Integer> {
             names = "--year",
             paramLabel = "YEAR",
             defaultValue = "",
-            description =
-                    "show the annual report by month, for a year such as 2026 or for the twelve months"
-                            + " from a month such as 2026-10")
+            description = "show the annual report by month, for a year such as 2026 or for the twelve months"
+                    + " from a month such as 2026-10")
     private String year;
 
     @Override

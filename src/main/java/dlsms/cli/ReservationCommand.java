@@ -80,7 +80,8 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id) {
         var request = GetReservationRequest.newBuilder().setReservationId(id).build();
-        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getGetReservationMethod(), request));
+        return callAndPrint(
+                cluster, output, client -> client.call(ReservationServiceGrpc.getGetReservationMethod(), request));
     }
 
     /** The options for a reservation's start, end and weekly recurrence. */
@@ -165,7 +166,8 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id) {
         var request = EndReservationRequest.newBuilder().setReservationId(id).build();
-        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getEndReservationMethod(), request));
+        return callAndPrint(
+                cluster, output, client -> client.call(ReservationServiceGrpc.getEndReservationMethod(), request));
     }
 
     private static int callAndPrint(ClusterOptions cluster, Output output, Function<LibraryClient, Reservation> call) {
@@ -174,9 +176,7 @@ final class ReservationCommand {
         }
     }
 
-    @Command(
-            name = "sit",
-            description = "Reserves a free seat from now on and checks the user in.")
+    @Command(name = "sit", description = "Reserves a free seat from now on and checks the user in.")
     int sit(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
@@ -185,7 +185,8 @@ final class ReservationCommand {
             @Option(names = "--to", paramLabel = "TIME", required = true, converter = TimeText.class) Timestamp to) {
         var request =
                 SitDownRequest.newBuilder().setUser(name(user)).setSeatId(seat).setEndTime(to);
-        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getSitDownMethod(), request.build()));
+        return callAndPrint(
+                cluster, output, client -> client.call(ReservationServiceGrpc.getSitDownMethod(), request.build()));
     }
 
     @Command(
@@ -196,7 +197,8 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id) {
         var request = StepAwayRequest.newBuilder().setReservationId(id).build();
-        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getStepAwayMethod(), request));
+        return callAndPrint(
+                cluster, output, client -> client.call(ReservationServiceGrpc.getStepAwayMethod(), request));
     }
 
     @Command(name = "cancel", description = "Cancels a reservation, even after check-in.")
@@ -204,7 +206,8 @@ final class ReservationCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id,
-            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason) {
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
+                    String reason) {
         var request = CancelReservationRequest.newBuilder().setReservationId(id).setReason(reason);
         return callAndPrint(
                 cluster,
@@ -218,7 +221,8 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id,
             @Parameters(paramLabel = "SEAT", description = "the new seat's number") int seat,
-            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason) {
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
+                    String reason) {
         var request = MoveReservationRequest.newBuilder()
                 .setReservationId(id)
                 .setSeatId(seat)

@@ -11,7 +11,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code restore} command: creates the first node of a new cluster from a backup. */
-@Command(description = "Restores a backup into a data folder, as the first node of a new cluster that other nodes can join.")
+@Command(
+        description =
+                "Restores a backup into a data folder, as the first node of a new cluster that other nodes can join.")
 final class RestoreCommand implements Callable<Integer> {
 
     @Mixin

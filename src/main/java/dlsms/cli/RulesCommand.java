@@ -62,11 +62,14 @@ final class RulesCommand {
         }
     }
 
-    @Command(name = "try", description = "Shows what effect a rules file would have had in the past weeks. Changes nothing.")
+    @Command(
+            name = "try",
+            description = "Shows what effect a rules file would have had in the past weeks. Changes nothing.")
     int tryOut(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Option(names = "--days", paramLabel = "N", description = "number of past days to evaluate, 1 to 100 (28)") int days,
+            @Option(names = "--days", paramLabel = "N", description = "number of past days to evaluate, 1 to 100 (28)")
+                    int days,
             @Parameters(paramLabel = "FILE", description = "JSON file with the rules, as for 'rules set'") Path file) {
         List<BookingRules> places = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
         if (places.isEmpty()) {
@@ -100,8 +103,8 @@ final class RulesCommand {
         String values = rules.getAllFields().entrySet().stream()
                 .filter(each -> each.getKey().hasPresence()
                         || each.getKey().getNumber() == BookingRules.EXPLANATION_FIELD_NUMBER)
-                .map(each ->
-                        each.getKey().getName() + "=" + quoteIfNeeded(each.getValue().toString()))
+                .map(each -> each.getKey().getName() + "="
+                        + quoteIfNeeded(each.getValue().toString()))
                 .collect(Collectors.joining(" "));
         return List.of(
                 rules.getBranch().isEmpty() ? "all" : rules.getBranch(),

@@ -16,7 +16,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The {@code sample-library} command, which {@code bin/dlsms-cluster up} runs alongside the nodes. */
-@Command(hidden = true, description = "Simulates a busy library on nodes that run with --sample-data, until it is stopped.")
+@Command(
+        hidden = true,
+        description = "Simulates a busy library on nodes that run with --sample-data, until it is stopped.")
 final class SampleCommand implements Callable<Integer> {
 
     static final String NAME = "sample-library";

@@ -34,7 +34,10 @@ final class SeatChanges {
     @Option(names = "--people", paramLabel = "N", description = "number of people that the seat is for")
     private Integer people;
 
-    @Option(names = "--note", paramLabel = "TEXT", description = "a note that users see before they reserve; empty for none")
+    @Option(
+            names = "--note",
+            paramLabel = "TEXT",
+            description = "a note that users see before they reserve; empty for none")
     private String note;
 
     @Option(
@@ -51,7 +54,9 @@ final class SeatChanges {
     @Option(names = "--open", description = "reopen the seat")
     private boolean open;
 
-    @Option(names = "--retire", description = "retire the seat, so that it appears only in the history; --open restores it")
+    @Option(
+            names = "--retire",
+            description = "retire the seat, so that it appears only in the history; --open restores it")
     private boolean retire;
 
     @Option(
@@ -61,7 +66,11 @@ final class SeatChanges {
             description = "start of a temporary closure; requires --closed-until")
     private Timestamp from;
 
-    @Option(names = "--closed-until", paramLabel = "TIME", converter = TimeText.class, description = "end of the temporary closure")
+    @Option(
+            names = "--closed-until",
+            paramLabel = "TIME",
+            converter = TimeText.class,
+            description = "end of the temporary closure")
     private Timestamp until;
 
     @Option(
@@ -71,10 +80,15 @@ final class SeatChanges {
             description = "the reason shown to users who have reserved the seat")
     private String reason;
 
-    @Option(names = "--cancel-reservations", description = "cancel the reservations during the closure; without this option, a seat that has any stays open")
+    @Option(
+            names = "--cancel-reservations",
+            description =
+                    "cancel the reservations during the closure; without this option, a seat that has any stays open")
     private boolean cancel;
 
-    @Option(names = "--move-reservations", description = "move the reservations to similar seats, and cancel those that can't be moved")
+    @Option(
+            names = "--move-reservations",
+            description = "move the reservations to similar seats, and cancel those that can't be moved")
     private boolean move;
 
     UpdateSeatRequest of(int seat) {

@@ -24,7 +24,11 @@ final class SeatFilter {
     @Option(names = "--monitor", description = "only seats with a monitor")
     private boolean monitor;
 
-    @Option(names = "--with", paramLabel = "FEATURE", split = ",", description = "only seats with these features, such as quiet,window")
+    @Option(
+            names = "--with",
+            paramLabel = "FEATURE",
+            split = ",",
+            description = "only seats with these features, such as quiet,window")
     private List<String> with = List.of();
 
     @Option(names = "--free", description = "only seats that can be reserved now, or for the given period")
@@ -40,7 +44,11 @@ final class SeatFilter {
             description = "start of the requested period in UTC, such as 2025-10-11T14:00")
     private Timestamp from;
 
-    @Option(names = "--to", paramLabel = "TIME", converter = TimeText.class, description = "end of the requested period")
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            converter = TimeText.class,
+            description = "end of the requested period")
     private Timestamp to;
 
     ListSeatsRequest.Builder request() {

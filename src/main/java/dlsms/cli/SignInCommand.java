@@ -18,9 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** The {@code sign-in} command: tests the settings of the university's sign-in services. */
-@Command(
-        description = "Tests the university's sign-in services.",
-        synopsisSubcommandLabel = "COMMAND")
+@Command(description = "Tests the university's sign-in services.", synopsisSubcommandLabel = "COMMAND")
 final class SignInCommand {
 
     static final String NAME = "sign-in";

@@ -18,7 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(description = "Manages staff accounts.", synopsisSubcommandLabel = "COMMAND")
 final class StaffCommand {
 
-    @Command(name = "add", description = "Adds a staff account. Prompts for the password unless --password-file is given.")
+    @Command(
+            name = "add",
+            description = "Adds a staff account. Prompts for the password unless --password-file is given.")
     int add(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,

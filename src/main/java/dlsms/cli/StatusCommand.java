@@ -40,7 +40,9 @@ final class StatusCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster;
 
-    @Option(names = "--hash", description = "also show the hash of each node's state, and the index at which it was computed")
+    @Option(
+            names = "--hash",
+            description = "also show the hash of each node's state, and the index at which it was computed")
     private boolean hash;
 
     @Mixin

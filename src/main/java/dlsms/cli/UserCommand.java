@@ -69,7 +69,10 @@ final class UserCommand {
                 description = "student, operator (only administers the servers) or staff")
         private String role;
 
-        @Option(names = "--group", paramLabel = "GROUP", description = "a group with its own booking rules; '' for none")
+        @Option(
+                names = "--group",
+                paramLabel = "GROUP",
+                description = "a group with its own booking rules; '' for none")
         private String group;
 
         @Option(names = "--card", paramLabel = "NUMBER", description = "the library card number; '' for none")
@@ -87,12 +90,14 @@ final class UserCommand {
         @Option(
                 names = "--messages",
                 paramLabel = "CHOICES",
-                description =
-                        "channels for each kind of message, such as 'offers:mail+phone reminders:none';"
-                                + " '' for the defaults")
+                description = "channels for each kind of message, such as 'offers:mail+phone reminders:none';"
+                        + " '' for the defaults")
         private String messages;
 
-        @Option(names = "--blocked", paramLabel = "yes|no", description = "whether the user is blocked from reserving seats")
+        @Option(
+                names = "--blocked",
+                paramLabel = "yes|no",
+                description = "whether the user is blocked from reserving seats")
         private String blocked;
 
         @Option(
@@ -104,7 +109,10 @@ final class UserCommand {
         @Option(names = "--forgive", description = "forgive the user's no-shows")
         private boolean forgive;
 
-        @Option(names = "--student-id", paramLabel = "ID", description = "a new student ID, with which the user signs in")
+        @Option(
+                names = "--student-id",
+                paramLabel = "ID",
+                description = "a new student ID, with which the user signs in")
         private String studentId;
 
         @Option(
@@ -157,7 +165,8 @@ final class UserCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin Changes changes,
-            @Parameters(paramLabel = "STUDENT_ID", description = "the user whose account is changed") String studentId) {
+            @Parameters(paramLabel = "STUDENT_ID", description = "the user whose account is changed")
+                    String studentId) {
         try (LibraryClient client = cluster.open()) {
             User user = client.call(
                     AccountServiceGrpc.getUpdateUserMethod(), changes.of(ReservationCommand.name(studentId)));
@@ -201,7 +210,8 @@ final class UserCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Option(names = "--yes", description = "don't ask for confirmation") boolean yes,
-            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason,
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
+                    String reason,
             @Parameters(paramLabel = "STUDENT_ID", description = "the user to erase") String studentId) {
         if (!yes && !Confirmation.given(output, "Erase " + studentId + " for good? Type yes: ")) {
             return ExitCode.OK.number();
@@ -221,7 +231,11 @@ final class UserCommand {
     int data(
             @Mixin PersonalDataFile file,
             @Parameters(index = "0", paramLabel = "USER", description = ReservationCommand.WHO) String user,
-            @Parameters(index = "1", paramLabel = "FILE", description = "the file to create, readable only by its owner") Path path) {
+            @Parameters(
+                            index = "1",
+                            paramLabel = "FILE",
+                            description = "the file to create, readable only by its owner")
+                    Path path) {
         return file.save(user, path);
     }
 

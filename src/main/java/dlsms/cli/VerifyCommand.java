@@ -10,9 +10,8 @@ import picocli.CommandLine.Option;
 
 /** The {@code verify} command: checks the log and state of a stopped node for corruption. */
 @Command(
-        description =
-                "Verifies the whole log and state of a stopped node, without changing them. Exits with"
-                        + " code 10 if anything is damaged.")
+        description = "Verifies the whole log and state of a stopped node, without changing them. Exits with"
+                + " code 10 if anything is damaged.")
 final class VerifyCommand implements Callable<Integer> {
 
     @Mixin

@@ -95,9 +95,7 @@ final class WebhookCommand {
         }
     }
 
-    @Command(
-            name = "replay",
-            description = "Resends all messages since a given time. They keep their original IDs.")
+    @Command(name = "replay", description = "Resends all messages since a given time. They keep their original IDs.")
     int replay(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,

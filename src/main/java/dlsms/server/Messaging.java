@@ -55,7 +55,8 @@ final class Messaging implements AutoCloseable {
     }
 
     /** Starts the senders. A node sends messages only while it is the leader. */
-    static Messaging start(ServerConfig.ExternalServices config, Gateway gateway, NodeStorage store, MeterRegistry registry) {
+    static Messaging start(
+            ServerConfig.ExternalServices config, Gateway gateway, NodeStorage store, MeterRegistry registry) {
         var messaging = new Messaging(config, gateway, store);
         messaging.start(new MessageMetrics(registry, gateway.machine()));
         return messaging;

@@ -31,8 +31,7 @@ public enum NodeOption {
                     + " written by 'dlsms certs', and optionally public.crt and public.key for clients. Plain HTTP"
                     + " then listens on loopback only, unless --http-bind names another address"),
     HTTPS_PORT("PORT", "8443", "with --tls: port of the pages and the API for browsers. 0 picks a free port"),
-    ALLOW_PLAIN_TEXT(
-            "", "false", "with --tls: also accepts unencrypted connections, while a cluster migrates to TLS"),
+    ALLOW_PLAIN_TEXT("", "false", "with --tls: also accepts unencrypted connections, while a cluster migrates to TLS"),
     DISK_RESERVE(
             "MIB",
             "64",
@@ -43,12 +42,16 @@ public enum NodeOption {
             "200000",
             "number of log entries to keep. Above it, the oldest applied entries are deleted. Entries"
                     + " that an unreachable node may need are kept, up to twice this number"),
-    LOG_BYTES_MAX("MIB", "256", "size of the log to keep. This limit or --log-entries-max applies, whichever is reached first"),
+    LOG_BYTES_MAX(
+            "MIB",
+            "256",
+            "size of the log to keep. This limit or --log-entries-max applies, whichever is reached first"),
     SNAPSHOT_RATE("MIB", "16", "maximum amount of snapshot data sent to another node per second"),
     SAMPLE_DATA("", "false", "adds sample users and seats once, if the cluster never had a seat or an account"),
     ALLOW_UNAUTHENTICATED(
-            "", "false", "treats callers without a token as staff. Use it only if no untrusted client"
-                    + " can reach the node"),
+            "",
+            "false",
+            "treats callers without a token as staff. Use it only if no untrusted client" + " can reach the node"),
     TRUSTED_PROXIES(
             "ADDRESS,...",
             TrustedProxies.USUAL,
@@ -65,16 +68,21 @@ public enum NodeOption {
             "file with the token secrets, one per line, each at least 32 bytes, the same on all nodes."
                     + " The first signs tokens, and all (at most 4) verify them. By default the cluster generates a"
                     + " secret"),
-    FIRST_STAFF("ID", "", "student ID of a staff account that is created if it doesn't exist. Requires"
-            + " --first-staff-password-file"),
+    FIRST_STAFF(
+            "ID",
+            "",
+            "student ID of a staff account that is created if it doesn't exist. Requires"
+                    + " --first-staff-password-file"),
     FIRST_STAFF_PASSWORD_FILE("FILE", "", "file whose first line is the password of that account, 8 to 72 bytes"),
     SITE(
             "URL",
             "",
             "public URL of the pages, such as https://seats.example.org. Used for links in messages and"
                     + " for --cas, whose server must allow it as a service"),
-    OIDC("URL", "", "enables sign-in with university accounts: the issuer URL of the university's OpenID"
-            + " Connect service"),
+    OIDC(
+            "URL",
+            "",
+            "enables sign-in with university accounts: the issuer URL of the university's OpenID" + " Connect service"),
     OIDC_CLIENT("ID", "dlsms", "with --oidc: the library's client ID at that service"),
     OIDC_SECRET_FILE("FILE", "", "with --oidc: file whose first line is the client's secret, if it has one"),
     OIDC_CLAIMS(
@@ -89,10 +97,7 @@ public enum NodeOption {
             "SCOPE ...",
             UniversityClient.USUAL_SCOPES,
             "with --oidc: scopes to request. Many services send additional claims only for specific scopes"),
-    OIDC_CA(
-            "FILE",
-            "",
-            "with --oidc: CA certificate for the service, if Java doesn't trust its CA"),
+    OIDC_CA("FILE", "", "with --oidc: CA certificate for the service, if Java doesn't trust its CA"),
     CAS(
             "URL",
             "",
@@ -103,10 +108,7 @@ public enum NodeOption {
             CasServer.USUAL_ATTRIBUTES,
             "with --cas: user attributes, in the format of --oidc-claims. 'user' is the name that the"
                     + " user signed in with"),
-    CAS_CA(
-            "FILE",
-            "",
-            "with --cas: CA certificate for the CAS server, if Java doesn't trust its CA"),
+    CAS_CA("FILE", "", "with --cas: CA certificate for the CAS server, if Java doesn't trust its CA"),
     SSO_PROXY(
             "ADDRESS,...",
             "",
@@ -179,10 +181,7 @@ public enum NodeOption {
             "",
             "hosts that webhooks may call, such as sms.example.org. Add the webhooks with bin/dlsms"
                     + " webhook. By default none"),
-    WEBHOOK_CA(
-            "FILE",
-            "",
-            "with --webhook-hosts: CA certificate for these hosts, if Java doesn't trust their CA"),
+    WEBHOOK_CA("FILE", "", "with --webhook-hosts: CA certificate for these hosts, if Java doesn't trust their CA"),
     MAIL_SERVER(
             "URL",
             "",
@@ -200,10 +199,7 @@ public enum NodeOption {
             "with --mail-server: the sender's mailbox, which receives bounces: imaps://USER@HOST:PORT, or"
                     + " imap:// with STARTTLS. Addresses that don't exist then get no more emails"),
     MAIL_BOUNCES_PASSWORD_FILE("FILE", "", "file whose first line is the password of the user in --mail-bounces"),
-    MAIL_CA(
-            "FILE",
-            "",
-            "with --mail-server: CA certificate for the mail server, if Java doesn't trust its CA"),
+    MAIL_CA("FILE", "", "with --mail-server: CA certificate for the mail server, if Java doesn't trust its CA"),
     MAIL_PER_HOUR(
             "COUNT",
             "20000",
@@ -227,10 +223,7 @@ public enum NodeOption {
             "also caches lists of seats in this Redis, shared by the nodes:"
                     + " redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE], or rediss:// for TLS"),
     REDIS_PASSWORD_FILE("FILE", "", "file whose first line is the password of Redis, if the URL has none"),
-    REDIS_CA(
-            "FILE",
-            "",
-            "with rediss://: CA certificate for Redis, if Java doesn't trust its CA"),
+    REDIS_CA("FILE", "", "with rediss://: CA certificate for Redis, if Java doesn't trust its CA"),
     FRONT_CERTIFICATE(
             "FILE",
             "",

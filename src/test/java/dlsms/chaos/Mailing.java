@@ -134,7 +134,8 @@ final class Mailing implements AutoCloseable {
             run.close(LocalDate.ofInstant(first, ZoneOffset.UTC));
             System.out.printf("closed after %,d ms%n", millisSince(begun));
             var measured = threads.submit(() -> run.latency("meanwhile", HOURS_MAX, threads));
-            await().atMost(PATIENCE).until(() -> run.closureRecipients().distinct().count() == people);
+            await().atMost(PATIENCE)
+                    .until(() -> run.closureRecipients().distinct().count() == people);
             System.out.printf("%,d people have their mail after %,d ms%n", people, millisSince(begun));
             measured.get();
             run.awaitSent();

@@ -72,7 +72,8 @@ final class PageSpeed {
             alice.browser.tell("Performance.enable", Map.of("timeDomain", "threadTicks"));
             String turn =
                     "new WheelEvent('wheel', { ctrlKey: true, deltaY: frame % 40 < 20 ? -5 : 5, cancelable: true })";
-            printFrameTime(alice.browser, "pan", "hall.scrollLeft = 300 + 9 * frame; hall.scrollTop = 200 + 9 * frame;");
+            printFrameTime(
+                    alice.browser, "pan", "hall.scrollLeft = 300 + 9 * frame; hall.scrollTop = 200 + 9 * frame;");
             printFrameTime(alice.browser, "zoom", "hall.dispatchEvent(" + turn + ");");
             printFrameTime(alice.browser, "filter", "document.querySelector('.filters [aria-pressed]').click();");
         }

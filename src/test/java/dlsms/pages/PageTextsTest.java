@@ -36,7 +36,8 @@ class PageTextsTest {
     void noKeyIsDefinedInTwoTextFiles() throws IOException {
         List<String> keys = new ArrayList<>();
         try (Stream<Path> files = Files.list(PAGES.resolve("texts"))) {
-            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("en")).toList()) {
+            for (Path file : files.filter(each -> each.getFileName().toString().startsWith("en"))
+                    .toList()) {
                 KEY.matcher(Files.readString(file)).results().forEach(found -> keys.add(found.group(1)));
             }
         }

@@ -41,7 +41,8 @@ class LargeDrawIT {
                     .atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(500))
                     .ignoreException(StatusRuntimeException.class)
-                    .until(() -> countWaitlistNotices(cluster.operator(first)) == LargeDraw.APPLICANTS - LargeDraw.LOCKERS);
+                    .until(() ->
+                            countWaitlistNotices(cluster.operator(first)) == LargeDraw.APPLICANTS - LargeDraw.LOCKERS);
             assertThat(cluster.awaitSameState().stream()
                             .map(GetStatusResponse::getStateHash)
                             .distinct())

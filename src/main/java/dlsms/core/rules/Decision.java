@@ -14,7 +14,11 @@ public record Decision(Outcome outcome, List<SeatEvent> events) {
         return new Decision(outcome, List.of(events));
     }
 
-    /** Staff have set something for a place. @param isEmpty it says nothing any more, so nothing is kept */
+    /**
+     * Staff have set something for a place.
+     *
+     * @param isEmpty it says nothing any more, so nothing is kept
+     */
     static Decision set(Cause cause, Optional<? extends PlaceRecord> before, PlaceRecord after, boolean isEmpty) {
         var outcome = new Outcome.Changed(after);
         return isEmpty

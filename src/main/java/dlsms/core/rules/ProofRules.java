@@ -37,7 +37,11 @@ public final class ProofRules {
                 : Presence.NONE;
     }
 
-    /** The best proof that the user of a reservation has. @param shown what the command says */
+    /**
+     * The best proof that the user of a reservation has.
+     *
+     * @param shown what the command says
+     */
     static Optional<Proof> proof(RuleContext context, Reservation reservation, Optional<Proof> shown) {
         return context.state().rules().isSet(BookingRule.PRESENCE)
                         && Presence.of(context.rules(reservation)) != Presence.NONE

@@ -22,7 +22,11 @@ final class SeatsAtATime {
 
     private SeatsAtATime() {}
 
-    /** A seat that the user has then. @param max so many may be theirs at once while they have it */
+    /**
+     * A seat that the user has then.
+     *
+     * @param max so many may be theirs at once while they have it
+     */
     private record Held(Slot slot, int max) {}
 
     /** Why the user can't have one more seat in that time. */

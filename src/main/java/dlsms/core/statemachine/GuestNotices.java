@@ -58,7 +58,8 @@ final class GuestNotices {
             case CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED ->
                 now.forEach(guest -> tell.accept(guest, PersonalNotice.Kind.MEETING_CANCELLED));
             case PARTY_CHANGED -> {
-                List<UserId> before = expectedGuests((Reservation) changed.before().orElseThrow());
+                List<UserId> before =
+                        expectedGuests((Reservation) changed.before().orElseThrow());
                 now.stream()
                         .filter(guest -> !before.contains(guest))
                         .forEach(guest -> tell.accept(guest, PersonalNotice.Kind.INVITED));

@@ -141,8 +141,8 @@ final class LoanNotices {
     private void notifyHolder(Changes<Loan> changes) {
         Loan loan = changes.last();
         loanStep(changes)
-                .ifPresent(step ->
-                        addNotice(changes.event(), new LoanNews(step, Optional.empty(), Optional.of(loan), loan.place())));
+                .ifPresent(step -> addNotice(
+                        changes.event(), new LoanNews(step, Optional.empty(), Optional.of(loan), loan.place())));
     }
 
     private Optional<Step> loanStep(Changes<Loan> changes) {

@@ -54,7 +54,8 @@ final class PendingWrite {
         if (outboxEvents.isEmpty()) {
             return;
         }
-        var entry = StateChange.EntryEvents.of(outboxEvents, EventCodec.encode(position, stampMicros, actor, outboxEvents));
+        var entry =
+                StateChange.EntryEvents.of(outboxEvents, EventCodec.encode(position, stampMicros, actor, outboxEvents));
         events.add(entry);
         eventsHash = rolled(eventsHash, entry.encoded());
         for (SeatEvent event : outboxEvents) {

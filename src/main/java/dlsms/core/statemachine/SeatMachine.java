@@ -62,7 +62,11 @@ public final class SeatMachine implements StateMachine {
     private final AtomicReference<UpgradeHold> reportedUpgradeHold = new AtomicReference<>(UpgradeHold.NONE);
     private final List<Runnable> whenChanged = new CopyOnWriteArrayList<>();
 
-    /** Loads the state from the records. @throws CorruptDataException if they can't be read */
+    /**
+     * Loads the state from the records.
+     *
+     * @throws CorruptDataException if they can't be read
+     */
     public SeatMachine(SeatRecords records, Policy policy) {
         this(records, policy, RequestDeduplicator.REQUEST_IDS_MAX);
     }

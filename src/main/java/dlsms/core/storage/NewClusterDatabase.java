@@ -91,8 +91,8 @@ final class NewClusterDatabase {
         batch.put(ColumnFamily.META, MetaKey.CLUSTER, cluster);
         staged.get(ColumnFamily.META, MetaKey.APPLIED)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.APPLIED, record, AppliedRecord.parser()))
-                .ifPresent(
-                        record -> batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.framed(shifted(record))));
+                .ifPresent(record ->
+                        batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.framed(shifted(record))));
         staged.get(ColumnFamily.META, MetaKey.OUTBOX)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.OUTBOX, record, OutboxRecord.parser()))
                 .ifPresent(record -> batch.put(ColumnFamily.META, MetaKey.OUTBOX, shifted(record)));

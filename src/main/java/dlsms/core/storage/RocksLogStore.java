@@ -90,7 +90,8 @@ public final class RocksLogStore implements LogStore {
 
     private void count(LogOutline before, List<LogEntry> entries) {
         if (!entries.isEmpty()) {
-            long total = estimateBytes(before, before.base().index(), entries.getFirst().index() - 1);
+            long total = estimateBytes(
+                    before, before.base().index(), entries.getFirst().index() - 1);
             for (LogEntry entry : entries) {
                 total += entry.size();
             }

@@ -177,7 +177,9 @@ final class StateVerification {
             OutboxExtent recorded = OutboxExtent.read(folder);
             var found = new OutboxExtent(recorded.completeAfter(), eventsEntries, eventsBytes);
             require(recorded.equals(found), "the outbox is said to be " + recorded + ", found " + found);
-            require(recorded.completeAfter() <= applied, "the outbox is complete only after " + recorded.completeAfter());
+            require(
+                    recorded.completeAfter() <= applied,
+                    "the outbox is complete only after " + recorded.completeAfter());
             try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).first()) {
                 require(
                         !cursor.valid()

@@ -50,7 +50,8 @@ final class ClusterClock implements Clock {
     // The fields below are confined to the main loop's thread.
     private long nextNanos;
     private boolean led;
-    private Optional<Long> leaderWithoutAgreementSince = Optional.empty(); // since when this node has been leader without clock agreement
+    private Optional<Long> leaderWithoutAgreementSince =
+            Optional.empty(); // since when this node has been leader without clock agreement
 
     /** The readings of another node's clock. */
     private static final class PeerClock {
@@ -157,7 +158,8 @@ final class ClusterClock implements Clock {
         long now = micros();
         long ownAhead = own.wallMicros() - now;
         var text = new StringBuilder(self + "=0");
-        others.forEach((id, other) -> text.append(' ').append(id).append('=').append(other.formatOffset(now, ownAhead)));
+        others.forEach(
+                (id, other) -> text.append(' ').append(id).append('=').append(other.formatOffset(now, ownAhead)));
         return text.toString();
     }
 

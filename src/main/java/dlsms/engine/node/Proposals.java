@@ -331,7 +331,8 @@ final class Proposals {
             }
             case ProposalResult.NotLeader(long ticket, Optional<NodeId> leader) ->
                 rerouteOrRefuse(proposal, notLeader(leader));
-            case ProposalResult.Refused refused -> answerAfterTurn(proposal, new ProposalOutcome.Refused(refused.why()));
+            case ProposalResult.Refused refused ->
+                answerAfterTurn(proposal, new ProposalOutcome.Refused(refused.why()));
             case ProposalResult.Busy(long ticket, ProposalResult.Busy.Why why) -> {
                 switch (why) {
                     case UNCOMMITTED_BYTES -> answerAfterTurn(proposal, busy("uncommittedBytesMax"));

@@ -33,7 +33,8 @@ final class Watchdog implements AutoCloseable {
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(this::checkLoop, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+                this::checkLoop, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns whether the current turn has exceeded the time limit for a write. Thread-safe. */

@@ -12,7 +12,8 @@ final class AppendHandler {
     private final StepOutput outbox;
     private long leaderTerm; // the term to which matchedIndex and reportedCommitIndex belong
     private long matchedIndex; // this log is known to match the leader's log up to this index
-    private long reportedCommitIndex; // commit index that the leader reported with a read; this log may not reach it yet
+    private long
+            reportedCommitIndex; // commit index that the leader reported with a read; this log may not reach it yet
     private long heardCommitIndex; // greatest commit index reported by any leader; never decreases
 
     AppendHandler(RaftState state, StepOutput outbox) {

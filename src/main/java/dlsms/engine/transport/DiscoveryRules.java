@@ -28,8 +28,9 @@ final class DiscoveryRules {
     }
 
     static State state(Hello self, SortedMap<NodeId, Hello> answers) {
-        Optional<DiscoveryOutcome> decided =
-                refuseDifferentClusters(answers).or(() -> existingMembership(answers)).or(() -> refuseDifferentPeerLists(self, answers));
+        Optional<DiscoveryOutcome> decided = refuseDifferentClusters(answers)
+                .or(() -> existingMembership(answers))
+                .or(() -> refuseDifferentPeerLists(self, answers));
         if (decided.isPresent()) {
             return new State.Decided(decided.get());
         }

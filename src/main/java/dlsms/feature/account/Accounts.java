@@ -152,8 +152,8 @@ public final class Accounts {
      */
     public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId after, int max) {
         return gateway.read(call, state -> List.copyOf(state.users()))
-                .thenCompose(result -> result.then(users ->
-                        gateway.runAsync(() -> new Result.Ok<>(search.find(users, query, after, max), result.basis()))));
+                .thenCompose(result -> result.then(users -> gateway.runAsync(
+                        () -> new Result.Ok<>(search.find(users, query, after, max), result.basis()))));
     }
 
     /** Creates a staff account. */

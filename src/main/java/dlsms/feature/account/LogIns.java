@@ -191,7 +191,8 @@ public final class LogIns {
                     "only programs have an ID that begins with " + OwnIds.PROGRAM)));
         }
         if (signIn.passwords() != PasswordUse.EVERYBODY && !OwnIds.isScreen(registration.studentId())) {
-            return CompletableFuture.completedFuture(Result.failed(new Failure.SwitchedOff(Failure.Feature.REGISTRATION)));
+            return CompletableFuture.completedFuture(
+                    Result.failed(new Failure.SwitchedOff(Failure.Feature.REGISTRATION)));
         }
         return accounts.check(call, registration).then(fine -> switch (attempts.register(from.address())) {
             case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refused(refused));

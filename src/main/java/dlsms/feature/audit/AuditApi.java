@@ -88,7 +88,10 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
         }
         return moment("end_time", request.hasEndTime(), request.getEndTime(), now.get())
                 .flatMap(until -> moment(
-                                "start_time", request.hasStartTime(), request.getStartTime(), until.minus(PERIOD_DEFAULT))
+                                "start_time",
+                                request.hasStartTime(),
+                                request.getStartTime(),
+                                until.minus(PERIOD_DEFAULT))
                         .map(from -> new AuditQuery(from, until, user, seat, words, before, page.size() + 1)));
     }
 

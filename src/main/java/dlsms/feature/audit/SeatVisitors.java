@@ -70,10 +70,10 @@ public final class SeatVisitors {
         List<String> own =
                 state.user(actor.user()).map(user -> user.standing().branches()).orElse(List.of());
         return Result.of(state.schedule(seat), Refusal.SEAT_UNKNOWN)
-                .flatMap(schedule ->
-                        actor.staff() || own.contains(schedule.seat().branch())
-                                ? Result.ok(new SeatData(schedule, state.lastIds().reservation()))
-                                : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())));
+                .flatMap(schedule -> actor.staff()
+                                || own.contains(schedule.seat().branch())
+                        ? Result.ok(new SeatData(schedule, state.lastIds().reservation()))
+                        : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())));
     }
 
     private Search search(SeatData known, Slot period) {

@@ -67,7 +67,8 @@ public final class ClusterView {
      * @param count 1 to {@link #LINES_MAX}, or 0 for the default
      */
     public CompletableFuture<Result<List<LogLine>>> tail(int count) {
-        return Inputs.check(lines(count)).then(valid -> gateway.runAsync(() -> newest(count == 0 ? LINES_DEFAULT : count)));
+        return Inputs.check(lines(count))
+                .then(valid -> gateway.runAsync(() -> newest(count == 0 ? LINES_DEFAULT : count)));
     }
 
     /**

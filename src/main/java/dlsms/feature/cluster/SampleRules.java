@@ -94,7 +94,9 @@ public final class SampleRules {
         // library-wide rules last
         var wanted = new TreeMap<String, Map<BookingRule, Integer>>(Comparator.reverseOrder());
         wanted.put("", EVERYWHERE);
-        SampleData.branches().stream().filter(state.places()::hasBranch).forEach(branch -> wanted.put(branch, ORIGINAL_RULES));
+        SampleData.branches().stream()
+                .filter(state.places()::hasBranch)
+                .forEach(branch -> wanted.put(branch, ORIGINAL_RULES));
         state.rules().all().forEach(set -> wanted.remove(set.scope().branch()));
         List<SeatCommand> missing = new ArrayList<>(SamplePlaces.missing(state));
         wanted.forEach((branch, rules) ->

@@ -88,7 +88,8 @@ public final class HoursImports {
                     ImportReport report = previewed.report(table);
                     return how.onlyLook() || report.counts().problems() > 0
                             ? CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis()))
-                            : set(call, previewed.commands()).thenApply(done -> done.map(all -> report.done(List.of())));
+                            : set(call, previewed.commands())
+                                    .thenApply(done -> done.map(all -> report.done(List.of())));
                 }));
     }
 

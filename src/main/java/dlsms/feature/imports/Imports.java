@@ -96,11 +96,12 @@ public final class Imports {
                 CompletableFuture.completedFuture(Result.ok(ImportReport.unreadable(why)));
             case SheetFile.Table found ->
                 gateway.read(call, SeatState::calendars)
-                        .thenCompose(result ->
-                                result.then(calendars -> gateway.runAsync(() -> ImportPreview.of(table, found, calendars))
+                        .thenCompose(result -> result.then(
+                                calendars -> gateway.runAsync(() -> ImportPreview.of(table, found, calendars))
                                         .thenCompose(preview -> dryRun(call, preview))))
                         .thenCompose(previewed -> previewed.then(preview -> validateOnly || !preview.isRight()
-                                ? CompletableFuture.completedFuture(new Result.Ok<>(preview.report(), previewed.basis()))
+                                ? CompletableFuture.completedFuture(
+                                        new Result.Ok<>(preview.report(), previewed.basis()))
                                 : change(call, preview)));
         };
     }

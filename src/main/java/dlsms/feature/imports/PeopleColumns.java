@@ -24,8 +24,8 @@ final class PeopleColumns {
                     ID, ID number, User ID, Username, Login, Login ID, Net ID, Benutzername, Kennung, Benutzerkennung,
                     Nutzerkennung, 证号, 账号, 用户名, 用户ID, 编号"""));
 
-    static final Column NAME =
-            Column.of("name", withOwnerPrefixes("Name, Full name, Complete name, 姓名, 姓名全称")).orElse(titles("""
+    static final Column NAME = Column.of("name", withOwnerPrefixes("Name, Full name, Complete name, 姓名, 姓名全称"))
+            .orElse(titles("""
                     Display name, Legal name, Sort name, Last name first name, First name last name,
                     First and last name, Name Vorname, Nachname Vorname, Familienname Vorname, Vorname Nachname,
                     Vorname Name, Vor- und Nachname, Vor- und Zuname, Vollständiger Name, Name des Studierenden,

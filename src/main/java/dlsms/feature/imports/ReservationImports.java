@@ -74,8 +74,8 @@ public final class ReservationImports {
                                         || previewed.report().counts().problems() > 0
                                 ? CompletableFuture.completedFuture(new Result.Ok<>(previewed.report(), result.basis()))
                                 : write(call, previewed.rows(), known.last())
-                                        .thenApply(done ->
-                                                done.map(last -> previewed.report().done(List.of()))))));
+                                        .thenApply(done -> done.map(
+                                                last -> previewed.report().done(List.of()))))));
     }
 
     /**

@@ -278,7 +278,9 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     @Override
     public List<String> keys(Seat seat) {
         List<String> keys = keys(Optional.of(seat.id()), seat.branch(), seat.area(), seat.label());
-        return seat.details().retired() ? keys.stream().map(SeatTable::retiredKey).toList() : keys;
+        return seat.details().retired()
+                ? keys.stream().map(SeatTable::retiredKey).toList()
+                : keys;
     }
 
     /** Returns the key of a retired seat. It has a suffix, because another seat may reuse the label. */

@@ -61,8 +61,10 @@ public final class LoanBacklog {
             return false;
         }
         overdueKeys = overdueSoFar;
-        awaitingNumber = (int)
-                book.recentAllocations().filter(each -> each.makesOffers(now) && AllocationView.stage(each, now) == AllocationView.Stage.AWAITS_NUMBER).count();
+        awaitingNumber = (int) book.recentAllocations()
+                .filter(each ->
+                        each.makesOffers(now) && AllocationView.stage(each, now) == AllocationView.Stage.AWAITS_NUMBER)
+                .count();
         countedTo = 0;
         overdueSoFar = 0;
         countedAt = now;

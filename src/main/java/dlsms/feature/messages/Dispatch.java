@@ -195,8 +195,8 @@ public final class Dispatch implements AutoCloseable {
         });
         finished.stream()
                 .filter(attempt -> attempt.message().channel() == MessageChannel.WEBHOOK)
-                .forEach(attempt ->
-                        disableIfDead(attempt, dropped.contains(attempt.message().id())));
+                .forEach(attempt -> disableIfDead(
+                        attempt, dropped.contains(attempt.message().id())));
     }
 
     private void count(Attempt attempt, List<String> dropped) {

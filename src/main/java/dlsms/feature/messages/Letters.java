@@ -47,7 +47,8 @@ final class Letters {
             return user.map(recipient -> addressed(message, recipient, message.notice()));
         }
         var maker = new MessageMaker(state, Set.of(message.channel()));
-        return user.filter(recipient -> Addresses.targets(recipient, message.channel()).contains(message.target()))
+        return user.filter(recipient ->
+                        Addresses.targets(recipient, message.channel()).contains(message.target()))
                 .filter(recipient -> !isOvertaken(message.notice()))
                 .flatMap(recipient -> maker.now(message.notice()).map(notice -> addressed(message, recipient, notice)));
     }

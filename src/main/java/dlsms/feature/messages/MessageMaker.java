@@ -106,7 +106,8 @@ final class MessageMaker {
 
     /** Creates a webhook message. It always gets the default lifetime, because programs keep records of past events. */
     static QueuedMessage toWebhook(String name, PersonalNotice notice, String id, Instant now) {
-        return new QueuedMessage(id + "-webhook-" + name, MessageChannel.WEBHOOK, name, notice, now.plus(DEFAULT_LIFETIME));
+        return new QueuedMessage(
+                id + "-webhook-" + name, MessageChannel.WEBHOOK, name, notice, now.plus(DEFAULT_LIFETIME));
     }
 
     private Stream<QueuedMessage> of(User user, PersonalNotice notice, String id) {

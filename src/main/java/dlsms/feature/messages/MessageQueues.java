@@ -172,8 +172,8 @@ public final class MessageQueues {
     public CompletableFuture<Result<Replayed>> replay(Call call, String name, Instant from) {
         return find(call, name)
                 .thenApply(result -> result.flatMap(MessageQueues::on))
-                .thenCompose(result -> result.then(
-                        webhook -> gateway.runAsync(() -> since(from)).thenCompose(found -> replay(call, name, found))));
+                .thenCompose(result -> result.then(webhook ->
+                        gateway.runAsync(() -> since(from)).thenCompose(found -> replay(call, name, found))));
     }
 
     private static Result<Webhook> on(Webhook webhook) {

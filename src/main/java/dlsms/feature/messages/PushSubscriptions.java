@@ -86,7 +86,9 @@ public final class PushSubscriptions {
     }
 
     private Optional<Failure> requireEnabled() {
-        return sender.isPresent() ? Optional.empty() : Optional.of(new Failure.SwitchedOff(Failure.Feature.NOTIFICATIONS));
+        return sender.isPresent()
+                ? Optional.empty()
+                : Optional.of(new Failure.SwitchedOff(Failure.Feature.NOTIFICATIONS));
     }
 
     private Optional<Failure> checkTestRate(UserId user) {

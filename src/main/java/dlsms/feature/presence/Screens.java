@@ -144,8 +144,8 @@ public final class Screens {
         UserId user = call.actor().user();
         return Proofs.valid(codes.checkTicket(ticket, call.from(), gateway.now()))
                 .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
-                        .thenCompose(read ->
-                                read.then(live -> gateway.runAsync(() -> Proofs.recent(gateway, user, live, scan.time()))
+                        .thenCompose(read -> read.then(
+                                live -> gateway.runAsync(() -> Proofs.recent(gateway, user, live, scan.time()))
                                         .thenCompose(recent -> arrive(call, scan, recent)))))
                 .thenCompose(there -> gateway.readAfter(
                         call,

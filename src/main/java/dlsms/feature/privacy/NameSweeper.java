@@ -56,7 +56,8 @@ public final class NameSweeper implements AutoCloseable {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(this::sweepIfDue, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+                this::sweepIfDue, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override

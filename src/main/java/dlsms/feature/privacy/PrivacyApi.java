@@ -37,7 +37,8 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
                 to,
                 incoming -> accounts.resolve(incoming.read(), request.getUser())
                         .thenCompose(result -> result.then(user -> files.of(incoming.read(), user)))
-                        .thenCompose(result -> buildAsync(result, file -> PersonalDataMessages.of(file, gateway.now()))),
+                        .thenCompose(
+                                result -> buildAsync(result, file -> PersonalDataMessages.of(file, gateway.now()))),
                 data -> data);
     }
 
@@ -46,8 +47,8 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
         Replies.send(
                 to,
                 incoming -> PersonalDataInventory.read(gateway, incoming.read())
-                        .thenCompose(result ->
-                                buildAsync(result, held -> new PrivacyRecordMessages(installation, held).at(gateway.now()))),
+                        .thenCompose(result -> buildAsync(
+                                result, held -> new PrivacyRecordMessages(installation, held).at(gateway.now()))),
                 record -> record);
     }
 

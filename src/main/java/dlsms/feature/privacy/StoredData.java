@@ -136,7 +136,8 @@ public final class StoredData {
                 .thenCompose(result -> result.then(received -> gateway.read(
                         call,
                         state -> state.user(user)
-                                .map(account -> found(state, account, searched, received, lending(state, call, user))))))
+                                .map(account ->
+                                        found(state, account, searched, received, lending(state, call, user))))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
     }
 

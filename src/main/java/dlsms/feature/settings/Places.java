@@ -66,7 +66,8 @@ public final class Places {
                         change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
                         validate(change.library()))
-                .then(valid -> gateway.change(call, new SeatCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
+                .then(valid ->
+                        gateway.change(call, new SeatCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
     }
 
     private static Optional<Failure> validate(Map<LibraryDetail, String> library) {

@@ -80,7 +80,8 @@ public final class RuleTrials {
                 .flatMap(checked ->
                         Inputs.check(tooMany(checked), outOfRange(days)).map(valid -> checked))
                 .then(checked -> gateway.read(call, TrialInput::of)
-                        .thenCompose(result -> result.then(moment -> gateway.runAsync(() -> run(moment, checked, days)))));
+                        .thenCompose(
+                                result -> result.then(moment -> gateway.runAsync(() -> run(moment, checked, days)))));
     }
 
     private static Optional<Failure> tooMany(List<SeatCommand.SetBookingRules> proposals) {

@@ -50,7 +50,10 @@ public final class EmailCodes {
         }
     }
 
-    /** @param secret the cluster's secret @param nanoClock a clock like {@link System#nanoTime} */
+    /**
+     * @param secret the cluster's secret
+     * @param nanoClock a clock like {@link System#nanoTime}
+     */
     public EmailCodes(Supplier<byte[]> secret, LongSupplier nanoClock) {
         this.secret = secret;
         this.sent = new RateLimiter<>(nanoClock, Limit.SENT.atOnce, Limit.SENT.each, KEYS_MAX);

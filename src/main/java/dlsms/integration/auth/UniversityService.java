@@ -201,7 +201,8 @@ final class UniversityService {
         JWTClaimsSet claims = processor.process(signed, null);
         boolean isFromHere = claims.getIssuer() == null
                 || claims.getIssuer().equals(provider().getIssuer().getValue());
-        if (!isFromHere || !(claims.getAudience().isEmpty() || claims.getAudience().contains(client.id()))) {
+        if (!isFromHere
+                || !(claims.getAudience().isEmpty() || claims.getAudience().contains(client.id()))) {
             throw new Refused("the answer of the UserInfo endpoint was made by or for somebody else");
         }
         return claims;

@@ -132,7 +132,8 @@ public final class AnswerCache<T> implements AutoCloseable {
         });
     }
 
-    private CompletableFuture<CachedAnswer<T>> compute(CacheKey key, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
+    private CompletableFuture<CachedAnswer<T>> compute(
+            CacheKey key, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
         counters.misses.increment();
         return make.get().thenApply(answer -> {
             CachedAnswer<T> kept = sameAsBefore(key, answer);

@@ -137,7 +137,8 @@ final class RedisLink implements AutoCloseable {
         if (commands.isEmpty()) {
             client.connectAsync(CODEC, uri).whenCompleteAsync((made, error) -> connected(made, error), thread);
         } else if (subscription.isEmpty()) {
-            client.connectPubSubAsync(CODEC, uri).whenCompleteAsync((made, error) -> subscriptionConnected(made, error), thread);
+            client.connectPubSubAsync(CODEC, uri)
+                    .whenCompleteAsync((made, error) -> subscriptionConnected(made, error), thread);
         }
     }
 

@@ -135,7 +135,8 @@ public final class UniversityDirectory {
         }
     }
 
-    private DirectoryAnswer find(DirectorySettings.BySearch lookup, String name) throws LDAPException, UnclearException {
+    private DirectoryAnswer find(DirectorySettings.BySearch lookup, String name)
+            throws LDAPException, UnclearException {
         try (var search = connections.open()) {
             lookup.signIn(search.connection());
             var entries =

@@ -74,7 +74,11 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
         OTHER
     }
 
-    /** The rows about one person, newest first. @param isComplete false if there may be more */
+    /**
+     * The rows about one person, newest first.
+     *
+     * @param isComplete false if there may be more
+     */
     public record Rows(List<PersonalAudit> rows, boolean isComplete) {
 
         /** @param found the matching rows, of which only the first {@code rowsMax} are kept */

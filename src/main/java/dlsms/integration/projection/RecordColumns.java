@@ -41,141 +41,130 @@ import java.util.stream.Stream;
 final class RecordColumns {
 
     static final List<Column<User>> USERS = withProfile(List.of(
-                    text("student_id", User::studentId),
-                    text("name", User::name),
-                    flag("staff", User::staff),
-                    flag("operator", user -> user.role() == Role.OPERATOR),
-                    time("created_at", User::created),
-                    text("user_group", user -> user.standing().group()),
-                    text("card", user -> user.standing().card()),
-                    flag("blocked", user -> user.standing().blocked()),
-                    number("no_shows", user -> user.standing().noShows().size()),
-                    optionalTime("paused_until_at", user -> user.standing().pausedUntil()),
-                    optionalTime("ends_at", user -> user.life().ends()),
-                    text(
-                            "staff_branches",
-                            user -> String.join("\n", user.standing().branches()))));
+            text("student_id", User::studentId),
+            text("name", User::name),
+            flag("staff", User::staff),
+            flag("operator", user -> user.role() == Role.OPERATOR),
+            time("created_at", User::created),
+            text("user_group", user -> user.standing().group()),
+            text("card", user -> user.standing().card()),
+            flag("blocked", user -> user.standing().blocked()),
+            number("no_shows", user -> user.standing().noShows().size()),
+            optionalTime("paused_until_at", user -> user.standing().pausedUntil()),
+            optionalTime("ends_at", user -> user.life().ends()),
+            text("staff_branches", user -> String.join("\n", user.standing().branches()))));
 
     static final List<Column<Seat>> SEATS = withDetails(List.of(
-                    text("branch", Seat::branch),
-                    text("area", Seat::area),
-                    flag("has_power", Seat::power),
-                    flag("has_monitor", Seat::monitor),
-                    flag("maintenance", Seat::maintenance),
-                    text("label", Seat::label),
-                    text(
-                            "features",
-                            seat -> seat.details().features().stream()
-                                    .map(SeatFeature::field)
-                                    .collect(Collectors.joining(","))),
-                    optionalTime("closed_from", seat -> closed(seat).map(Slot::start)),
-                    optionalTime("closed_until", seat -> closed(seat).map(Slot::end)),
-                    text(
-                            "closed_reason",
-                            seat -> seat.details()
-                                    .closing()
-                                    .map(SeatDetails.Closing::reason)
-                                    .orElse("")),
-                    number("plan_x", seat -> position(seat).x()),
-                    number("plan_y", seat -> position(seat).y()),
-                    flag("retired", seat -> seat.details().retired()),
-                    text(
-                            "lent",
-                            seat -> seat.details().lent().stream()
-                                    .map(slot -> slot.start() + "/" + slot.end())
-                                    .collect(Collectors.joining("\n")))));
+            text("branch", Seat::branch),
+            text("area", Seat::area),
+            flag("has_power", Seat::power),
+            flag("has_monitor", Seat::monitor),
+            flag("maintenance", Seat::maintenance),
+            text("label", Seat::label),
+            text(
+                    "features",
+                    seat -> seat.details().features().stream()
+                            .map(SeatFeature::field)
+                            .collect(Collectors.joining(","))),
+            optionalTime("closed_from", seat -> closed(seat).map(Slot::start)),
+            optionalTime("closed_until", seat -> closed(seat).map(Slot::end)),
+            text(
+                    "closed_reason",
+                    seat -> seat.details()
+                            .closing()
+                            .map(SeatDetails.Closing::reason)
+                            .orElse("")),
+            number("plan_x", seat -> position(seat).x()),
+            number("plan_y", seat -> position(seat).y()),
+            flag("retired", seat -> seat.details().retired()),
+            text(
+                    "lent",
+                    seat -> seat.details().lent().stream()
+                            .map(slot -> slot.start() + "/" + slot.end())
+                            .collect(Collectors.joining("\n")))));
 
     static final List<Column<Reservation>> RESERVATIONS = List.of(
-                    number("user_id", reservation -> reservation.user().value()),
-                    number("seat_id", reservation -> reservation.seat().value()),
-                    time("starts_at", reservation -> reservation.slot().start()),
-                    time("ends_at", reservation -> reservation.slot().end()),
-                    text("status", reservation -> reservation.status().name()),
-                    time("created_at", Reservation::created),
-                    optionalTime("checked_in_at", Reservation::checkedIn),
-                    optionalTime("release_at", Reservation::checkInDeadline),
-                    new Column<>(
-                            "first_id",
-                            reservation -> reservation
-                                    .details()
-                                    .origin()
-                                    .map(first -> first.id().value())),
-                    new Column<>(
-                            "proof",
-                            reservation -> reservation.details().proof().map(Proof::field)),
-                    flag("uncounted", reservation -> reservation.details().uncounted()),
-                    optionalTime(
-                            "reported_at",
-                            reservation -> reservation.details().report().map(ReservationDetails.EmptyReport::time)),
-                    new Column<>("party", reservation -> party(reservation.party())));
+            number("user_id", reservation -> reservation.user().value()),
+            number("seat_id", reservation -> reservation.seat().value()),
+            time("starts_at", reservation -> reservation.slot().start()),
+            time("ends_at", reservation -> reservation.slot().end()),
+            text("status", reservation -> reservation.status().name()),
+            time("created_at", Reservation::created),
+            optionalTime("checked_in_at", Reservation::checkedIn),
+            optionalTime("release_at", Reservation::checkInDeadline),
+            new Column<>(
+                    "first_id",
+                    reservation -> reservation
+                            .details()
+                            .origin()
+                            .map(first -> first.id().value())),
+            new Column<>("proof", reservation -> reservation.details().proof().map(Proof::field)),
+            flag("uncounted", reservation -> reservation.details().uncounted()),
+            optionalTime(
+                    "reported_at",
+                    reservation -> reservation.details().report().map(ReservationDetails.EmptyReport::time)),
+            new Column<>("party", reservation -> party(reservation.party())));
 
     static final List<Column<WaitlistEntry>> WAITLIST = List.of(
-                    number("user_id", entry -> entry.user().value()),
-                    new Column<>("seat_id", entry -> entry.seat().map(SeatId::value)),
-                    text("branch", WaitlistEntry::branch),
-                    text("area", WaitlistEntry::area),
-                    optionalTime("desired_at", WaitlistEntry::desired),
-                    optionalTime("desired_until", WaitlistEntry::end),
-                    time("created_at", WaitlistEntry::created),
-                    optionalTime("notified_at", WaitlistEntry::notified),
-                    new Column<>(
-                            "offered_seat_id",
-                            entry -> entry.offer().map(offer -> offer.seat().value())),
-                    optionalTime("offer_over_at", entry -> entry.offer().map(Offer::until)),
-                    new Column<>("offer_held", entry -> entry.offer().map(Offer::held)));
+            number("user_id", entry -> entry.user().value()),
+            new Column<>("seat_id", entry -> entry.seat().map(SeatId::value)),
+            text("branch", WaitlistEntry::branch),
+            text("area", WaitlistEntry::area),
+            optionalTime("desired_at", WaitlistEntry::desired),
+            optionalTime("desired_until", WaitlistEntry::end),
+            time("created_at", WaitlistEntry::created),
+            optionalTime("notified_at", WaitlistEntry::notified),
+            new Column<>(
+                    "offered_seat_id",
+                    entry -> entry.offer().map(offer -> offer.seat().value())),
+            optionalTime("offer_over_at", entry -> entry.offer().map(Offer::until)),
+            new Column<>("offer_held", entry -> entry.offer().map(Offer::held)));
 
     static final List<Column<BookingRules>> BOOKING_RULES = Stream.concat(
-                            Stream.<Column<BookingRules>>of(
-                                    text("branch", RecordColumns::branch),
-                                    text("area", RecordColumns::area),
-                                    text(
-                                            "user_group", rules -> rules.scope().group()),
-                                    new Column<>(
-                                            "first_day",
-                                            rules -> rules.terms()
-                                                    .days()
-                                                    .map(days -> days.first().toString())),
-                                    new Column<>(
-                                            "last_day",
-                                            rules -> rules.terms()
-                                                    .days()
-                                                    .map(days -> days.last().toString())),
-                                    text(
-                                            "explanation",
-                                            rules -> rules.terms().explanation())),
-                            Stream.of(BookingRule.values())
-                                    .map(rule -> new Column<BookingRules>(rule.field(), rules -> value(rules, rule))))
-                    .toList();
+                    Stream.<Column<BookingRules>>of(
+                            text("branch", RecordColumns::branch),
+                            text("area", RecordColumns::area),
+                            text("user_group", rules -> rules.scope().group()),
+                            new Column<>(
+                                    "first_day",
+                                    rules -> rules.terms()
+                                            .days()
+                                            .map(days -> days.first().toString())),
+                            new Column<>(
+                                    "last_day",
+                                    rules -> rules.terms()
+                                            .days()
+                                            .map(days -> days.last().toString())),
+                            text("explanation", rules -> rules.terms().explanation())),
+                    Stream.of(BookingRule.values())
+                            .map(rule -> new Column<BookingRules>(rule.field(), rules -> value(rules, rule))))
+            .toList();
 
     static final List<Column<OpeningHours>> OPENING_HOURS = List.of(
-                    text("branch", RecordColumns::branch),
-                    text("area", RecordColumns::area),
-                    new Column<>("time_zone", set -> set.zone().map(ZoneOffsets::zone)),
-                    new Column<>("week", set -> HoursText.week(set.hours())),
-                    new Column<>("special_days", set -> HoursText.special(set.hours())));
+            text("branch", RecordColumns::branch),
+            text("area", RecordColumns::area),
+            new Column<>("time_zone", set -> set.zone().map(ZoneOffsets::zone)),
+            new Column<>("week", set -> HoursText.week(set.hours())),
+            new Column<>("special_days", set -> HoursText.special(set.hours())));
 
     static final List<Column<PlaceDetails>> PLACES = List.of(
-                    text("branch", RecordColumns::branch),
-                    text("area", RecordColumns::area),
-                    text("name", PlaceDetails::name),
-                    text("name_en", place -> place.localNames().getOrDefault(LocalName.EN, "")),
-                    text("name_de", place -> place.localNames().getOrDefault(LocalName.DE, "")),
-                    text("name_zh", place -> place.localNames().getOrDefault(LocalName.ZH, "")),
-                    text("floor", PlaceDetails::floor),
-                    text("contact", PlaceDetails::contact),
-                    text(
-                            "plan",
-                            place -> place.plan().stream()
-                                    .map(PlanShape::toString)
-                                    .collect(Collectors.joining("\n"))));
+            text("branch", RecordColumns::branch),
+            text("area", RecordColumns::area),
+            text("name", PlaceDetails::name),
+            text("name_en", place -> place.localNames().getOrDefault(LocalName.EN, "")),
+            text("name_de", place -> place.localNames().getOrDefault(LocalName.DE, "")),
+            text("name_zh", place -> place.localNames().getOrDefault(LocalName.ZH, "")),
+            text("floor", PlaceDetails::floor),
+            text("contact", PlaceDetails::contact),
+            text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n"))));
 
     private RecordColumns() {}
 
     /** Appends the columns for texts and flags that came after level 1. */
     private static List<Column<User>> withProfile(List<Column<User>> columns) {
         Stream<Column<User>> texts = ProfileField.ADDED.stream()
-                .map(field -> text(
-                        field.field(), user -> user.standing().profile().get(field)));
+                .map(field ->
+                        text(field.field(), user -> user.standing().profile().get(field)));
         Stream<Column<User>> flags = AccountFlag.ADDED.stream()
                 .map(flag -> flag(flag.field(), user -> user.standing().has(flag)));
         return Stream.concat(columns.stream(), Stream.concat(texts, flags)).toList();
@@ -185,8 +174,7 @@ final class RecordColumns {
         Stream<Column<Seat>> quantities = Stream.of(SeatQuantity.values())
                 .map(field -> number(field.field(), seat -> seat.details().quantity(field)));
         Stream<Column<Seat>> texts = Stream.of(SeatText.values())
-                .map(field -> text(
-                        field.field(), seat -> seat.details().texts().getOrDefault(field, "")));
+                .map(field -> text(field.field(), seat -> seat.details().texts().getOrDefault(field, "")));
         return Stream.concat(columns.stream(), Stream.concat(quantities, texts)).toList();
     }
 

@@ -34,10 +34,13 @@ final class RecordTable {
 
     static final RecordTable USERS = new RecordTable("users", User.class, RecordColumns.USERS);
     static final RecordTable SEATS = new RecordTable("seats", Seat.class, RecordColumns.SEATS);
-    static final RecordTable RESERVATIONS = new RecordTable("reservations", Reservation.class, RecordColumns.RESERVATIONS);
+    static final RecordTable RESERVATIONS =
+            new RecordTable("reservations", Reservation.class, RecordColumns.RESERVATIONS);
     static final RecordTable WAITLIST = new RecordTable("waitlist", WaitlistEntry.class, RecordColumns.WAITLIST);
-    static final RecordTable BOOKING_RULES = new RecordTable("booking_rules", BookingRules.class, RecordColumns.BOOKING_RULES);
-    static final RecordTable OPENING_HOURS = new RecordTable("opening_hours", OpeningHours.class, RecordColumns.OPENING_HOURS);
+    static final RecordTable BOOKING_RULES =
+            new RecordTable("booking_rules", BookingRules.class, RecordColumns.BOOKING_RULES);
+    static final RecordTable OPENING_HOURS =
+            new RecordTable("opening_hours", OpeningHours.class, RecordColumns.OPENING_HOURS);
     static final RecordTable PLACES = new RecordTable("places", PlaceDetails.class, RecordColumns.PLACES);
     static final RecordTable LOAN_PLACES = new RecordTable("loan_places", LoanPlace.class, LoanColumns.LOAN_PLACE);
     static final RecordTable LOANS = new RecordTable("loans", Loan.class, LoanColumns.LOAN);

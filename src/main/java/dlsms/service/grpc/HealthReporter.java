@@ -45,7 +45,8 @@ final class HealthReporter implements AutoCloseable {
         readiness.watch(Readiness.Lack.CALLS, () -> !takesCalls);
         this.services = services;
         updateStatus();
-        thread.scheduleWithFixedDelay(this::updateStatus, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+                this::updateStatus, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     BindableService service() {

@@ -114,11 +114,10 @@ class LendingProperties {
                 .draw()
                 .freeze()
                 .ifPresent(freeze -> assertThat(freeze.sha256())
-                        .isEqualTo(Sha256
-                                .hex(FrozenList.text(
-                                        allocation,
-                                        book.placesOf(allocation),
-                                        all.stream().map(Application::ticket).toList()))));
+                        .isEqualTo(Sha256.hex(FrozenList.text(
+                                allocation,
+                                book.placesOf(allocation),
+                                all.stream().map(Application::ticket).toList()))));
         if (!allocation.isRunning(library.now())) {
             return;
         }

@@ -162,15 +162,14 @@ class SeatProperties {
     /** Injected fault: slots are treated as closed intervals instead of half-open ones. */
     @Example
     void propertyDetectsRefusalOfAdjacentReservations() {
-        assertFound(steps ->
-                SeatChecks.answersMatchTheNaiveModel(steps, rules -> (state, actor, now, command) -> {
-                    Decision right = rules.decide(state, actor, now, command);
-                    return right.outcome() instanceof Outcome.Reserved(Reservation given)
-                            ? touching(state, given)
-                                    .map(taken -> Decision.of(Refusal.SEAT_TAKEN.rejected(taken.slot())))
-                                    .orElse(right)
-                            : right;
-                }));
+        assertFound(steps -> SeatChecks.answersMatchTheNaiveModel(steps, rules -> (state, actor, now, command) -> {
+            Decision right = rules.decide(state, actor, now, command);
+            return right.outcome() instanceof Outcome.Reserved(Reservation given)
+                    ? touching(state, given)
+                            .map(taken -> Decision.of(Refusal.SEAT_TAKEN.rejected(taken.slot())))
+                            .orElse(right)
+                    : right;
+        }));
     }
 
     private static Optional<Reservation> touching(SeatState state, Reservation given) {
@@ -233,23 +232,24 @@ class SeatProperties {
     /** Injected fault: a completed reservation is evicted from memory immediately. */
     @Example
     void propertyDetectsPrematureEvictionFromMemory() {
-        assertFound(steps ->
-                SeatChecks.evictionFromMemoryChangesNoAnswer(steps, new SeatState(Limits.forgettingAfter(Duration.ZERO))));
+        assertFound(steps -> SeatChecks.evictionFromMemoryChangesNoAnswer(
+                steps, new SeatState(Limits.forgettingAfter(Duration.ZERO))));
     }
 
     /** Injected fault: ticks never complete a reservation, so it stays due. */
     @Example
     void propertyDetectsATickThatSkipsDueWork() {
-        assertFound(steps -> SeatChecks.tickProcessesDueWorkUpToItsLimit(steps, rules -> (state, actor, now, command) -> {
-            Decision right = rules.decide(state, actor, now, command);
-            return new Decision(
-                    right.outcome(),
-                    right.events().stream()
-                            .filter(event -> event.changed()
-                                    .filter(changed -> changed.cause() == Cause.COMPLETED)
-                                    .isEmpty())
-                            .toList());
-        }));
+        assertFound(steps ->
+                SeatChecks.tickProcessesDueWorkUpToItsLimit(steps, rules -> (state, actor, now, command) -> {
+                    Decision right = rules.decide(state, actor, now, command);
+                    return new Decision(
+                            right.outcome(),
+                            right.events().stream()
+                                    .filter(event -> event.changed()
+                                            .filter(changed -> changed.cause() == Cause.COMPLETED)
+                                            .isEmpty())
+                                    .toList());
+                }));
     }
 
     private void assertFound(Consumer<List<Step>> check) {

@@ -67,9 +67,7 @@ class ProposalBatcherTest {
         assertThat(take()).isZero();
         assertThat(batcher.add(proposal(), now)).as("wakes the loop").isTrue();
         assertThat(take()).isEqualTo(15);
-        assertThat(batcher.add(proposal(), now))
-                .as("waits for nobody any more")
-                .isTrue();
+        assertThat(batcher.add(proposal(), now)).as("waits for nobody any more").isTrue();
     }
 
     @Test

@@ -163,7 +163,8 @@ class DirectoryLogInTest {
         assertThat(bea.studentId()).isEqualTo("boss");
         assertThat(bea.name()).isEqualTo("Bea Oss");
         assertThat(user(logIn("b.oss", "of-the-university")).id()).isEqualTo(bea.id());
-        assertThat(user(logInWithKerberos("guest@other.example")).standing().identities()).isEmpty();
+        assertThat(user(logInWithKerberos("guest@other.example")).standing().identities())
+                .isEmpty();
         directory.close();
         assertThat(logInWithKerberos("s77")).isInstanceOf(Result.Failed.class);
     }

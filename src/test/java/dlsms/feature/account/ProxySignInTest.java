@@ -99,8 +99,8 @@ class ProxySignInTest {
     @Test
     void proxyHeadersCreateAnAccount() throws Exception {
         start("127.0.0.1");
-        String answer =
-                signIn("displayName: Zoë Grünwald 王", "eduPersonEntitlement: urn:x;urn:mace:example.org:library\\;desk");
+        String answer = signIn(
+                "displayName: Zoë Grünwald 王", "eduPersonEntitlement: urn:x;urn:mace:example.org:library\\;desk");
         assertThat(answer)
                 .contains("303 See Other", "ocation: /staff?signed-in\r\n")
                 .containsIgnoringCase("set-cookie: dlsms_session=");

@@ -26,7 +26,11 @@ public final class LoanStory {
     private final List<Integer> lockers;
     private final String allocation;
 
-    /** Announces the allocation of L01 and L02. @param afterStep runs between the steps */
+    /**
+     * Announces the allocation of L01 and L02.
+     *
+     * @param afterStep runs between the steps
+     */
     public LoanStory(WebNode node, Runnable afterStep) {
         this.node = node;
         this.afterStep = afterStep;

@@ -87,6 +87,7 @@ class WaitlistOverHttpTest extends OnOneNode {
         JsonObject seat = json(node.send(node.by(BOB, "/v1/seats/3")));
         String place = "\"branch\":" + seat.get("branch") + ",\"area\":";
         assertThat(joinWaitlist(place + seat.get("area")).get("area")).isEqualTo(seat.get("area"));
-        assertThat(joinWaitlist(place + "\"Cellar\"").get("reason").getAsString()).isEqualTo("AREA_UNKNOWN");
+        assertThat(joinWaitlist(place + "\"Cellar\"").get("reason").getAsString())
+                .isEqualTo("AREA_UNKNOWN");
     }
 }

@@ -136,7 +136,8 @@ class LiveSeatsTest extends OnOneNode {
             assertThat(events)
                     .filteredOn(event -> event.seats() == 0)
                     .singleElement()
-                    .satisfies(received -> assertThat(received.data().toString()).contains("\"RESERVED\"", "\"seat_id\":3"));
+                    .satisfies(received ->
+                            assertThat(received.data().toString()).contains("\"RESERVED\"", "\"seat_id\":3"));
 
             assertThat(next(bob).seats()).isEqualTo(1);
             reserveByStaff(4, 1);

@@ -78,7 +78,8 @@ class OverloadTest {
         offer(CALLS);
         await().atMost(TIMEOUT).until(() -> results.size() == CALLS);
 
-        List<CallResult> done = results.stream().filter(each -> each.code() == Code.OK).toList();
+        List<CallResult> done =
+                results.stream().filter(each -> each.code() == Code.OK).toList();
         List<CallResult> refused = results.stream()
                 .filter(each -> each.code() == Code.RESOURCE_EXHAUSTED)
                 .toList();

@@ -75,7 +75,11 @@ final class SeatReservations {
         return runs.length == 0;
     }
 
-    /** Returns a copy with this reservation. @throws IllegalStateException if it overlaps another */
+    /**
+     * Returns a copy with this reservation.
+     *
+     * @throws IllegalStateException if it overlaps another
+     */
     SeatReservations with(LiveReservation live) {
         if (isEmpty()) {
             long[] starts = {live.start};

@@ -15,8 +15,7 @@ final class SpelledNames {
 
     // Seats by normalized name, and then by exact spelling.
     private final TreeMap<String, TreeMap<String, TreeSet<SeatId>>> byKey = new TreeMap<>();
-    private final TreeMap<String, String> keys =
-            new TreeMap<>(); // caches normalized names, which are slow to compute
+    private final TreeMap<String, String> keys = new TreeMap<>(); // caches normalized names, which are slow to compute
 
     /** @param before the name that the seat had so far, or empty if the seat is new */
     void put(Optional<String> before, String name, SeatId seat) {

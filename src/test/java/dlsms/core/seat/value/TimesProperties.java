@@ -40,7 +40,8 @@ class TimesProperties {
     }
 
     @Property
-    void parsingOfCorruptedTextMatchesTheReferenceImplementation(@ForAll("times") String text, @ForAll int place, @ForAll("pieces") String piece) {
+    void parsingOfCorruptedTextMatchesTheReferenceImplementation(
+            @ForAll("times") String text, @ForAll int place, @ForAll("pieces") String piece) {
         int at = Math.floorMod(place, text.length() + 1);
         String inserted = text.substring(0, at) + piece + text.substring(at);
         String replaced = text.substring(0, at) + piece + text.substring(Math.min(at + 1, text.length()));
