@@ -741,9 +741,9 @@
             <include>**/*IT.java</include>
           </includes>
           <argLine>${tests.jvm.flags}</argLine>
-          <!-- One JVM waits for an election or a browser while the others compute. In this order the longest classes start
-               early, so that none of them runs alone at the end. -->
-          <forkCount>3</forkCount>
+          <!-- Each JVM starts up to six more processes. A third one only starves the others' nodes, whose loads and
+               heartbeats then run longer. In this order the longest classes start early. -->
+          <forkCount>2</forkCount>
           <runOrder>reversealphabetical</runOrder>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <environmentVariables>

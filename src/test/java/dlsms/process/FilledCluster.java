@@ -106,7 +106,9 @@ final class FilledCluster {
     /** Creates a no-show and a completed reservation. The load creates the other statuses. */
     private void endSomeReservations() {
         reserve(seat(), now.minusHours(1), now.plusHours(1));
-        var used = reserve(seat(), now.minusMinutes(1), now.plusSeconds(20));
+        int seat = seat();
+        LocalDateTime start = LocalDateTime.now(ZoneOffset.UTC); // the earlier steps can take more than 20 s
+        var used = reserve(seat, start.minusMinutes(1), start.plusSeconds(20));
         operator.reservations()
                 .checkIn(CheckInRequest.newBuilder()
                         .setReservationId(used.getId())

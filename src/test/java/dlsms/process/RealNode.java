@@ -187,7 +187,7 @@ public final class RealNode {
         process.ifPresent(running -> {
             running.descendants().forEach(ProcessHandle::destroyForcibly);
             running.destroyForcibly();
-            awaitEnd(running);
+            awaitEnd(running, ENDS_WITHIN);
         });
     }
 
@@ -195,12 +195,13 @@ public final class RealNode {
     public int terminate() {
         var running = process.orElseThrow(() -> new IllegalStateException(id() + " was never started"));
         running.destroy();
-        return awaitEnd(running);
+        return awaitEnd(running, ENDS_WITHIN);
     }
 
-    /** Waits for the node to exit by itself and returns its exit code. */
+    /** Waits for the node to exit by itself and returns its exit code. The node may still be starting. */
     public int awaitExit() {
-        return awaitEnd(process.orElseThrow(() -> new IllegalStateException(id() + " was never started")));
+        var started = process.orElseThrow(() -> new IllegalStateException(id() + " was never started"));
+        return awaitEnd(started, STARTS_WITHIN);
     }
 
     /** @param name the signal name as in kill(1), without a dash */
@@ -211,10 +212,10 @@ public final class RealNode {
         }
     }
 
-    private int awaitEnd(Process running) {
+    private int awaitEnd(Process running, Duration limit) {
         try {
-            if (!running.waitFor(ENDS_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException(id() + " did not end within " + ENDS_WITHIN + ":\n" + tailOfLog(30));
+            if (!running.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IllegalStateException(id() + " did not end within " + limit + ":\n" + tailOfLog(30));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
