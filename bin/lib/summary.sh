@@ -13,7 +13,11 @@ print_slowest_classes() {
 skipped_tests() {
   reports | awk -F'"' '
     /^ *<testcase / { class = $4 }
-    /^ *<skipped/ { count[class ($1 ~ /message/ ? " (" $2 ")" : "")]++ }
+    /^ *<skipped/ {
+      reason = $1 ~ /message/ ? $2 : ""
+      if (sub(/.*TestAbortedException: (Assumption failed: )?/, "")) reason = $0
+      count[class (reason == "" ? "" : " (" reason ")")]++
+    }
     END { for (each in count) print count[each] " of the tests in " each }' | sort -k6
 }
 

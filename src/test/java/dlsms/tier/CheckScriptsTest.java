@@ -85,11 +85,18 @@ class CheckScriptsTest {
                   <testcase name="needsRoot" classname="dlsms.OneIT" time="0">
                     <skipped message="needs root"/>
                   </testcase>
+                  <testcase name="needsGit" classname="dlsms.TwoIT" time="0">
+                    <skipped type="Aborted"><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: no history
+                ]]></skipped>
+                  </testcase>
                 </testsuite>
                 """);
 
         assertThat(succeeds("skipped_tests; print_test_count").lines())
-                .containsExactly("1 of the tests in dlsms.OneIT (needs root)", "check: 1 passed, 1 failed, 1 skipped");
+                .containsExactly(
+                        "1 of the tests in dlsms.OneIT (needs root)",
+                        "1 of the tests in dlsms.TwoIT (no history)",
+                        "check: 1 passed, 1 failed, 2 skipped");
     }
 
     private void write(String file, String text) throws IOException {
