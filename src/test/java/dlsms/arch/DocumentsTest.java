@@ -66,7 +66,7 @@ class DocumentsTest {
 
     /** An upgrade doesn't replace the copy of alerts.yml that an operator has given to Prometheus. */
     @Test
-    void anchorsThatReleasedAlertsLinkToStillExist() {
+    void anchorsUsedByReleasedAlertsStillExist() {
         assertThat(anchors(read(Path.of("docs/runbook.md"))))
                 .contains(
                         "a-backup-failed",
@@ -85,7 +85,7 @@ class DocumentsTest {
     }
 
     @Test
-    void everyPageAndSectionThatASourceNamesExists() {
+    void pagesAndSectionsReferencedInSourcesExist() {
         assertThat(sources().flatMap(source -> MENTION.matcher(read(source)).results()))
                 .isNotEmpty()
                 .filteredOn(mention -> !Files.exists(Path.of(mention.group(1)))
@@ -97,7 +97,7 @@ class DocumentsTest {
 
     /** Detects renamed classes, whose old name no longer occurs in any source file. */
     @Test
-    void everyClassThatIsNamedExists() {
+    void classesMentionedInTheDocumentationExist() {
         var words = new HashSet<String>();
         sources().forEach(source -> WORD.matcher(read(source)).results().forEach(word -> words.add(word.group())));
         var unknown = new ArrayList<String>();

@@ -66,7 +66,7 @@ class TidyTest {
     }
 
     @Test
-    void linesAreShort() {
+    void noLineExceedsTheLengthLimit() {
         var found = new ArrayList<String>();
         sources.forEach((file, text) -> text.lines()
                 .filter(line -> line.length() > LINE_CHARS_MAX)

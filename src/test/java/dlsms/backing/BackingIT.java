@@ -18,7 +18,7 @@ class BackingIT {
             + " SELECT cluster, 0, 0, 0, now(), 0, true, 'nobody', 'Gap', null, null FROM projection.position";
 
     @Test
-    void noReservationFailsAndPostgresMissesNothing() {
+    void allReservationsSucceedAndReachPostgres() {
         var backing = new Backing(new Backing.Settings(8, WARMUP, WINDOW, 1, true));
         try (var stack = Stack.start("BackingIT", 3)) {
             assertSound(backing.lag(stack), stack);

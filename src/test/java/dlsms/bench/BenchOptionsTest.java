@@ -57,7 +57,7 @@ class BenchOptionsTest {
 
     @ParameterizedTest
     @CsvSource({"--nice, 5", "--through, leader", "--beside-lists, 5", "--beside-watchers, 5", "--workload, rush"})
-    void restartsAreRefusedWithOptionsThatARestartWouldUndo(String option, String value) {
+    void restartsCannotBeCombinedWithOptionsTheyWouldUndo(String option, String value) {
         assertThat(refused(new Bench(), "--restarts=1", option + "=" + value)).contains("--restarts can't be combined");
     }
 

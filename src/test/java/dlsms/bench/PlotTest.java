@@ -29,7 +29,7 @@ class PlotTest {
     }
 
     @Test
-    void aLogarithmicAxisPutsEqualFactorsAtEqualDistances() throws Exception {
+    void logarithmicAxisSpacesEqualRatiosEvenly() throws Exception {
         var points = List.of(new Plot.Point(1, 1, ""), new Plot.Point(2, 10, ""), new Plot.Point(3, 100, ""));
         var circles = parsed(Plot.svg("", List.of(new Plot.Curve("", 0, true, points))))
                 .getElementsByTagName("circle");

@@ -39,7 +39,7 @@ class ServerFiguresTest {
     }
 
     @Test
-    void theListenerOfAPortIsFound() {
+    void processListeningOnAPortIsFound() {
         var lines = List.of(
                 "LISTEN 0 128 127.0.0.1:80801 0.0.0.0:* users:((\"java\",pid=1,fd=4))",
                 "LISTEN 0 128 [::ffff:127.0.0.1]:8080 *:* users:((\"java\",pid=2,fd=4))");

@@ -21,7 +21,7 @@ class TenYearsIT {
     }
 
     @Test
-    void accountsOfFormerStudentsEndAndTheirNamesAreErased() {
+    void formerStudentsAccountsEndAndTheirNamesAreErased() {
         assertThat(run("--scale", "0.001", "--years", "7", "--at", "1"))
                 .as("%s", out)
                 .isZero();
@@ -36,7 +36,7 @@ class TenYearsIT {
     }
 
     @Test
-    void aScaleBeyondTheLimitsIsRefused() {
+    void outOfRangeScaleIsRefused() {
         assertThat(run("--scale", "2")).isEqualTo(CommandLine.ExitCode.USAGE);
         assertThat(out.toString()).contains("--scale is 0.001 to 1");
     }

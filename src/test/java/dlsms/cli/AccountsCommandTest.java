@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AccountsCommandTest {
 
     @Test
-    void missingAccountsEndOnlyIfTheirCountIsConfirmed(@TempDir Path folder) throws IOException {
+    void endingUnlistedAccountsRequiresConfirmingTheirCount(@TempDir Path folder) throws IOException {
         String list = Files.writeString(folder.resolve("all.csv"), "student_id\nS2021001\nS2021002\n")
                 .toString();
         try (var node = new NodeAtHand(folder, Map.of())) {

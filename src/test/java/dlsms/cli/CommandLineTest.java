@@ -67,7 +67,7 @@ class CommandLineTest {
                 "seat add --branch Main",
                 "submit x --token-file no/such/file"
             })
-    void usageErrorPrintsOneLineAndExitsWith2(String arguments) {
+    void usageErrorPrintsOneLineAndExitsWithCode2(String arguments) {
         int exitCode = run(arguments.isEmpty() ? new String[0] : arguments.split(" "));
 
         assertThat(exitCode).as(err.toString()).isEqualTo(2);
@@ -99,8 +99,8 @@ class CommandLineTest {
                 "retention 36501",
                 "retention always"
             })
-    void usageErrorInMemberAndDataCommandsExitsWith2(String arguments) {
-        usageErrorPrintsOneLineAndExitsWith2(arguments);
+    void memberAndDataCommandsExitWithCode2OnUsageErrors(String arguments) {
+        usageErrorPrintsOneLineAndExitsWithCode2(arguments);
     }
 
     @ParameterizedTest
@@ -122,8 +122,8 @@ class CommandLineTest {
                 "completion",
                 "completion fish"
             })
-    void usageErrorInSeatReservationAndUserCommandsExitsWith2(String arguments) {
-        usageErrorPrintsOneLineAndExitsWith2(arguments);
+    void seatReservationAndUserCommandsExitWithCode2OnUsageErrors(String arguments) {
+        usageErrorPrintsOneLineAndExitsWithCode2(arguments);
     }
 
     @ParameterizedTest
@@ -137,14 +137,14 @@ class CommandLineTest {
         "node --idd n1, --id"
     })
     void typoGetsASuggestion(String arguments, String meant) {
-        usageErrorPrintsOneLineAndExitsWith2(arguments);
+        usageErrorPrintsOneLineAndExitsWithCode2(arguments);
 
         assertThat(err.toString()).contains("did you mean '" + meant + "'?");
     }
 
     @Test
     void unknownCommandWithoutACloseMatchGetsNoSuggestion() {
-        usageErrorPrintsOneLineAndExitsWith2("xyz");
+        usageErrorPrintsOneLineAndExitsWithCode2("xyz");
 
         assertThat(err.toString()).contains("'xyz'").doesNotContain("did you mean");
     }
@@ -152,7 +152,7 @@ class CommandLineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "--help", "-h", "--version", "--help status", "seat --help", "seat list --help", "sttus"})
-    void lazilyBuiltCommandLinePrintsTheSameAsTheFullOne(String arguments) {
+    void lazyAndFullCommandLinesPrintTheSameOutput(String arguments) {
         String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ");
         int code = run(words);
         String said = out.toString() + err;
@@ -226,7 +226,7 @@ class CommandLineTest {
     }
 
     @Test
-    void helpCommandPrintsTheSameAsTheHelpOption() {
+    void helpCommandAndHelpOptionPrintTheSameOutput() {
         assertThat(run("log", "tail", "--help")).isZero();
         String said = out.toString();
         out.getBuffer().setLength(0);
@@ -255,7 +255,7 @@ class CommandLineTest {
                 "--id n1 --grpc-port x",
                 "--id n1 --sample-data=maybe"
             })
-    void standaloneNodeCommandPrintsTheSameAsTheSubcommand(String arguments) {
+    void standaloneNodeCommandAndSubcommandPrintTheSameOutput(String arguments) {
         int amongOthers = run(("node " + arguments).split(" "));
         String said = out.toString() + err;
         out.getBuffer().setLength(0);
@@ -315,7 +315,7 @@ class CommandLineTest {
     }
 
     @Test
-    void unreachableClusterExitsWith9() {
+    void exitsWithCode9IfTheClusterIsUnreachable() {
         // Nothing listens on port 1.
         assertThat(run("status", "--nodes", "127.0.0.1:1")).isEqualTo(9);
         assertThat(out.toString()).contains("unreachable");

@@ -152,7 +152,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void aReservationIsMadeAndExtended() {
+    void reservationCanBeCreatedAndExtended() {
         Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(3, ChronoUnit.DAYS);
         String[] times = {"--from", Times.format(start), "--to", Times.format(start.plusSeconds(3_600))};
         String id = json("reservation", "make", "S2021002", "8", times[0], times[1], times[2], times[3])
@@ -219,7 +219,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void aReservationIsListedShownAndCancelled() {
+    void reservationCanBeListedShownAndCancelled() {
         Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(2, ChronoUnit.DAYS);
         Instant end = start.plus(1, ChronoUnit.HOURS);
         int id = node.reserve(1, 7, start, end);
@@ -241,7 +241,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void aUserIsFoundByAPartOfNameOrStudentId() {
+    void userIsFoundByPartialNameOrStudentId() {
         assertThat(node.type("user", "find", "ALICE").out()).contains("S2021001", "Alice Johnson", "student");
         assertThat(ids(json("user", "find", "s2021001"))).containsExactly(1);
         assertThat(ids(json("user", "find", "nobody is called so"))).isEmpty();
@@ -255,7 +255,7 @@ class LibraryCommandsTest {
         "reservation cancel 999, Reservation not found",
         "seat list --from 2030-01-01T10:00 --to 2030-01-01T09:00, End time must be after start time"
     })
-    void refusalPrintsOneLineAndExitsWith8(String command, String reason) {
+    void refusalPrintsOneLineAndExitsWithCode8(String command, String reason) {
         NodeAtHand.Said said = node.type(command.split(" "));
 
         assertThat(said.code()).isEqualTo(8);

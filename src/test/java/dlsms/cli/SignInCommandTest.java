@@ -59,7 +59,7 @@ class SignInCommandTest {
     }
 
     @Test
-    void signInTestReportsAWrongSecretAndExitsWith10() throws Exception {
+    void signInTestReportsAWrongSecretAndExitsWithCode10() throws Exception {
         assertThat(test(StrictAccounts.SECRET).code()).isZero();
         NodeAtHand.Said wrong = test("another");
         assertThat(wrong.code()).isEqualTo(10);

@@ -249,7 +249,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void backupIsStreamedInPieces() {
+    void backupIsStreamedInChunks() {
         NodeAddress node = operator(new Operators(Optional.empty(), List.of("one ", "two")));
         var file = new StringBuilder();
 

@@ -145,7 +145,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void volumesAreNamedOrBindMountsFromTheCheckout() {
+    void mountsAreNamedVolumesOrPathsInTheCheckout() {
         var used = new TreeSet<String>();
         for (var service : services.values()) {
             for (var volume : service.words("volumes")) {

@@ -78,7 +78,7 @@ class DockerfileTest {
     }
 
     @Test
-    void aNodeInTheImageGetsTheSameJvmAsOneInTheCheckout() {
+    void imageAndCheckoutUseTheSameJvmSettings() {
         Path image = ComposeFile.FOLDER.resolve("image");
         assertThat(List.of(image.resolve("dlsms"), Path.of("bin", "lib", "run.sh")))
                 .allSatisfy(script -> assertThat(ComposeTexts.of(script))

@@ -32,7 +32,7 @@ class MonitoringTest {
     }
 
     @Test
-    void theRunbookSaysWhatToDoAboutEachAlert() {
+    void runbookCoversEveryAlert() {
         var runbook = ComposeTexts.of(Path.of("docs/runbook.md"));
         assertThat(Pattern.compile("- alert: (\\w+)")
                         .matcher(ComposeTexts.of(Path.of("compose/prometheus/alerts.yml")))

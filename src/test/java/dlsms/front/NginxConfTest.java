@@ -46,7 +46,7 @@ class NginxConfTest {
     }
 
     @Test
-    void longRunningMethodsHaveAnNginxTimeoutOfHours() {
+    void longRunningMethodsHaveAMultiHourNginxTimeout() {
         var found = Pattern.compile("location ~ (\\^/\\S+) \\{").matcher(conf);
         assertThat(found.find()).isTrue();
         var patient = Pattern.compile(found.group(1));
@@ -114,7 +114,7 @@ class NginxConfTest {
     }
 
     @Test
-    void errorDetailsMatchTheErrorText() {
+    void errorDetailsMatchTheErrorMessage() {
         var texts = Stream.concat(
                         TEXT.matcher(conf).results().map(found -> found.group(2)),
                         Stream.of("Internal error, see the log of nginx"))

@@ -126,7 +126,7 @@ class NginxHttpIT {
     }
 
     @Test
-    void refusalsUnderV1AreProblemDetails() {
+    void v1RefusalsUseTheProblemDetailsFormat() {
         var front = cluster.open(Map.of("rate=20000r/s", "rate=1r/m", "burst=20000", "burst=1"));
         var large = ask(front, "POST", "/v1/reservations", 2 << 20);
         assertThat(large.headers().allValues("content-type")).containsExactly("application/problem+json");

@@ -63,7 +63,7 @@ class NginxIT {
     }
 
     @Test
-    void aCallThatHasReachedANodeIsNeverSentToAnother() throws IOException {
+    void deliveredCallIsNeverRetriedOnAnotherNode() throws IOException {
         try (var dropping = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             var dropped = new AtomicInteger();
             Thread.startVirtualThread(() -> readAndDrop(dropping, dropped));

@@ -165,7 +165,7 @@ class NginxLimitsIT {
     }
 
     @Test
-    void callsThatNodesCancelDoNotMarkTheNodesAsDown() {
+    void nodeIsNotMarkedDownForCancellingCalls() {
         var front = cluster.open(Map.of());
         // Set the timeout as a raw header, so that the node cancels the call before the client does.
         var hurry = new Metadata();

@@ -48,7 +48,7 @@ class SlowHandshakeIT {
     }
 
     @Test
-    void grpcCallWaitsForTheSlowHandshakeOfASingleNode() throws Exception {
+    void grpcCallWaitsForASingleNodesSlowHandshake() throws Exception {
         Nginx nginx = front(SINGLE_NODE);
         var trust = TlsChannelCredentials.newBuilder()
                 .trustManager(keys.resolve("ca.crt").toFile())
@@ -64,17 +64,17 @@ class SlowHandshakeIT {
     }
 
     @Test
-    void httpRequestWaitsForTheSlowHandshakeOfASingleNode() throws Exception {
+    void httpRequestWaitsForASingleNodesSlowHandshake() throws Exception {
         assertServedOnce(front(SINGLE_NODE), "GET", "/v1/seats", 0);
     }
 
     @Test
-    void aPostIsServedIfAllNodesOfAClusterAreSlow() throws Exception {
+    void postSucceedsEvenIfAllClusterNodesAreSlow() throws Exception {
         assertServedOnce(front(THREE_NODES), "POST", "/v1/reservations", 30_000);
     }
 
     @Test
-    void aDeleteIsServedByASlowNodeOfACluster() throws Exception {
+    void deleteSucceedsOnASlowClusterNode() throws Exception {
         assertServedOnce(front(THREE_NODES), "DELETE", "/v1/waitlist/1", 0);
     }
 

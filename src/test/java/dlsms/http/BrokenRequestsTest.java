@@ -148,7 +148,7 @@ class BrokenRequestsTest {
     }
 
     @Test
-    void bodyThatIsNotUtf8IsRefused() {
+    void nonUtf8BodyIsRefused() {
         var request = node.by(ALICE, "/v1/reservations/1:cancel").header("Content-Type", "application/json");
         byte[] latin = "{\"reason\":\"Müller\"}".getBytes(StandardCharsets.ISO_8859_1);
         HttpResponse<String> response = node.send(request.POST(BodyPublishers.ofByteArray(latin)));

@@ -33,7 +33,7 @@ class DocumentedExamplesTest {
     }
 
     @Test
-    void thePythonExampleReservesASeat() throws Exception {
+    void pythonExampleReservesASeat() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")));
         String document = Files.readString(Path.of("docs/api/api.md"));
         var block = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL).matcher(document);

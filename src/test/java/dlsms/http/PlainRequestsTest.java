@@ -132,7 +132,7 @@ class PlainRequestsTest {
     }
 
     @Test
-    void aBodyMayBeCompressed() {
+    void compressedBodyIsAccepted() {
         String body = "{\"seat_id\":33,%s}".formatted(tomorrow());
         byte[] packed = Gzip.compressed(body.getBytes(StandardCharsets.UTF_8));
         assertThat(node.send(encoded("gzip", packed)).statusCode()).isEqualTo(200);

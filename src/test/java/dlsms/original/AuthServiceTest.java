@@ -91,7 +91,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void aRepeatedRegistrationIsDoneOnce() {
+    void repeatedRegistrationRunsOnlyOnce() {
         RegisterResponse first = register("S3000002", "correct horse", "Dave", "registration-1");
         RegisterResponse again = register("S3000002", "correct horse", "Dave", "registration-1");
 

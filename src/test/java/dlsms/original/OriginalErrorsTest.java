@@ -140,7 +140,7 @@ class OriginalErrorsTest {
     }
 
     @Test
-    void aLargeBodyIsRefused() {
+    void oversizedBodyIsRefused() {
         HttpResponse<String> response =
                 node.send(post(node.by(ALICE, "/reservations"), " ".repeat(HttpPort.REQUEST_BYTES_MAX + 1)));
         assertError(response, 413, "The request has more than 1048576 bytes");

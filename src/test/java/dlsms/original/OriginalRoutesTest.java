@@ -134,7 +134,7 @@ class OriginalRoutesTest extends OnOneNode {
     }
 
     @Test
-    void aReservationIsMadeUsedAndCancelled() {
+    void reservationCanBeCreatedUsedAndCancelled() {
         JsonObject made = reserve(ALICE, slot(3, 0, 60).replace("{", "{\"user_id\":" + BOB + ","));
         assertThat(made.keySet())
                 .containsExactly(
@@ -190,7 +190,7 @@ class OriginalRoutesTest extends OnOneNode {
     }
 
     @Test
-    void aRepeatedRequestIsDoneOnce() {
+    void repeatedRequestRunsOnlyOnce() {
         HttpRequest.Builder request = node.by(ALICE, "/reservations").header("Idempotency-Key", "k");
         HttpResponse<String> first = node.send(post(request, slot(3, 10, 60)));
         HttpResponse<String> again = node.send(request);

@@ -93,7 +93,7 @@ class SeatServiceTest {
     }
 
     @Test
-    void aSeatInMaintenanceIsNeverAvailable() {
+    void seatUnderMaintenanceIsNeverAvailable() {
         Seat added = loopback.staff()
                 .operator()
                 .addSeat(AddSeatRequest.newBuilder()
@@ -112,7 +112,7 @@ class SeatServiceTest {
     }
 
     @Test
-    void availabilityIsCheckedForTheWindowOrElseForNow() {
+    void availabilityWindowDefaultsToTheCurrentTime() {
         reserve(21, 10, 12);
 
         assertThat(availability(21, moments.inHours(9), moments.inHours(10)))

@@ -130,7 +130,7 @@ class FirstPageTest {
     }
 
     @Test
-    void aClosedLibraryHasNoFreeSeats() {
+    void closedLibraryHasNoFreeSeats() {
         String closed =
                 "{\"time_zone\":\"UTC\"," + "\"week\":[{\"days\":[\"%s\"],\"opens\":\"08:00\",\"closes\":\"09:00\"}]}";
         var inThreeDays =

@@ -21,7 +21,7 @@ class PageTextsTest {
     private static final Pattern SAID = Pattern.compile("\\b(?:say|count)\\(\\s*'([^']+)'(?:, '([^']+)')?");
 
     @Test
-    void studentTextFilesContainEveryTextThatTheirPagesUse() throws IOException {
+    void studentTranslationFilesContainEveryKeyTheirPagesUse() throws IOException {
         String texts = Files.readString(PAGES.resolve("texts/en-student.js"))
                 + Files.readString(PAGES.resolve("texts/en-booking.js"))
                 + Files.readString(PAGES.resolve("texts/en-refusals.js"));
@@ -33,7 +33,7 @@ class PageTextsTest {
 
     /** A page merges several text files, so a repeated key would replace another text. */
     @Test
-    void noKeyIsDefinedInTwoTextFiles() throws IOException {
+    void noKeyIsDefinedInTwoTranslationFiles() throws IOException {
         List<String> keys = new ArrayList<>();
         try (Stream<Path> files = Files.list(PAGES.resolve("texts"))) {
             for (Path file : files.filter(each -> each.getFileName().toString().startsWith("en"))

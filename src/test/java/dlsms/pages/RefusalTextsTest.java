@@ -106,7 +106,7 @@ class RefusalTextsTest {
             """;
 
     @Test
-    void everyRefusalReasonHasTheDocumentedTextInEachLanguage(@TempDir Path folder) throws Exception {
+    void everyRefusalReasonHasTheDocumentedMessageInEachLanguage(@TempDir Path folder) throws Exception {
         List<JsonObject> refused = refused();
         assertThat(refused.stream().map(each -> each.get("reason").getAsString()))
                 .containsAll(Arrays.stream(Refusal.values()).map(Enum::name).toList());

@@ -84,7 +84,7 @@ class StaffMorningTest {
     }
 
     @Test
-    void menuHighlightsThePageThatIsShown() {
+    void menuHighlightsTheCurrentPage() {
         StaffPagesTest.signIn(node, browser);
         openPage("seats");
         // The click redraws the page to show a dialog while the next page is still loading.

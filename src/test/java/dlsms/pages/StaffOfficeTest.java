@@ -93,7 +93,7 @@ class StaffOfficeTest {
     }
 
     @Test
-    void aSeatIsChangedAndRetired() {
+    void seatCanBeEditedAndRetired() {
         open("seats");
         browser.press(".seat-chip[aria-label^='Seat 25']");
         browser.pressText("Edit");
@@ -112,7 +112,7 @@ class StaffOfficeTest {
     }
 
     @Test
-    void aPlanIsDrawnWithTheKeyboard() {
+    void planCanBeDrawnWithTheKeyboard() {
         open("seats/Silent%20Study%20Zone");
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 2']").sendKeys(Keys.ARROW_DOWN, Keys.ARROW_DOWN);
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.chord(Keys.CONTROL, "z"));

@@ -44,7 +44,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void aSeatIsReservedForLaterAndCancelled() {
+    void futureReservationCanBeCreatedAndCancelled() {
         alice.signIn("/");
         browser.press(".when");
         browser.press("select[name=day] option:nth-child(3)");
@@ -138,7 +138,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void expiredOfferLinkSaysSoAndLinksToOtherSeats() {
+    void expiredOfferLinkShowsAnExplanationAndLinksToOtherSeats() {
         alice.othersTake(40, Duration.ofHours(1));
         String entry = alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":40}".formatted(ALICE));
         String since = JsonParser.parseString(entry)

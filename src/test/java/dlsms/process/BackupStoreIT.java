@@ -113,7 +113,7 @@ class BackupStoreIT {
     }
 
     @Test
-    void listingReturnsObjectsOfAllPages() throws IOException {
+    void listingReturnsObjectsFromAllPages() throws IOException {
         Path there = Files.createDirectories(folder.resolve("store/backups/main/n1"));
         for (int each = 0; each < MANY; each++) {
             Files.writeString(there.resolve("dlsms-" + (10_000 + each)), "x", UTF_8);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class NewClusterIT {
 
     @Test
-    void newClusterHasTheNewestLevelAndTokenFilesAtReady() {
+    void newClusterHasTheNewestLevelAndTokenFilesOnceReady() {
         await("a start in which no node gives up waiting for the others")
                 .atMost(Duration.ofMinutes(3))
                 .until(NewClusterIT::startsAndIsComplete);

@@ -58,7 +58,7 @@ class OperatorCasesIT {
     }
 
     @Test
-    void anOperationSentToAnyNodeReachesTheLeader() {
+    void operationSentToAnyNodeReachesTheLeader() {
         var cluster = extension.cluster();
         cluster.awaitLeader();
         var answers = new TreeMap<String, String>();
@@ -74,7 +74,7 @@ class OperatorCasesIT {
     }
 
     @Test
-    void aRebootedFollowerCatchesUpFromItsDiskAndTheLeader() {
+    void rebootedFollowerCatchesUpFromItsDiskAndTheLeader() {
         var cluster = extension.cluster();
         var leader = cluster.awaitLeader();
         var follower = anotherThan(leader);

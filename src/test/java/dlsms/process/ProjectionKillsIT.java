@@ -64,7 +64,7 @@ class ProjectionKillsIT {
     }
 
     @Test
-    void eachEventReachesPostgresOnceWheneverTheLeaderIsKilled() throws SQLException {
+    void eachEventReachesPostgresExactlyOnceDespiteLeaderKills() throws SQLException {
         System.out.println("points of -Ddlsms.seed=" + seed);
         var stack = extension.stack();
         try (var load = ReservationLoad.start(stack.cluster(), 6);

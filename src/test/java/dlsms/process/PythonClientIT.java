@@ -37,7 +37,7 @@ class PythonClientIT {
     }
 
     @Test
-    void aClientThatSendsItsTokenIsServed() {
+    void authenticatedClientIsServed() {
         walk(Map.of(), true);
     }
 

@@ -25,7 +25,7 @@ class RestartsIT {
     }
 
     @Test
-    void rollingRestartLosesNoWriteAndEachNodeKnowsALeaderAtReady() {
+    void rollingRestartLosesNoWritesAndEachReadyNodeKnowsTheLeader() {
         var cluster = extension.cluster();
         try (var load = ReservationLoad.start(cluster, 4)) {
             for (RealNode node : cluster.nodes()) {

@@ -36,7 +36,7 @@ class StartIT {
     }
 
     @Test
-    void theArchiveHasTheClassesOfTheOperatorsTool() {
+    void aotArchiveContainsTheOperatorToolClasses() {
         var help = Tool.run("bin/dlsms", List.of("--help"), Map.of("DLSMS_JAVA_OPTS", "-Xlog:class+load:stdout"));
 
         assertThat(help.exitCode()).isZero();
@@ -47,7 +47,7 @@ class StartIT {
 
     /** Each class that is missing from the archive must be loaded, verified and linked, which delays READY. */
     @Test
-    void theArchiveHasTheClassesThatANodeNeedsToStart() throws IOException {
+    void aotArchiveContainsTheNodeStartupClasses() throws IOException {
         Path classes = RealCluster.newFolder("start-classes").resolve("classes");
         startAlone(
                 "start-archive",
@@ -69,7 +69,7 @@ class StartIT {
     }
 
     @Test
-    void anUnknownCollectorIsRefused() {
+    void unknownCollectorIsRefused() {
         var refused = Tool.run("bin/dlsms-node", List.of("--help"), Map.of("DLSMS_COLLECTOR", "zgc"));
 
         assertThat(refused.exitCode()).isEqualTo(2);

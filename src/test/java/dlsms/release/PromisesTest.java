@@ -18,7 +18,7 @@ class PromisesTest {
     private static final Path RELEASED = Path.of("src/test/resources/released.txt");
 
     @Test
-    void nothingThatWasReleasedIsMissing() throws Exception {
+    void noReleasedInterfaceHasBeenRemoved() throws Exception {
         SortedMap<String, SortedSet<String>> today = Promises.of(Path.of(""));
         Files.write(
                 Path.of("target/promises.txt"),

@@ -108,7 +108,7 @@ class StoredNamesTest {
     }
 
     @Test
-    void everyEnumInACommandAnEventOrAnOutcomeIsPinned() {
+    void allEnumsInCommandsEventsAndOutcomesArePinned() {
         var reached = new HashSet<Class<?>>();
         Stream.of(SeatCommand.class, SeatEvent.class, Outcome.class).forEach(type -> reach(type, reached));
         reached.removeIf(type -> !type.isEnum() || !type.getPackageName().startsWith("dlsms."));

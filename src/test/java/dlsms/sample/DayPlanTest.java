@@ -34,7 +34,7 @@ class DayPlanTest {
     }
 
     @Test
-    void theFirstRoomHasPeopleAndFreeSeatsAtEveryMoment() {
+    void firstRoomAlwaysHasBothOccupiedAndFreeSeats() {
         List<Visit> first = VISITS.stream()
                 .filter(visit -> visit.place().room() == Rooms.FIRST)
                 .toList();
@@ -58,7 +58,7 @@ class DayPlanTest {
     }
 
     @Test
-    void theVisitsFitIntoOneImportAndIntoTheOpeningHours() {
+    void visitsFitInOneImportAndFallWithinOpeningHours() {
         assertThat(VISITS.size()).isLessThan(30_000);
         assertThat(VISITS.stream()
                         .flatMap(visit -> Stream.of(visit.start(), visit.end().minusSeconds(1))

@@ -55,12 +55,12 @@ class ExitCodesIT {
     }
 
     @Test
-    void unknownOptionExitsWith2() throws Exception {
+    void exitsWithCode2OnAnUnknownOption() throws Exception {
         assertEnds(node("--id", "n1", "--no-such-option"), ExitCode.USAGE, "--no-such-option");
     }
 
     @Test
-    void anyPortInUseExitsWith3() throws Exception {
+    void exitsWithCode3IfAnyPortIsInUse() throws Exception {
         String port = Integer.toString(taken.getLocalPort());
         String data = folder.resolve("data").toString();
         String[] all = {"--id", "n1", "--data", data};
@@ -77,7 +77,7 @@ class ExitCodesIT {
     }
 
     @Test
-    void unknownHostExitsWith2() throws Exception {
+    void exitsWithCode2OnAnUnknownHost() throws Exception {
         assertEnds(
                 node("--id", "n1", "--data", folder.resolve("data").toString(), "--bind", "no.such.host.invalid"),
                 ExitCode.USAGE,
@@ -85,7 +85,7 @@ class ExitCodesIT {
     }
 
     @Test
-    void folderInUseExitsWith4AnotherNodesFolderWith5AndASignalWith0() throws Exception {
+    void exitCodeIs4ForAFolderInUse5ForAnotherNodesFolderAnd0OnASignal() throws Exception {
         Path data = folder.resolve("data");
         Process first = awaitReady(freeNode("n1", data));
 
@@ -103,7 +103,7 @@ class ExitCodesIT {
     }
 
     @Test
-    void folderOfAnotherClusterExitsWith5() throws Exception {
+    void exitsWithCode5IfTheFolderBelongsToAnotherCluster() throws Exception {
         Path data = folder.resolve("data");
         Process alone = awaitReady(freeNode("n1", data));
         await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));
@@ -115,7 +115,7 @@ class ExitCodesIT {
     }
 
     @Test
-    void damagedDataExitsWith6() throws Exception {
+    void exitsWithCode6IfDataIsCorrupt() throws Exception {
         Path data = folder.resolve("data");
         Process first = awaitReady(freeNode("n1", data));
         await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));
@@ -129,14 +129,14 @@ class ExitCodesIT {
     }
 
     @Test
-    void unwritableDiskExitsWith7() throws Exception {
+    void exitsWithCode7IfTheDiskIsUnwritable() throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "no folder");
 
         assertEnds(freeNode("n1", file.resolve("data")), ExitCode.DISK_FAILED, file.toString());
     }
 
     @Test
-    void entryFromALaterReleaseExitsWith13AndLeavesTheDataIntact() throws Exception {
+    void exitsWithCode13AndKeepsTheDataIfAnEntryIsFromANewerRelease() throws Exception {
         Path data = folder.resolve("data");
         Process first = awaitReady(freeNode("n1", data));
         await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));

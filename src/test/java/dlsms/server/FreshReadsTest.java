@@ -122,7 +122,7 @@ class FreshReadsTest {
     }
 
     @Test
-    void everyReadShowsWhatWasAcknowledgedBeforeItBegan() throws Exception {
+    void everyReadSeesAllPreviouslyAcknowledgedWrites() throws Exception {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var all = new ArrayList<CompletableFuture<Void>>();
             for (int number = 0; number < 6; number++) {

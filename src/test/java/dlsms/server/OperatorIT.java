@@ -134,7 +134,7 @@ class OperatorIT {
 
     @Test
     @Order(5)
-    void theRetentionIsSetAndShown() {
+    void retentionCanBeSetAndDisplayed() {
         assertThat(nodes.dlsms("retention")).isEqualTo("forever\n");
         assertThat(nodes.dlsms("retention", "400")).isEqualTo("400 days\n");
         assertThat(nodes.dlsms("retention")).isEqualTo("400 days\n");

@@ -23,7 +23,7 @@ class ReadyWaitTest {
 
     /** A script may start the next node only after this one is READY, and there is no leader until then. */
     @Test
-    void aNodeThatReachesNoMajorityDoesNotWaitForever() {
+    void nodeWithoutAMajorityDoesNotWaitForever() {
         var lack = new ReadyWait(() -> Optional.of(Lack.LEADER), () -> false).await(() -> false);
 
         assertThat(lack).contains(Lack.LEADER);

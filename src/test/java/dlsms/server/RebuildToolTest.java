@@ -88,7 +88,7 @@ class RebuildToolTest {
     }
 
     @Test
-    void fileRecordsTheMembersThatTheNodeKnew(@TempDir Path folder) throws Exception {
+    void knownMembersFileSurvivesARoundTrip(@TempDir Path folder) throws Exception {
         var written = N1.at(ConfigReader.peers("n1@[::1]:9190,n2@lib2.example.org:9190"))
                 .with(Path.of("/etc/dlsms/tls"));
         Files.writeString(folder.resolve(KnownMembers.FILE), written.text());

@@ -68,7 +68,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void bindAppliesToThePeerPortToo() {
+    void bindOptionAlsoAppliesToThePeerPort() {
         Map<NodeOption, String> given =
                 Map.of(NodeOption.ID, "n1", NodeOption.PEERS, "n1@h1:9190", NodeOption.BIND, "::");
 
@@ -77,7 +77,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void eachPortMayHaveAnAddressOfItsOwn() {
+    void eachPortCanHaveItsOwnAddress() {
         Map<NodeOption, String> given = Map.of(
                 NodeOption.ID, "n1",
                 NodeOption.PEERS, "n1@h1:9190",
@@ -219,7 +219,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void anUnknownKeyOrVariableIsAnError() throws IOException {
+    void unknownKeyOrVariableIsAnError() throws IOException {
         Path file = write("node.properties", "grpcport=1\n");
 
         assertUsageError(Map.of(NodeOption.ID, "n1"), Map.of("DLSMS_GRPCPORT", "1"), "variable DLSMS_GRPCPORT");
@@ -286,7 +286,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void aShortSecretAndAShortOrLongPasswordAreRefused() throws IOException {
+    void secretsAndPasswordsOfInvalidLengthAreRefused() throws IOException {
         Path tooShort = write("short", "1234567\n");
         Path tooLong = write("long", "x".repeat(73));
 

@@ -135,7 +135,7 @@ class ServerTest {
     }
 
     @Test
-    void aSecondServerInTheSameFolderIsRefused() {
+    void secondServerInTheSameFolderIsRefused() {
         assertThatExceptionOfType(FatalCondition.class)
                 .isThrownBy(() -> new Server(ServerConfig.read(options(), Map.of())))
                 .matches(failure -> failure.exitCode() == ExitCode.DATA_LOCKED);
@@ -257,7 +257,7 @@ class ServerTest {
     }
 
     @Test
-    void theOperatorsTokenExistsWhenANewNodeIsReady() {
+    void operatorTokenExistsOnceANewNodeIsReady() {
         assertThat(server.awaitReady()).isEmpty();
 
         assertThat(folder.resolve("data").resolve(OperatorToken.FILE)).isNotEmptyFile();

@@ -97,7 +97,7 @@ class SignInSettingsTest {
     }
 
     @Test
-    void invalidOptionsAreNamed() throws Exception {
+    void errorMessageNamesTheInvalidOption() throws Exception {
         options.put(NodeOption.OIDC_SCOPES, "profile");
         assertThatThrownBy(this::report).hasMessageContaining("--oidc-scopes: must contain openid");
         options.remove(NodeOption.OIDC_SCOPES);

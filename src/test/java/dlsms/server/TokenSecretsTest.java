@@ -28,7 +28,7 @@ class TokenSecretsTest {
     }
 
     @Test
-    void noOtherSecretSignsInPlaceOfAMissingClusterSecret() {
+    void signingDoesNotFallBackIfTheClusterSecretIsMissing() {
         assertThat(TokenSecrets.parse(List.of("cluster", FRESH)).with(Optional.empty()))
                 .isEmpty();
         assertThat(TokenSecrets.parse(List.of(FRESH, "cluster")).with(Optional.empty()))

@@ -22,7 +22,7 @@ class ServersIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 
     @Test
-    void postgresComesBackAfterAKillAndItsStandbyTakesOver() throws SQLException {
+    void postgresRestartsAfterAKillAndItsStandbyTakesOver() throws SQLException {
         try (var primary = RealPostgres.start("servers")) {
             write(primary, "CREATE EXTENSION btree_gist");
             write(primary, "CREATE TABLE t (n int)");

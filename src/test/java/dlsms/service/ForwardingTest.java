@@ -69,7 +69,7 @@ class ForwardingTest {
     }
 
     @Test
-    void commandThatTheLeaderDidNotAcceptIsRetried() {
+    void commandNotAcceptedByTheLeaderIsRetried() {
         leader.will(NOT_TAKEN, NOT_TAKEN, DONE);
 
         assertThat(submit("")).isEqualTo(new Result.Ok<>(new Operations.Executed("x", 7, 1, "n2"), 7));

@@ -176,7 +176,7 @@ class UseCasesTest {
     }
 
     @Test
-    void aSeatThatIsAddedInMaintenanceIsNeverAvailable() {
+    void seatCreatedInMaintenanceModeIsNeverAvailable() {
         var command = new SeatCommand.AddSeat("Main Library", "Attic", true, true, true);
         var added = ok(one.useCases.seats().add(by(STAFF), command));
         var filter = new Seats.Filter("", "Attic", Optional.empty(), Optional.empty(), false, List.of(), false);

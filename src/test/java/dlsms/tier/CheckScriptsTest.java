@@ -42,14 +42,14 @@ class CheckScriptsTest {
         "proto/seats.proto, * arch release",
         "src/test/resources/refusals.md, * arch release"
     })
-    void aChangedFileSelectsItsPackage(String file, String packages) throws IOException {
+    void changedFileSelectsItsPackage(String file, String packages) throws IOException {
         write(file, "2");
 
         assertThat(succeeds("changed_packages HEAD").lines()).containsExactlyInAnyOrder(packages.split(" "));
     }
 
     @Test
-    void aRecordedPassIsValidUntilOneOfItsSourcesChanges() throws IOException {
+    void recordedPassIsValidUntilASourceFileChanges() throws IOException {
         String record = succeeds(RECORD);
 
         write("README.md", "2");
@@ -69,13 +69,13 @@ class CheckScriptsTest {
     }
 
     @Test
-    void allSourcesOfTheConditionalTestsExist() {
+    void allSourcesListedForConditionalTestsExist() {
         assertThat(succeeds("echo ${sources_of[*]}").strip().split(" "))
                 .allSatisfy(source -> assertThat(HOME.resolve(source)).exists());
     }
 
     @Test
-    void theSummaryCountsTestsAndNamesTheSkippedOnes() throws IOException {
+    void summaryCountsTestsAndNamesTheSkippedOnes() throws IOException {
         write("target/failsafe-reports/TEST-dlsms.OneIT.xml", """
                 <testsuite version="3.0.2" name="dlsms.OneIT" time="1.5" tests="3">
                   <testcase name="passes" classname="dlsms.OneIT" time="0.5"/>

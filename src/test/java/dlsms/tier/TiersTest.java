@@ -32,7 +32,7 @@ class TiersTest {
     }
 
     @Test
-    void theOperatorCasesAreTheOnlyProcessTestsInTheQuickTier() throws IOException {
+    void operatorCasesAreTheOnlyProcessTestsInTheQuickTier() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
             List<Path> processTests =
                     files.filter(file -> file.toString().endsWith("IT.java")).toList();

@@ -124,7 +124,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void apiKeyIsValidUntilItsAccountIsSignedOut() {
+    void signingOutAnAccountRevokesItsApiKey() {
         var made = node.send(post(node.byStaff("/v1/apiKeys"), "{\"name\":\"Door panel\",\"days\":30}"));
         JsonObject key = json(made);
         assertThat(key.getAsJsonObject("user").get("student_id").getAsString()).isEqualTo("api:Door panel");
@@ -154,7 +154,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void ruleTrialEvaluatesPastReservationsWithoutSettingTheRules() {
+    void ruleDryRunEvaluatesPastReservationsWithoutSavingTheRules() {
         assertThat(node.send(post(
                                 node.by(ALICE, "/v1/reservations"),
                                 "{\"seat_id\":3,\"start_time\":\"" + node.one.clock.now() + "\",\"end_time\":\""

@@ -150,7 +150,7 @@ class CasSignInTest {
 
     /** The operator of another university site sees the tickets that its visitors bring. */
     @Test
-    void aTicketForAnotherServiceIsRefused() {
+    void ticketForAnotherServiceIsRefused() {
         String[] visit = begin("/");
         assertRefused(
                 comeBack(visit[0], visit[1], campus.ticket("https://blog.example.org/", false)), "INVALID_SERVICE");

@@ -129,7 +129,7 @@ class LinkOverHttpTest {
     }
 
     @Test
-    void aCodeFromStaffLinksTheAccountAndReplacesThePassword() {
+    void staffIssuedCodeLinksTheAccountAndReplacesThePassword() {
         setUniversityUser("bea", "boss");
         String confirmed = cookie(visit("/"), "dlsms_confirmed");
         String code = WebNode.json(node.send(post(node.byStaff("/v1/users/student:boss:createCode"), "{}")))

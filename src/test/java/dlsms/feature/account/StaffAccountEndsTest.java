@@ -119,7 +119,7 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(2)
-    void staffEndAccountsThatAreMissingFromAnUploadedList() {
+    void staffCanEndAccountsMissingFromAnUploadedList() {
         browser.open(node.uri("/staff#people"));
         browser.press("a.button[href='#accounts']");
         browser.await(".ending", "No account is about to end.");
@@ -175,7 +175,7 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(4)
-    void signInKeepsAnAccountAndErasingTheOthersFreesCapacity() {
+    void signInKeepsAnAccountAndErasingUnusedAccountsFreesCapacity() {
         String sits = "{\"user\":\"1\",\"end_time\":\"" + node.one.clock.now().plusSeconds(3_600) + "\"}";
         int past = json(node.send(post(node.byStaff("/v1/seats/1:sitDown"), sits)))
                 .get("id")

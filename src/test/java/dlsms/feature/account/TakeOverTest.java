@@ -117,7 +117,7 @@ class TakeOverTest {
     }
 
     @Test
-    void universityEmailAddressIsAdoptedOnlyIfTheAccountHasNone() {
+    void universityEmailAddressNeverReplacesAnExistingAddress() {
         var who = Optional.of(at("https://login.uni.example", "mail-1"));
         for (String told : List.of("", "eve@uni.example", "other@uni.example")) {
             var person = new Person(who, "s777", "Eve", Optional.empty(), NOTHING, Optional.of(told));

@@ -247,7 +247,7 @@ class UniversitySignInIT {
 
     /** The token is valid for one second, plus 30 seconds of allowed clock skew. */
     @Test
-    void aTokenThatHasExpiredIsRefused() throws Exception {
+    void expiredTokenIsRefused() throws Exception {
         refused(campus.idToken("dlsms", "s2026001"), "xpired");
     }
 

@@ -100,7 +100,7 @@ class AuditLogOverHttpTest {
     }
 
     @Test
-    void seatHistoryIsTheSameAsWithoutPostgres() {
+    void seatHistoryIsTheSameWithAndWithoutPostgres() {
         change("{\"blocked\":false}");
         new SeatHistory(node, new LaneLibrary(node)::staff).assertApiResponses();
     }

@@ -271,7 +271,7 @@ class StaffHistoryTest {
     }
 
     @Test
-    void onlyStaffOfTheBranchCanReadASeatsHistory() {
+    void onlyBranchStaffCanReadASeatsHistory() {
         assertThat(node.send(node.by(5, history.staysPath(1))).statusCode()).isEqualTo(403);
         for (String branch : List.of("Main Library", "Lane")) {
             var rights = "{\"staff_of\":{\"branches\":[\"%s\"]}}".formatted(branch);

@@ -45,7 +45,7 @@ class BackupTest {
     }
 
     @Test
-    void allPiecesArriveAndTheSnapshotIsReleased() {
+    void allChunksArriveAndTheSnapshotIsReleased() {
         loopback.pieces.set(MANY);
         long bytes = 0;
         for (Iterator<BackupPiece> pieces = backup(loopback.staff()); pieces.hasNext(); ) {

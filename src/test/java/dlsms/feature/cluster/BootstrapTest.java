@@ -53,7 +53,7 @@ class BootstrapTest {
     }
 
     @Test
-    void theSampleUsersAreNumberedFromOne() {
+    void sampleUsersAreNumberedFromOne() {
         try (var one = OneNode.withSampleData(folder)) {
             Optional<User> last = user(one, "S2021010");
 

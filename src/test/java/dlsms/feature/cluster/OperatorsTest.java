@@ -56,7 +56,7 @@ class OperatorsTest {
     }
 
     @Test
-    void aMemberIsAddedAsALearnerAndRemoved() {
+    void memberCanBeAddedAsALearnerAndRemoved() {
         var added = ok(members().add(by(STAFF), "n4", "far.example:7000"));
         assertThat(added.members())
                 .extracting(Members.Member::id, Members.Member::role, Members.Member::address)

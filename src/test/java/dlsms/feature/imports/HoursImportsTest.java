@@ -133,7 +133,7 @@ class HoursImportsTest {
                 "图书馆,星期,开馆时间,闭馆时间\nMain Library,周一至周日,8:00,22:00\n",
                 "图书馆,星期,开放时间\nMain Library,每天,8:00-22:00\n"
             })
-    void timeColumnsAreRecognizedUnderManyTitles(String table) {
+    void timeColumnsAreRecognizedUnderVariousHeaders(String table) {
         assertThat(take(table).problems()).isEmpty();
         assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
     }
@@ -202,7 +202,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void rowForFewerDaysTakesPrecedenceOverAWiderRow() {
+    void narrowerDayRangeOverridesAWiderRange() {
         String table = """
                 branch,day,opens,closes
                 Main Library,Mon-Sun,14:00,22:00

@@ -91,7 +91,7 @@ class PeopleTableTest {
                 "Student ID,Name,Blocked;A1,Ann,Y # A1|Ann|-|-|yes",
                 "Student ID,Name,Blocked;A1,Ann,N # A1|Ann|-|-|no"
             })
-    void columnTitlesOfCommonSystemsAreRecognized(String table, String expected) {
+    void columnHeadersFromCommonSystemsAreRecognized(String table, String expected) {
         assertThat(only(read(table.replace(';', '\n')))).isEqualTo(expected);
     }
 

@@ -66,7 +66,7 @@ class AllocationInBrowserTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneApplicantWinsOneMovesUpAndOneLoses(Language spoken, @TempDir Path folder) throws Exception {
+    void applicantsSeeWhetherTheyWonMovedUpOrLost(Language spoken, @TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
             language = spoken;
             library = new TermLibrary(node);

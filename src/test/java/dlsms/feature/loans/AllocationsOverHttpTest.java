@@ -132,7 +132,7 @@ class AllocationsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aRepeatedRequestGetsTheSameTicket() {
+    void repeatedRequestGetsTheSameTicket() {
         var request = WebNode.post(
                 node.by(ALICE, allocation + ":apply").header("Idempotency-Key", "once"), "{\"any_other\":true}");
         assertThat(node.send(request).body())

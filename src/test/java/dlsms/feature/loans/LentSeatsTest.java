@@ -46,7 +46,7 @@ class LentSeatsTest {
     }
 
     @Test
-    void theApiAndItsReportsShowLoans(@TempDir Path folder) throws Exception {
+    void apiAndItsReportsShowLoans(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
             lendSeats(node);
             assertThat(seat(SEAT).toString())

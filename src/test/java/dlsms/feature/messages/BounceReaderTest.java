@@ -113,7 +113,7 @@ class BounceReaderTest {
     }
 
     @Test
-    void bouncesThatAreForgedExpiredOrForAFormerAddressAreIgnored() {
+    void forgedExpiredAndOldAddressBouncesAreIgnored() {
         Instant past = node.gateway.now().minus(Duration.ofDays(BounceTokens.AGE_DAYS_MAX + 1));
         List<String> wrong = List.of(
                 "nonsense",

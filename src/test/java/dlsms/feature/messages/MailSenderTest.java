@@ -161,7 +161,7 @@ class MailSenderTest {
     }
 
     @Test
-    void aClosedConnectionIsReplaced() throws IOException {
+    void closedConnectionIsReplaced() throws IOException {
         try (MailSender sender = sender()) {
             sender.send(SampleLetters.offer(1), "ann@uni.example");
             server.drop();
@@ -202,7 +202,7 @@ class MailSenderTest {
     }
 
     @Test
-    void aWrongPasswordIsTriedOnlyEveryTenMinutes() {
+    void wrongPasswordIsTriedOnlyEveryTenMinutes() {
         server.answer(line -> line.startsWith("AUTH") ? "535 5.7.8 authentication failed" : null);
         try (MailSender sender = sender()) {
             for (int i = 1; i <= 20; i++) {

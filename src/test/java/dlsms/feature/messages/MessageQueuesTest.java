@@ -138,7 +138,7 @@ class MessageQueuesTest {
 
     /** A receiver may reject one message and still want the others. */
     @Test
-    void oneAlwaysRejectedMessageDoesNotDisableTheWebhook() {
+    void singleUndeliverableMessageDoesNotDisableTheWebhook() {
         add("sms");
         status = 422;
         reserve();

@@ -36,7 +36,7 @@ class MessageTextTest {
             """;
 
     @Test
-    void everyMessageKindHasATextInEveryLanguage() throws IOException {
+    void everyMessageKindIsTranslatedIntoEveryLanguage() throws IOException {
         Stream<String> ofSeats = Stream.of(PersonalNotice.Kind.values())
                 .filter(kind -> kind != PersonalNotice.Kind.LOAN)
                 .map(kind -> row(kind.name(), language -> SampleLetters.of(kind, language)));
@@ -75,7 +75,7 @@ class MessageTextTest {
     }
 
     @Test
-    void allLanguagesHaveTheSameTextKeys() {
+    void allLanguagesHaveTheSameTranslationKeys() {
         var english = MessageWords.in("en").texts().stringPropertyNames();
         assertThat(LANGUAGES)
                 .allSatisfy(

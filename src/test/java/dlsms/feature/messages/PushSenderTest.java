@@ -173,7 +173,7 @@ class PushSenderTest {
     }
 
     @Test
-    void nothingIsSentToAPushServiceThatIsNotOnTheList() {
+    void nothingIsSentToAnUnlistedPushService() {
         sender.close();
         sender = sender(PushServices.USUAL);
         assertThat(sender.problem(service.address + "/ann", service.browser.keys))

@@ -79,7 +79,7 @@ class TrueMessagesTest extends WithCourier {
     }
 
     @Test
-    void expiredOfferSendsAnOfferOverMessage() {
+    void expiredOfferTriggersAnExpiryMessage() {
         offerToBen();
         node.clock.forward(Duration.ofMinutes(16));
         awaitLetters(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.OFFER_OVER);
@@ -109,7 +109,7 @@ class TrueMessagesTest extends WithCourier {
 
     /** This is the state of a restored cluster: no message position yet, and reservations that ended long ago. */
     @Test
-    void noShowsFromBeforeMessagingWasEnabledSendNoMessage() {
+    void noShowsAreNotReportedIfTheyPredateMessaging() {
         reserve(ANN, inHours(2));
         node.clock.forward(Duration.ofDays(1));
         await().until(() -> {
@@ -141,7 +141,7 @@ class TrueMessagesTest extends WithCourier {
     }
 
     @Test
-    void stateCountsSentAndDroppedMessages() {
+    void sentAndDroppedMessagesAreCounted() {
         switchOn();
         mail.refuseOnce();
         for (int hour = 2; hour < 5; hour++) {

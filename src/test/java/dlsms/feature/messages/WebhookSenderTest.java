@@ -145,7 +145,7 @@ class WebhookSenderTest {
     }
 
     @Test
-    void nothingIsSentToAHostThatIsNotAllowed() {
+    void nothingIsSentToADisallowedHost() {
         sender.close();
         sender = sender(Set.of("sms.uni.example"));
         assertThat(send())

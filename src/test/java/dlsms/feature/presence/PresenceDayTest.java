@@ -91,7 +91,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void onlyTheCurrentDigitsCheckIn() {
+    void checkInAcceptsOnlyTheCurrentNumericCode() {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.signIn("/#mine");
         String old = shown("digits");
@@ -110,7 +110,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void forwardedCodeIsTooOldAndStaffCheckInInstead() {
+    void expiredForwardedCodeIsRefusedButStaffCanCheckTheUserIn() {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.signIn("/");
         String sent = shown("scan_code");

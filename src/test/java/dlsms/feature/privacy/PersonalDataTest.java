@@ -146,7 +146,7 @@ class PersonalDataTest {
     }
 
     @Test
-    void personalFieldListCoversEverythingThatIsStored() throws Exception {
+    void personalFieldListCoversAllStoredData() throws Exception {
         Set<String> stored = new TreeSet<>(fields);
         stored.addAll(kinds(StateRecord.class).toList());
         for (String name :

@@ -65,7 +65,7 @@ class PossibleStartsTest {
 
     /** In the first seconds of a minute, a search for "now" still starts in the previous minute. */
     @Test
-    void seatThatWasJustTakenIsNotShownAsPartlyFree(@TempDir Path folder) throws Exception {
+    void newlyTakenSeatIsNotShownAsPartlyFree(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder.resolve("node"));
                 var browser = new Browser(folder.resolve("profile"), 390, 780)) {
             browser.open(node.uri("/icon.svg"));

@@ -43,7 +43,7 @@ class ReservationsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aReservationIsMadeExtendedAndCancelled() {
+    void reservationCanBeCreatedExtendedAndCancelled() {
         JsonObject made = json(reserve(ALICE, slot(3, 10, 60)));
         assertThat(made.get("status").getAsString()).isEqualTo("CONFIRMED");
         assertThat(made.get("branch").getAsString()).isEqualTo("Main Library");
@@ -167,7 +167,7 @@ class ReservationsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aReservationMovesToAnotherSeat() {
+    void reservationCanBeMovedToAnotherSeat() {
         int id = json(reserve(ALICE, slot(3, 10, 60))).get("id").getAsInt();
         JsonObject moved = json(node.send(post(node.by(ALICE, "/v1/reservations/" + id + ":move"), "{\"seat_id\":4}")));
         assertThat(moved.get("seat_id").getAsInt()).isEqualTo(4);
@@ -229,7 +229,7 @@ class ReservationsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void staffCloseASeat() {
+    void staffCanCloseASeat() {
         reserve(ALICE, slot(3, 10, 60));
         var patch = HttpRequest.BodyPublishers.ofString("{\"closed\":true,\"label\":\"A-3\"}");
         var refused = node.send(node.byStaff("/v1/seats/3")

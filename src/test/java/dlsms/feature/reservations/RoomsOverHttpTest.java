@@ -74,7 +74,7 @@ class RoomsOverHttpTest {
     }
 
     @Test
-    void roomExtensionIsRefusedIfAGuestIsInAnotherRoomThen() {
+    void roomExtensionIsRefusedIfAGuestHasAConflictingRoomReservation() {
         String forBob = ",'guests':['S2021002']";
         String first = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, forBob));
         String second = LaneLibrary.path(

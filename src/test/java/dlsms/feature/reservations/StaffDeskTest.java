@@ -178,7 +178,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void aReservationIsDraggedToAnotherSeat() {
+    void reservationCanBeDraggedToAnotherSeat() {
         int id = reserve(5, 6);
         browser.drag(block(id), 0, 39);
         browser.await("dialog h2", "Eve Adams");

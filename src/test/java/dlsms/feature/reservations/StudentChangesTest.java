@@ -116,7 +116,7 @@ class StudentChangesTest {
 
     /** The reservation is in another branch, and beyond the two weeks that the page usually offers. */
     @Test
-    void aFutureReservationIsShownOnThePlanAndChanged() {
+    void futureReservationIsShownOnThePlanAndCanBeChanged() {
         LocalDate day = soon.plusDays(30);
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
         alice.staff("/v1/reservations", body.formatted(ALICE, A1 + 20, at(day, 10), at(day, 12)));
@@ -199,7 +199,7 @@ class StudentChangesTest {
     }
 
     @Test
-    void closedLibraryOffersTheNextMorningAndDraggingSetsTheTime() {
+    void pageSuggestsTheNextMorningWhenClosedAndDraggingSetsTheTime() {
         LocalDate day = soon.plusDays(2);
         alice.staff(
                 "/v1/openingHours:set",

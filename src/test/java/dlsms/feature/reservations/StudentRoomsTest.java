@@ -45,7 +45,7 @@ class StudentRoomsTest {
     }
 
     @Test
-    void aRoomIsReservedWithAGuestWhoConfirms() {
+    void hostReservesARoomAndTheGuestConfirms() {
         setRules("{\"people_min\":3,\"confirmations_min\":1}");
         alice.signIn("/");
         browser.press(".size option[value='8']");
@@ -109,7 +109,7 @@ class StudentRoomsTest {
     }
 
     @Test
-    void theHostChangesTheGuestsOfARoomThatNeedsApproval() {
+    void hostChangesTheGuestsOfARoomThatNeedsApproval() {
         setRules("{\"approval_hours\":24}");
         alice.signIn("/");
         browser.press("li[data-seat='" + ROOM + "'] button");

@@ -101,7 +101,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     @Test
-    void reservationAfterTheLastListedOneSendsNoEvent() throws Exception {
+    void reservationBeyondASeatsListLimitTriggersNoEvent() throws Exception {
         for (int hour = 1; hour <= 9; hour++) {
             reserveByStaff(3, hour);
         }
@@ -226,7 +226,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     @Test
-    void eventIdFromBeforeARestoreGetsAllSeats() throws Exception {
+    void clientWithAPreRestoreEventIdReceivesAllSeats() throws Exception {
         try (var events = watch(node.by(ALICE, LIVE).header("Last-Event-ID", "999999999"))) {
             assertThat(next(events).isComplete()).isTrue();
         }

@@ -33,7 +33,7 @@ class PossibleTimesTest extends OnOneNode {
     }
 
     @Test
-    void availabilityQueryIsRefusedForTimesThatTheRulesForbid() {
+    void availabilityQueryForADisallowedTimeIsRefused() {
         String seat = "/v1/seats/3/availability";
         String seats = "/v1/branches/Main%20Library/seats";
         assertThat(reason(seat + window(0, 90))).isEqualTo("LONGER_THAN_ALLOWED");

@@ -199,7 +199,7 @@ class StaffRulesTest {
     }
 
     @Test
-    void oneReservationIsApprovedAndAnotherRefused() {
+    void staffCanApproveOrRefuseAReservation() {
         open("today");
         assertThat(browser.texts("nav a[href='#approvals']")).isEmpty();
         call(

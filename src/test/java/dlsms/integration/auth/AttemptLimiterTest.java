@@ -63,7 +63,7 @@ class AttemptLimiterTest {
     }
 
     @Test
-    void guessingManyAccountsIsThrottledExceptForKnownUsersOfTheAddress() {
+    void passwordSprayingThrottlesAnAddressExceptForItsKnownUsers() {
         succeeds("S1", CAMPUS);
         assertThat(IntStream.range(0, 500)
                         .filter(i -> fails("victim" + i, CAMPUS))

@@ -50,7 +50,7 @@ class PasswordsTest {
     }
 
     @Test
-    void thePasswordOfAnUnknownUserIsHashedToo() {
+    void passwordIsHashedEvenForAnUnknownUser() {
         long start = System.nanoTime();
         assertThat(matches("password123", Optional.empty())).isFalse();
 
@@ -70,7 +70,7 @@ class PasswordsTest {
     }
 
     @Test
-    void aBrokenHashMatchesNothing() {
+    void malformedHashMatchesNoPassword() {
         assertThat(matches("password123", Optional.of("not a hash"))).isFalse();
     }
 

@@ -49,7 +49,7 @@ class TokensTest {
     }
 
     @Test
-    void tokenHasTheClaimsThatClientsOfTheOriginalSystemRead() throws Exception {
+    void tokenHasTheClaimsTheOriginalClientsExpect() throws Exception {
         JWTClaimsSet claims = SignedJWT.parse(tokens.issue(ALICE).orElseThrow()).getJWTClaimsSet();
 
         assertThat(claims.getIntegerClaim("user_id")).isEqualTo(1);
@@ -59,7 +59,7 @@ class TokensTest {
     }
 
     @Test
-    void theLongestNamesFitIntoAToken() {
+    void longestNamesFitIntoAToken() {
         for (String letter : new String[] {"<", "\"", "\u00e9", "\u4e2d", "\ud83d\ude00", "\u2060"}) {
             var user = new User(
                     new UserId(1),
@@ -218,7 +218,7 @@ class TokensTest {
     }
 
     @Test
-    void aSecretThatIsTooShortIsRefused() {
+    void tooShortSecretIsRefused() {
         secret = Optional.of(new byte[Tokens.SECRET_BYTES_MIN - 1]);
 
         assertThatThrownBy(() -> tokens.issue(ALICE))

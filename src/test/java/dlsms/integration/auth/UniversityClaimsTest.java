@@ -74,7 +74,7 @@ class UniversityClaimsTest {
     }
 
     @Test
-    void aMissingOrTruncatedClaimChangesNothing() throws Exception {
+    void missingOrTruncatedClaimChangesNothing() throws Exception {
         String options = "group=groups,staff=groups:librarians,operator=groups:admins";
         for (Map<String, Object> told : List.<Map<String, Object>>of(
                 Map.of(),

@@ -140,7 +140,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void answerIsNotReturnedAfterItsValidityEnds() {
+    void expiredAnswerIsNotReturned() {
         CacheKey key = key("Main", 7, "q");
         Instant end = NOW.plusSeconds(60);
         var early = new CachedAnswer<>("until the hour", 7, Instant.MIN, end);

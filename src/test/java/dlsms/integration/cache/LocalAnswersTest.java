@@ -13,7 +13,7 @@ class LocalAnswersTest {
     private final LocalAnswers<String> answers = new LocalAnswers<>(BYTES_MAX);
 
     @Test
-    void anAnswerIsFoundUnderItsKeyOnly() {
+    void answerIsFoundOnlyUnderItsOwnKey() {
         put(key("Main", 7, "q"), "a");
 
         assertThat(get(key("Main", 7, "q"))).isEqualTo("a");
@@ -24,7 +24,7 @@ class LocalAnswersTest {
     }
 
     @Test
-    void answerIsFoundOnlyDuringItsValidity() {
+    void answerIsFoundOnlyWhileValid() {
         CacheKey key = key("Main", 7, "q");
         answers.put(key, new CachedAnswer<>("a", 7, NOW, NOW.plusSeconds(60)), 10);
 

@@ -90,7 +90,7 @@ class NamesTest {
     }
 
     @Test
-    void twoPasswordsOrAUserWithoutOneAreRefused() {
+    void duplicatePasswordOrUserWithoutPasswordIsRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RedisAddress.of("redis://:a@h", Optional.of("b")))
                 .withMessageContaining("two passwords");

@@ -39,7 +39,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void eachWrongSettingHasItsOwnErrorMessage() throws LDAPException {
+    void eachMisconfigurationHasItsOwnErrorMessage() throws LDAPException {
         String staff = campus.addGroup("staff");
         var unknown = new DirectorySettings.SearchAccount("cn=nobody", "guessed");
         assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, staff))

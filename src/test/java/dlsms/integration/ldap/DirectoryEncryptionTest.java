@@ -125,7 +125,7 @@ class DirectoryEncryptionTest {
 
     /** Uses a host name, because the LDAP library skips host verification for numeric loopback addresses. */
     @Test
-    void aCertificateForAnotherHostIsRefused() throws Exception {
+    void certificateForAnotherHostIsRefused() throws Exception {
         for (String named : new String[] {"localhost", "ldap.example.org"}) {
             var secure = InMemoryListenerConfig.createLDAPSConfig(
                     "s", HERE, 0, keys(named).createSSLServerSocketFactory(), null);

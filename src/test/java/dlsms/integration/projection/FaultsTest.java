@@ -334,7 +334,7 @@ class FaultsTest {
     }
 
     @Test
-    void textsAndTimesThatPostgresRejectsAreSanitized() {
+    void stringsAndTimestampsThatPostgresRejectsAreSanitized() {
         site.library.furnished(1, 1);
         site.library.apply(
                 new SeatCommand.Register("N\0U\0L", "half \uD800 a pair, \"quoted\" \\ and \t", "h", Role.STUDENT));

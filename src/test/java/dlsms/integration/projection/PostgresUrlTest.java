@@ -70,7 +70,7 @@ class PostgresUrlTest {
                 "postgresql://h/db?connect_timeout=3&sslcrl=/etc/crl",
                 "jdbc:postgresql://h/db?sslcrl=/etc/crl"
             })
-    void aParameterThatTheDriverDoesNotKnowIsRefused(String text) {
+    void unknownDriverParameterIsRefused(String text) {
         assertThatThrownBy(() -> PostgresUrl.parse(text))
                 .hasMessage("PostgreSQL's driver has no parameter 'sslcrl' and would ignore it");
     }

@@ -202,7 +202,7 @@ class ProjectorTest {
     }
 
     @Test
-    void auditLogHasOneRowPerEventWithBeforeAndAfter() {
+    void auditLogHasOneRowPerEventWithOldAndNewValues() {
         site.library.furnished(1, 1);
         site.start("n1");
         site.library.reserve(1, 1, 0, 2);

@@ -54,7 +54,7 @@ class ReportsTest {
     }
 
     @Test
-    void occupancyIsCountedByTheHour() {
+    void occupancyIsCountedPerHour() {
         assertThat(site.rows("SELECT branch, area, hour AT TIME ZONE 'UTC', seats, reserved_hours, used_hours, percent"
                         + " FROM report_occupancy ORDER BY branch, hour"))
                 .containsExactly(
@@ -65,7 +65,7 @@ class ReportsTest {
     }
 
     @Test
-    void noShowsAreCountedByTheWeek() {
+    void noShowsAreCountedPerWeek() {
         assertThat(site.rows("SELECT week AT TIME ZONE 'UTC', branch, kept, no_shows, cancelled, percent"
                         + " FROM report_no_shows ORDER BY branch"))
                 .containsExactly("2026-11-02 00:00:00|Main|0|0|1|null", "2026-11-02 00:00:00|Science|1|1|0|50.0");

@@ -122,7 +122,7 @@ class TransactionSizesTest {
     }
 
     @Test
-    void oldEpochsAreDeletedAFewRowsAtATime() {
+    void oldEpochsAreDeletedInSmallBatches() {
         Projection projection = site.start("n1", FEW_ENTRIES);
         site.caughtUp();
         // Simulate rows left by an interrupted rebuild, which the next rebuild deletes first.

@@ -95,7 +95,7 @@ class WorkbookFormsTest {
 
     /** Excel for Mac long used the 1904 date system, and workbooks keep that setting. */
     @Test
-    void dateSystemOf1904IsSupported() throws IOException {
+    void excel1904DateSystemIsSupported() throws IOException {
         parts.computeIfPresent(
                 "xl/workbook.xml", (name, text) -> text.replace("<workbookPr/>", "<workbookPr date1904='1'/>"));
         assertThat(day("<c s='1'><v>44918</v></c>")).isEqualTo("2026-12-24");
