@@ -53,7 +53,7 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
         }
     }
 
-    /** Creates an instance for which everybody signs in with a password. */
+    /** Creates an instance that supports only password sign-in. */
     public static Access of(Gateway gateway, Tokens tokens, Passwords passwords, boolean allowUnauthenticated) {
         return of(gateway, tokens, passwords, SignIn.BY_PASSWORD, allowUnauthenticated);
     }

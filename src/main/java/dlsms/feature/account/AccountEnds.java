@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Lets staff view, schedule and cancel the end of accounts. Thread-safe. */
+/** Lets staff view, schedule and cancel account expiry. Thread-safe. */
 public final class AccountEnds {
 
     /** The maximum number of accounts in one request or response. */
@@ -74,7 +74,7 @@ public final class AccountEnds {
     }
 
     /**
-     * Schedules the end of accounts.
+     * Schedules accounts to end.
      *
      * @param days the number of days until the accounts end; 0 for the default
      */
@@ -97,7 +97,7 @@ public final class AccountEnds {
                         "account " + id + " can't end: it is unknown, erased, or belongs to staff or a device"));
     }
 
-    /** Cancels the scheduled end of accounts. */
+    /** Keeps accounts that were scheduled to end. */
     public CompletableFuture<Result<Overview>> keep(Call call, List<UserId> users) {
         return Inputs.check(listed(users)).then(valid -> write(call, users, AccountCommand.NoteUse::new));
     }

@@ -27,7 +27,7 @@ public final class AccountUpkeep {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration BETWEEN_MEASUREMENTS = Duration.ofMinutes(1);
 
-    /** The accounts read per call on the main loop's thread. At this rate, 100,000 take less than a minute. */
+    /** The number of accounts scanned per main loop call. At this rate, 100,000 accounts take less than a minute. */
     private static final int SCANNED_MAX = 2_000;
 
     private final Gateway gateway;
@@ -58,7 +58,7 @@ public final class AccountUpkeep {
         }
     }
 
-    /** Returns how full the cluster was within the last minute, or empty just after startup. Thread-safe. */
+    /** Returns the cluster's capacity usage, at most a minute old, or empty just after startup. Thread-safe. */
     public Optional<Capacity> capacity() {
         return capacity;
     }
@@ -94,7 +94,7 @@ public final class AccountUpkeep {
                 .toList();
     }
 
-    /** Returns the accounts of the next batch whose review is due. The scan wraps around after the last account. */
+    /** Scans the next batch of accounts and returns those due for review. The scan wraps around at the end. */
     private List<UserId> due(SeatState state) {
         List<User> next = state.accounts().after(reviewedTo, SCANNED_MAX);
         var review = new AccountReview(state, gateway.now());

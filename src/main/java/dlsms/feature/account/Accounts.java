@@ -50,7 +50,7 @@ public final class Accounts {
         this.passwords = passwords;
     }
 
-    /** The input of a registration. */
+    /** The data entered to register an account. */
     public record Registration(String studentId, String name, String password) {
 
         @Override
@@ -249,7 +249,10 @@ public final class Accounts {
                 }));
     }
 
-    /** Returns when a code expires, or the current time if a retried request's code was used or replaced since. */
+    /**
+     * Returns the code's expiry time, or the current time if this is a retry and the code has since been used or
+     * replaced.
+     */
     private Instant validUntil(SeatState state, UserId id, String hash) {
         return state.user(id)
                 .flatMap(user -> user.standing().code())

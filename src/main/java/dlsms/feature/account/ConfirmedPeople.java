@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ConfirmedPeople {
 
-    /** The logged reasons why an account keeps its role although the university reports another. */
+    /** Log messages that explain why an account keeps its role although the university reports a different role. */
     static final String HAS_PASSWORD =
             "has a password, which somebody else may know: an administrator can give the rights";
 

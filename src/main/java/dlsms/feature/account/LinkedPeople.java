@@ -112,7 +112,7 @@ final class LinkedPeople {
         return user;
     }
 
-    /** Returns a log text that explains the refusal and how an administrator can resolve it. */
+    /** Returns a log message that explains the refusal and how an administrator can resolve it. */
     private static String hint(Person person, ExternalIdentity identity, Refusal why) {
         String account = "the account " + person.studentId();
         return switch (why) {

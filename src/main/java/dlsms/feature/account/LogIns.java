@@ -184,7 +184,7 @@ public final class LogIns {
     /** Creates a student account and signs it in. Screens may always register, because they can only read. */
     public CompletableFuture<Result<LoggedIn>> register(
             Call call, CallOrigin from, Accounts.Registration registration) {
-        if (OwnIds.isProgram(registration.studentId())) { // the registrant would later get the program's rights
+        if (OwnIds.isProgram(registration.studentId())) { // the registrant would inherit the program's rights
             return CompletableFuture.completedFuture(Result.failed(Failure.Invalid.of(
                     Failure.Flaw.BAD_VALUE,
                     "student_id",
@@ -340,7 +340,7 @@ public final class LogIns {
                 .completeOnTimeout(result, AttemptLimiter.LATE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    // Logs a failed sign-in by account number only, because the entered ID may be a password in the wrong field.
+    // Logs a failed sign-in by account number only, because the user may have typed a password into the ID field.
     private static void log(Optional<User> user, Result<?> checked, CallOrigin from) {
         if (isWrong(checked)) {
             int id = user.map(each -> each.id().value()).orElse(0);

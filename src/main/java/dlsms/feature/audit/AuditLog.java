@@ -67,7 +67,7 @@ public final class AuditLog {
                 .thenCompose(result -> result.then(entries -> named(here, entries)));
     }
 
-    /** Returns a test for erased accounts. Most of them have already been removed from the user table. */
+    /** Returns a predicate that matches erased accounts, most of which are no longer in the user table. */
     private Predicate<Integer> erased(SeatState state) {
         Set<Integer> inTable =
                 state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());

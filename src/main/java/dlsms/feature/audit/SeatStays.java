@@ -76,7 +76,8 @@ public final class SeatStays {
     }
 
     /**
-     * Returns the seat's audit entries, or none if PostgreSQL fails: the reservations alone still show who was there.
+     * Returns the seat's audit entries. If PostgreSQL fails, the result is empty; reservations still show who was
+     * there.
      */
     private CompletableFuture<AuditLog.Found> history(Call call, SeatId seat, List<Reservations.Detail> all) {
         if (all.isEmpty()) {
@@ -143,7 +144,9 @@ public final class SeatStays {
                 breaks(events, end));
     }
 
-    /** Derives the ending from the status. A cancelled reservation keeps its full slot, so its ending is unknown. */
+    /**
+     * Derives how a stay ended from its status. This is unknown for a cancelled reservation, which keeps its full slot.
+     */
     private static Ending ending(Reservation.Status status) {
         return switch (status) {
             case CONFIRMED, CHECKED_IN -> Ending.STILL_THERE;

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Finds the reservations of a seat that were checked in. Only staff of the seat's branch may ask. Thread-safe. */
+/** Finds a seat's checked-in reservations. Restricted to staff of the seat's branch. Thread-safe. */
 public final class SeatVisitors {
 
     private static final Duration PERIOD_MAX = Duration.ofDays(7);

@@ -77,9 +77,9 @@ public final class Bootstrap implements AutoCloseable {
     }
 
     /**
-     * The records that a new cluster gets.
+     * A new cluster's initial records.
      *
-     * @param sampleHash the password hash of the sample users
+     * @param sampleHash the sample users' password hash
      */
     public record InitialData(boolean sampleData, Optional<FirstStaff> staff, String sampleHash) {
 
@@ -139,7 +139,7 @@ public final class Bootstrap implements AutoCloseable {
 
     // Checks for missing data with a linearizable read, because a new leader may not have applied all entries yet.
     private void checkMissing() {
-        CompletableFuture<Void> nextLeader = gateway.node().nextLeader(); // before the read, to miss no election
+        CompletableFuture<Void> nextLeader = gateway.node().nextLeader(); // before the read, so no election is missed
         gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::missing)
                 .whenComplete((result, error) -> next(error == null ? result : unknown(error), nextLeader));
     }

@@ -28,7 +28,10 @@ public final class LevelRaiser implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration NEW_CHECK_INTERVAL = Duration.ofMillis(20);
 
-    /** How long a new cluster waits for the newest level, which a founding node of an older release may prevent. */
+    /**
+     * How long a new cluster waits to reach the newest level. It may never do so if a founding node runs an older
+     * release.
+     */
     private static final Duration NEW_WAIT_MAX = Duration.ofSeconds(5);
 
     private final Gateway gateway;
@@ -40,7 +43,10 @@ public final class LevelRaiser implements AutoCloseable {
 
     private Optional<Long> foundedNanos = Optional.empty();
 
-    /** The index that all nodes must apply before the level is raised, so no hold is missed; empty if none is due. */
+    /**
+     * The index that all nodes must apply before the level is raised, so that no upgrade hold is missed; empty if no
+     * upgrade is pending.
+     */
     private Optional<Long> asOf = Optional.empty();
 
     /**
@@ -123,8 +129,8 @@ public final class LevelRaiser implements AutoCloseable {
     }
 
     /**
-     * Proposes the new level without forwarding it, because another leader checks for itself. If the proposal fails,
-     * the next check retries.
+     * Proposes the new level without forwarding, because a new leader runs its own check. If the proposal fails, the
+     * next check retries.
      */
     private void raise(Level level, long upTo) {
         if (gateway.machine().upgradeHold().held()) {

@@ -73,7 +73,7 @@ public record NodeStatus(
     public record Clock(String agreed, long offMillis) {}
 
     /**
-     * Counters of the process since it started.
+     * Process counters since startup.
      *
      * @param syncs the number of log syncs
      * @param cpuMillis the CPU time of all threads

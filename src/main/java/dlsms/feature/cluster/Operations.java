@@ -13,7 +13,7 @@ import dlsms.service.Result;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The operator's probe: sends a text through the whole write path without changing any record. Thread-safe. */
+/** The operator's probe: sends a string through the whole write path without changing any record. Thread-safe. */
 public final class Operations {
 
     private static final String NOTHING = "noop";

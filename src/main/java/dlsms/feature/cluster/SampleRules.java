@@ -58,7 +58,7 @@ public final class SampleRules {
         this.gateway = gateway;
     }
 
-    /** Proposes the missing sample rules, if this node leads. Must be called periodically. */
+    /** Proposes the missing sample rules if this node is the leader. Must be called periodically. */
     public void proposeMissing() {
         if (done || !gateway.node().leads() || gateway.machine().level() == Level.ZERO) {
             return;
@@ -83,8 +83,7 @@ public final class SampleRules {
     }
 
     /**
-     * Returns whether to add nothing more: the time zone, which is added last, is set, or the seats are not the
-     * sample's.
+     * Returns whether setup is finished: either the time zone (added last) is set, or the seats are not sample seats.
      */
     private static boolean isDone(SeatState state) {
         return state.calendars().get(Scope.ALL).isPresent() || !SampleData.hasOnlySampleSeats(state);

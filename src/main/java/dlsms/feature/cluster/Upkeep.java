@@ -5,7 +5,7 @@ import dlsms.integration.projection.Projection;
 import dlsms.service.Gateway;
 import java.util.Optional;
 
-/** Bundles the operators' use cases for the APIs. */
+/** Bundles the operator services that the APIs use. */
 public record Upkeep(
         Operations operations,
         ClusterView cluster,

@@ -30,7 +30,7 @@ final class DayRows {
         return rows.stream().anyMatch(Row::isSaid);
     }
 
-    /** Returns an error text if one row closes the day and an equally specific row opens it, or empty if they agree. */
+    /** Returns an error message if one row closes the day and an equally specific row opens it, or empty otherwise. */
     Optional<String> contradiction() {
         Row last = rows.getLast();
         return rows.stream()

@@ -41,12 +41,12 @@ final class Digits {
     private static final String ROUNDED_TEXT =
             "was rounded by a spreadsheet: make the column a text there, and fill it once more";
 
-    /** The number of digits that a spreadsheet keeps of a number. It replaces further digits with zeros. */
+    /** The number of significant digits that a spreadsheet keeps. Further digits become zeros. */
     private static final int DIGITS_KEPT = 15;
 
     private static final Pattern LONG = Pattern.compile("[1-9][0-9]{15,}");
 
-    /** The number of zeros that indicates truncation. Three digits of correct numbers are all zero once in 1,000. */
+    /** The number of trailing zeros that indicates truncation. Only 1 in 1,000 intact numbers ends in three zeros. */
     private static final int ZEROS_MIN = 3;
 
     private static final Pattern ZEROS = Pattern.compile("^0+(?=.)");
@@ -62,7 +62,7 @@ final class Digits {
                 .collect(Collectors.toMap(id -> ZEROS.matcher(id).replaceFirst(""), id -> id, (one, other) -> one));
     }
 
-    /** Removes formatting that a spreadsheet or program has certainly added, such as the ".0" in 1234567.0. */
+    /** Removes formatting that was clearly added by a spreadsheet or program, such as the ".0" in 1234567.0. */
     static String repaired(String id) {
         var fraction = FRACTION.matcher(id);
         if (fraction.matches()) {
@@ -81,7 +81,10 @@ final class Digits {
         return ZERO_PLACES.matcher(number).matches() ? number.replaceAll("[.,E].*", "") : repaired(number);
     }
 
-    /** Returns whether all long numbers of a column have only zeros after the digits that a spreadsheet keeps. */
+    /**
+     * Returns whether every long number in a column looks truncated: all digits beyond a spreadsheet's precision are
+     * zero.
+     */
     static boolean areCut(List<String> ids) {
         List<String> lost = ids.stream()
                 .filter(id -> LONG.matcher(id).matches())
@@ -96,7 +99,7 @@ final class Digits {
     }
 
     /**
-     * Returns what is wrong with a new ID, as a phrase to append to the ID, or empty if nothing is.
+     * Validates a new ID. Returns an error phrase to append to the ID, or empty if the ID is valid.
      *
      * @param areCut whether the column's long numbers have lost digits
      */
@@ -109,7 +112,7 @@ final class Digits {
                 : problem(id);
     }
 
-    /** Returns what is wrong with a new label or ID, or empty if nothing is. Dots are allowed. */
+    /** Validates a new label or ID, which may contain dots. Returns an error phrase, or empty if the value is valid. */
     Optional<String> problem(String id) {
         String zeros = withZeros.get(TypedText.key(id));
         if (zeros != null) {

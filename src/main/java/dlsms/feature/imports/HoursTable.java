@@ -57,7 +57,7 @@ final class HoursTable {
     private final TableRows cells;
     private final DateCells.Order order;
     private final SortedMap<Scope, PlaceHours> places = new TreeMap<>();
-    private final Map<Integer, PlaceHours> before = new HashMap<>(); // by a place's first row: the place above it
+    private final Map<Integer, PlaceHours> before = new HashMap<>(); // preceding place, keyed by first row number
     private Optional<PlaceHours> above = Optional.empty();
 
     private HoursTable(SheetFile.Table table, TableRows cells) {
@@ -102,8 +102,8 @@ final class HoursTable {
     }
 
     /**
-     * Returns an error text if the time columns are missing. A table of only dates and reasons needs none: it lists
-     * closures.
+     * Returns an error message if the time columns are missing. Closure tables (only dates and reasons) need no time
+     * columns.
      */
     private Optional<String> noTimes() {
         if (hasTimes()) {

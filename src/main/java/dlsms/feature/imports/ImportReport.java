@@ -12,9 +12,9 @@ import java.util.SequencedMap;
  * @param format a description of how the file was read
  * @param ignored the titles of unrecognized columns
  * @param changes the first {@link #SHOWN_MAX} changes
- * @param problems the first {@link #SHOWN_MAX} problems; if there is any, nothing is imported
+ * @param problems the first {@link #SHOWN_MAX} problems; any problem prevents the whole import
  * @param done false if the file was only validated
- * @param codes the one-time codes with which the users of new accounts set a password
+ * @param codes the one-time codes that let new users set a password
  * @param columns how each column was interpreted
  */
 public record ImportReport(

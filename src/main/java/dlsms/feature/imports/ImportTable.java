@@ -23,7 +23,7 @@ interface ImportTable<W, R extends StateRecord> {
 
     SheetReader reader();
 
-    /** Returns an error text if an ambiguous column prevents the import, or empty otherwise. */
+    /** Returns an error message if an ambiguous column prevents the import, or empty otherwise. */
     default Optional<String> unclear(SheetFile.Table table) {
         return Optional.empty();
     }
@@ -31,7 +31,7 @@ interface ImportTable<W, R extends StateRecord> {
     /** Returns whether the line is a remark, such as a total, rather than a data row. */
     boolean isNote(SheetFile.Line line);
 
-    /** Returns the line without the changes that a spreadsheet program has certainly made to its values. */
+    /** Returns the line with obvious spreadsheet reformatting of its values undone. */
     default SheetFile.Line repaired(SheetFile.Line line) {
         return line;
     }
@@ -39,7 +39,7 @@ interface ImportTable<W, R extends StateRecord> {
     /** Reads a row. Problems are reported to {@code rows}. */
     W row(SheetFile.Line line, TableRows rows);
 
-    /** Reports problems that show only in comparison with the existing records. */
+    /** Compares the lines with the existing records and reports any problems found. */
     void compare(List<SheetFile.Line> lines, List<R> known, TableRows rows);
 
     SeatCommand command(List<W> rows);
@@ -53,7 +53,7 @@ interface ImportTable<W, R extends StateRecord> {
     /** Returns whether the record should be reported if the file does not contain it. */
     boolean isMissing(R record);
 
-    /** Returns a test for the records that these rows would cover if the file were complete. */
+    /** Returns a predicate that matches the records a complete file with these rows would cover. */
     default Predicate<R> speaksOf(List<W> rows) {
         return record -> true;
     }
@@ -78,11 +78,11 @@ interface ImportTable<W, R extends StateRecord> {
 
     Class<R> type();
 
-    /** Returns the record's name as shown to people. */
+    /** Returns the record's display name. */
     String title(R record);
 
     /**
-     * Returns the name and text of each column, as they are exported.
+     * Returns the record's cells for export, each with its column name.
      *
      * @param calendars the source of each place's time zone
      */

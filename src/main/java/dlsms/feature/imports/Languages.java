@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Maps language names, as student information systems write them, to language codes. */
+/** Maps the language names used by student information systems to language codes. */
 final class Languages {
 
     private static final Map<String, String> CODES = new HashMap<>();
@@ -26,7 +26,7 @@ final class Languages {
 
     private Languages() {}
 
-    /** Returns a language's code, such as "de" for "German", "deu" or "de_AT". Unknown texts are returned unchanged. */
+    /** Returns a language's code, such as "de" for "German", "deu" or "de_AT". Unknown names are returned unchanged. */
     static String code(String text) {
         String known = CODES.get(TypedText.key(text));
         return known != null ? known : text.replaceFirst("^([A-Za-z]{2})_.*", "$1");

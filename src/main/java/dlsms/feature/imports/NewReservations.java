@@ -25,8 +25,8 @@ final class NewReservations {
 
     private final List<Entry> entries;
     private final Map<SeatId, NavigableMap<Instant, List<Entry>>> bySeat = new HashMap<>(); // by seat, then by start
-    private final Set<Integer> known = new HashSet<>(); // numbers of the rows that already exist
-    private final SortedMap<Integer, String> collisions = new TreeMap<>(); // error texts by row number
+    private final Set<Integer> known = new HashSet<>(); // row numbers of existing reservations
+    private final SortedMap<Integer, String> collisions = new TreeMap<>(); // error messages by row
 
     NewReservations(List<Entry> read) {
         // Sort by start, because lists and searches assume that newer reservations have higher numbers.
@@ -54,7 +54,7 @@ final class NewReservations {
                 .add(entry);
     }
 
-    /** Returns the rows of the same seat that may overlap this one. */
+    /** Returns the rows for the same seat that may overlap the given row. */
     private Stream<Entry> near(Row row) {
         Slot slot = row.slot();
         Instant earliest = slot.start().minus(Policy.DEFAULT.reservationMax());

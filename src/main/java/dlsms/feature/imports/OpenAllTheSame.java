@@ -27,7 +27,7 @@ final class OpenAllTheSame {
         return Pattern.compile(text, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE | Pattern.UNICODE_CHARACTER_CLASS);
     }
 
-    /** Checks a row whose time cells are empty. Returns an error text, or empty if the row really means "closed". */
+    /** Checks a row whose time cells are empty. Returns an error message, or empty if the row really means "closed". */
     static Optional<String> problem(SheetFile.Line line) {
         String reason = line.cell(HoursColumns.REASON);
         Optional<String> why = Optional.of(reason)

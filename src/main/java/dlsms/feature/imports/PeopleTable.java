@@ -44,7 +44,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     private static final Pattern CHINESE = Pattern.compile("\\p{IsHan}{2,}");
 
-    /** Matches the titles of columns that hold names of other things than people, such as courses. */
+    /** Matches the titles of name columns that do not refer to people, such as course names. */
     private static final Pattern OTHER_NAMES = Pattern.compile(
             "user|login|course|program|faculty|department|school|college|class|file"
                     + "|benutzer|kurs|fach|studien|fakult|用户|课|专业|学院|班|院系",

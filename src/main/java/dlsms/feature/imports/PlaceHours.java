@@ -43,7 +43,8 @@ record PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, Sort
     }
 
     /**
-     * Returns the hours of the open weekdays. If all are closed, keeps them, because an empty week would be inherited.
+     * Returns the open weekdays' hours. A fully closed week keeps its closed days, because an empty week means
+     * "inherit".
      */
     private SortedMap<DayOfWeek, List<OpenSpan>> openDays() {
         var all = new TreeMap<DayOfWeek, List<OpenSpan>>();

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 final class RecentImports {
 
-    /** The number of reports kept. It is small because one report can hold the codes of a whole university. */
+    /** The number of reports kept. It is small because one report can hold one-time codes for a whole university. */
     private static final int MAX = 20;
 
     private final Map<Key, CompletableFuture<Result<ImportReport>>> answers = new LinkedHashMap<>();

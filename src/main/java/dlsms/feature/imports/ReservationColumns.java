@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The columns of a table of past reservations, with the titles and words that booking systems use. */
+/** The columns of a past-reservations table, with the titles and status values that booking systems use. */
 final class ReservationColumns {
 
     static final Column DATE = column("date", "Day, Booking date, Reservation date, Datum, Tag, 日期, 预约日期");
@@ -53,7 +53,7 @@ final class ReservationColumns {
     private static final Map<String, Status> STATUSES = new HashMap<>();
 
     static {
-        // A past reservation that is still "checked in" was used. "Confirmed" is ambiguous, so it is not accepted.
+        // Treat a past "checked in" reservation as completed. "Confirmed" is ambiguous, so it is not accepted.
         words(Status.COMPLETED, "completed, complete, used, attended, finished, ended, done, checked in, checked out");
         words(Status.COMPLETED, "abgeschlossen, beendet, genutzt, wahrgenommen, erschienen, eingecheckt, ausgecheckt");
         words(Status.COMPLETED, "已完成, 完成, 已结束, 已使用, 已签到, 已签退, 已履约");

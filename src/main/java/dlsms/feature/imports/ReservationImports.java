@@ -133,8 +133,8 @@ public final class ReservationImports {
     private record AreaDay(Scope area, LocalDate day) {}
 
     /**
-     * Drops rows of days that already have totals. Totals are anonymous, so such rows cannot be deduplicated, and a
-     * file that is imported twice would count twice.
+     * Drops rows for days that already have totals. Totals are anonymous, so such rows cannot be deduplicated, and
+     * importing a file twice would double-count them.
      */
     private List<Entry> withoutCounted(List<Entry> entries, ExistingData known) {
 
@@ -156,7 +156,7 @@ public final class ReservationImports {
     private boolean hasTotals(AreaDay when) {
         List<DayTotals> all = new ArrayList<>();
         gateway.machine().history().totals(when.area().branch(), when.day(), when.day(), all::add);
-        // Require a reservation count, because a stay from the night before adds only minutes to a day.
+        // Require a reservation count: an overnight stay from the previous day contributes minutes but no count.
         return all.stream()
                 .anyMatch(each ->
                         each.area().equals(when.area()) && each.figures().containsKey(Figure.RESERVATIONS));

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the rows of a table of past reservations. Not thread-safe. */
+/** Parses the rows of a past-reservations table. Not thread-safe. */
 final class ReservationTable {
 
     private static final int NOON_MINUTES = 720;
@@ -46,7 +46,7 @@ final class ReservationTable {
     private final TableRows cells;
 
     /**
-     * A row that is valid in itself.
+     * A row that has passed row-level validation.
      *
      * @param row the spreadsheet's row number
      */
@@ -80,7 +80,7 @@ final class ReservationTable {
         this.cells = cells;
     }
 
-    /** Returns an error text that names the missing required columns, or empty if none is missing. */
+    /** Returns an error message naming the missing required columns, or empty if all are present. */
     static Optional<String> lacking(SheetFile.Table table) {
         Column seat = table.columns().contains(SeatTable.NUMBER.name()) ? SeatTable.NUMBER : SeatTable.LABEL;
         List<String> lacking = Stream.of(PeopleColumns.ID, seat, END, STATUS)

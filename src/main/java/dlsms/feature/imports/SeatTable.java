@@ -249,7 +249,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         return seat -> branches.contains(TypedText.key(seat.branch()));
     }
 
-    /** Warns about new branches and areas, because a mistyped name would create one. */
+    /** Warns about new branches and areas, because they may result from a typo. */
     @Override
     public Function<Seat, String> remarks(List<Seat> all) {
         Set<String> branches = all.stream().map(Seat::branch).collect(Collectors.toSet());

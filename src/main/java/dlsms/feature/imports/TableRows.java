@@ -51,7 +51,7 @@ final class TableRows {
         problems.add(new ImportReport.Problem(line.row(), column.name(), text));
     }
 
-    /** Reports a problem of the whole table. */
+    /** Reports a table-level problem. */
     void problem(String text) {
         problems.add(new ImportReport.Problem(0, "", text));
     }
@@ -61,7 +61,7 @@ final class TableRows {
         return text(line, column, rule::problem);
     }
 
-    /** @param problemOf returns why a text is invalid, or empty if it is valid */
+    /** @param problemOf returns an error message for an invalid value, or empty for a valid value */
     Optional<String> text(SheetFile.Line line, Column column, Function<String, Optional<String>> problemOf) {
         return Optional.of(checked(line, column, problemOf.apply(line.cell(column))))
                 .filter(cell -> !cell.isEmpty());

@@ -72,7 +72,8 @@ public final class AllocationMessages {
     }
 
     /**
-     * Returns the response to a withdrawal. An application that was deleted, not marked as left, shows as WITHDRAWN.
+     * Returns the response to a withdrawal. If the withdrawal deleted the application, its status is reported as
+     * WITHDRAWN.
      */
     static Application withdrawn(ApplicationView view) {
         return view.application().hasLeft()

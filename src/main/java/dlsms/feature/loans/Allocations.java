@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The use cases of allocations. Thread-safe. */
+/** The service layer for allocations. Thread-safe. */
 public final class Allocations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Allocations.class);
@@ -50,7 +50,7 @@ public final class Allocations {
      */
     public record Query(int allocation, Optional<Application.Status> status, String typed, int afterRank, int max) {}
 
-    /** The entries that staff have made of the public number that currently applies. */
+    /** The staff members' entries of the draw's current public number. */
     public record Entries(boolean drawn, List<Entry> entries) {}
 
     /** @param number the entered number; empty unless the caller made the entry */

@@ -34,7 +34,7 @@ public record ApplicationView(
         static final Rank NONE = new Rank(0, 0);
         static final Rank FIRST = new Rank(1, 0);
 
-        /** Returns the rank of the ticket after this one. */
+        /** Returns the next ticket's rank. */
         Rank after(Application application) {
             return new Rank(rank + 1, waitingAhead + (application.hasLeft() || application.hasPlace() ? 0 : 1));
         }
@@ -51,7 +51,7 @@ public record ApplicationView(
         return of(state, application, Rank.NONE, now);
     }
 
-    /** Returns the applications of an allocation in the order of its draw, or none before the draw. */
+    /** Returns an allocation's applications in draw order, or an empty list before the draw. */
     static List<Application> inOrder(SeatState state, int allocation) {
         LoanBook book = state.loans();
         return book.allocation(allocation)

@@ -45,7 +45,10 @@ public final class DrawRecords {
         }
     }
 
-    /** A cache entry. It names its loan book, because a snapshot replaces the book and restarts its versions. */
+    /**
+     * A cache entry. It references its loan book, because installing a snapshot replaces the book and resets the
+     * version.
+     */
     private record Cached(WeakReference<LoanBook> book, long version, Draw draw) {}
 
     DrawRecords() {}

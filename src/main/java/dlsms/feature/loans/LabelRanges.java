@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads labels as staff type them, such as {@code 1-120, A01–A20, Window}. */
+/** Parses label lists typed by staff, such as {@code 1-120, A01–A20, Window}. */
 final class LabelRanges {
 
     private static final Pattern SEPARATOR = Pattern.compile("[,;，；、\\t\\r\\n]+");
 
-    /** Matches a range whose ends have the same text around their numbers, or whose second end is only a number. */
+    /** Matches a range whose ends share a prefix and suffix. The second end may omit the prefix. */
     private static final Pattern RANGE =
             Pattern.compile("(.*?)([0-9]{1,6})(\\D*?) ?(?:[\\p{Pd}~]|\\.\\.) ?(?:\\1)?([0-9]{1,6})\\3");
 

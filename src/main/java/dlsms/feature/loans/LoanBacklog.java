@@ -18,7 +18,7 @@ public final class LoanBacklog {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration BETWEEN_COUNTS = Duration.ofMinutes(1);
 
-    /** The loans read per call on the main loop's thread. At this rate, 50,000 take less than a minute. */
+    /** The number of loans scanned per main loop call. At this rate, 50,000 loans take less than a minute. */
     private static final int SCANNED_MAX = 2_000;
 
     private final Gateway gateway;
@@ -43,12 +43,12 @@ public final class LoanBacklog {
         }
     }
 
-    /** Returns the number of ended loans whose key is not back or whose code is unchanged. Thread-safe. */
+    /** Returns the number of ended loans with an unreturned key or an unchanged code. Thread-safe. */
     public int overdueKeys() {
         return overdueKeys;
     }
 
-    /** Returns the number of allocations that wait for two people to enter the public number. Thread-safe. */
+    /** Returns the number of allocations waiting for two people to enter the draw's public number. Thread-safe. */
     public int awaitingNumber() {
         return awaitingNumber;
     }

@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The counts of a branch's loan places of one kind, at one moment. */
+/** A branch's point-in-time counts for one kind of loan place. */
 public record LoanFigures(LoanPlace.Kind kind, int places, int lent, int outOfOrder, int overdueKeys) {
 
     /** Returns the counts for each kind of loan place that the branch has. */

@@ -28,7 +28,7 @@ import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The use cases of loans and their places. Thread-safe. */
+/** The service layer for loans and loan places. Thread-safe. */
 public final class Loans {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loans.class);
@@ -43,7 +43,7 @@ public final class Loans {
     public record PlaceView(LoanPlace place, List<Integer> loans, List<Integer> allocations) {}
 
     /**
-     * A loan as it is at {@code now}.
+     * A view of a loan as of {@code now}.
      *
      * @param holder empty if the account or the name was removed
      */

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Marks the addresses of emails that the mail server accepted but that bounced later. Runs on the leader, on its own
- * thread, so that a slow mailbox delays no message.
+ * Marks addresses as bounced when an email bounces after the mail server accepted it. Runs on the leader, on its own
+ * thread, so that a slow mailbox does not delay messages.
  */
 public final class BounceReader implements AutoCloseable {
 
@@ -63,7 +63,7 @@ public final class BounceReader implements AutoCloseable {
         }
     }
 
-    /** Polls the mailbox once, if this node leads. Returns the delay before the next poll. */
+    /** Polls the mailbox once if this node is the leader. Returns the delay before the next poll. */
     Duration pollMailbox() {
         try {
             if (gateway.node().leads() && gateway.machine().level().compareTo(Level.TWO) >= 0) {

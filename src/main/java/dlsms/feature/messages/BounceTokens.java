@@ -40,7 +40,7 @@ public final class BounceTokens {
         return of(user, address, today());
     }
 
-    /** Returns the user whom the token names, without verifying the signature. */
+    /** Returns the user identified by the token, without verifying the signature. */
     static Optional<UserId> user(String token) {
         return Optional.of(FORM.matcher(token))
                 .filter(Matcher::matches)

@@ -47,7 +47,7 @@ public final class Courier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
 
     private static final long ROUND_MILLIS = 500;
-    private static final long PAUSE_MILLIS = 1; // short, because each round waits for its own end
+    private static final long PAUSE_MILLIS = 1; // short, because each round already lasts ROUND_MILLIS
     private static final int MESSAGES_PER_ENTRY_MAX = 500;
 
     /** The maximum number of notice batches per round. At 20,000 reservations per second, a round has two. */
@@ -67,7 +67,8 @@ public final class Courier implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("courier").daemon().factory());
 
-    // How far notices were read beyond the stored position. This and the next fields are confined to the thread.
+    // The in-memory read position, ahead of the stored one. This field and those below are confined to the courier's
+    // thread.
     private NoticeId scannedTo = NoticeId.after(0);
     private Instant remindedTo = Instant.MIN;
     private Optional<Rest> rest = Optional.empty();
@@ -153,7 +154,8 @@ public final class Courier implements AutoCloseable {
     }
 
     /**
-     * Returns whether long-overdue reservations have yet to expire, as after a restore. Their no-shows may be false.
+     * Returns whether long-overdue reservations are still being expired, as after a restore. The resulting no-shows may
+     * be spurious.
      */
     private boolean isCatchingUp() {
         Instant longAgo = gateway.now().minus(OVERDUE);
@@ -261,7 +263,10 @@ public final class Courier implements AutoCloseable {
         return scanned.compareTo(stored) > 0 && scanned.index() <= applied + 1 ? scanned : stored;
     }
 
-    /** Returns the period whose reminders are due. It is limited, so that no stale reminders follow a long outage. */
+    /**
+     * Returns the period whose reminders are due. The period is capped to avoid sending stale reminders after a long
+     * outage.
+     */
     private Slot reminderPeriod(Instant stored) {
         Instant now = gateway.now();
         Instant earliest = now.minus(Reminders.BEFORE);

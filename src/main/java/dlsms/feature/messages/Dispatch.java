@@ -249,9 +249,7 @@ public final class Dispatch implements AutoCloseable {
                 .orElse(atLeast);
     }
 
-    /**
-     * Disables a webhook that refuses messages permanently, or that accepted none during a message's whole lifetime.
-     */
+    /** Disables a webhook that fails permanently, or that has accepted nothing during a message's entire lifetime. */
     private void disableIfDead(Attempt attempt, boolean isOver) {
         QueuedMessage message = attempt.message();
         switch (attempt.delivery()) {

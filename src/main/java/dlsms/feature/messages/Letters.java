@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** Adds to messages the current data that their texts need. Reads the state, so it must run on the main loop. */
+/** Looks up the current data needed to render each message. Reads the state, so it must run on the main loop. */
 final class Letters {
 
     private final SeatState state;
@@ -53,7 +53,10 @@ final class Letters {
                 .flatMap(recipient -> maker.now(message.notice()).map(notice -> addressed(message, recipient, notice)));
     }
 
-    /** Returns whether the reservation was cancelled or changed since the notice. A late email must not confirm it. */
+    /**
+     * Returns whether the reservation was cancelled or changed after the notice, making a confirmation email
+     * misleading.
+     */
     private boolean isOvertaken(PersonalNotice notice) {
         return notice.reservation()
                 .filter(then -> then.status().isOpen())

@@ -10,7 +10,7 @@ import dlsms.service.Failure;
 import java.util.Optional;
 
 /**
- * What following a link in a message would do now.
+ * The action that a link in a message would perform if followed now.
  *
  * @param command empty if there is nothing to do
  */

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Previews and performs the actions of links in messages. A link needs no sign-in, and grants only a student's rights,
- * whatever the role of its recipient. Thread-safe.
+ * Previews and performs the actions behind message links. A link needs no sign-in and grants only student rights,
+ * regardless of the recipient's role. Thread-safe.
  */
 public final class LinkedActions {
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The data that a message about a loan or an application needs in addition to its notice.
+ * The additional data needed to render a loan or application notice.
  *
  * @param scope the branch, whose time zone applies
  * @param branch the branch's name in the reader's language

@@ -32,7 +32,7 @@ record LoanNewsCheck(LoanNews news, LoanBook book) {
         };
     }
 
-    /** Returns the current application, or empty if it has left the allocation or will because that was cancelled. */
+    /** Returns the current application, or empty if it has left the allocation or the allocation was cancelled. */
     private Optional<Application> inLine() {
         boolean isCancelled = book.allocation(news.allocation())
                 .flatMap(Allocation::cancelled)

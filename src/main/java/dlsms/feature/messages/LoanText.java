@@ -116,7 +116,7 @@ final class LoanText {
     private void add(Ticket ticket) {
         put("ticket", ticket.code());
         put("weight", String.valueOf(ticket.weight()));
-        // Bypass put(), whose length limit would truncate a list of twenty wishes.
+        // Bypass put(), whose length limit would truncate a list of twenty preferences.
         values.put(
                 "wishes",
                 Stream.concat(

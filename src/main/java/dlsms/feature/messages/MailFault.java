@@ -49,7 +49,7 @@ record MailFault(Delivery delivery, Scope scope) {
     private static final int CLOSES = 421;
     private static final int NEEDS_SIGN_IN = 530;
 
-    /** Matches responses that refuse a recipient or an email although the cause is the sender or this host. */
+    /** Matches rejections of a recipient or an email that are really caused by the sender or this host. */
     private static final Pattern NOT_ALLOWED =
             Pattern.compile("(?i)relay(ing)?( access)? (denied|not|prohibited)|to relay|authenticat|not logged in"
                     + "|\\bsender\\b|send ?as|client host|\\bhelo\\b|5\\.7\\.1 .*address rejected: access denied");

@@ -29,7 +29,7 @@ public final class MailSender implements Sender, AutoCloseable {
     /** The maximum number of concurrent connections. Google allows ten, and Postfix fifty by default. */
     private static final int CONNECTIONS_MAX = 8;
 
-    /** How long to wait for the server's response. Below the 30 seconds that {@link Sender#send} may take. */
+    /** How long to wait for the server's response. Must be below the 30-second limit of {@link Sender#send}. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(25);
 
     private static final Duration BUSY_PAUSE = Duration.ofSeconds(30);

@@ -152,7 +152,7 @@ public record MailSettings(
                         parsed[0].getAddress(), parsed[0].getPersonal(), StandardCharsets.UTF_8.name());
             }
         } catch (AddressException | java.io.UnsupportedEncodingException e) {
-            // Fall through to the more readable exception below.
+            // Fall through to the clearer exception below.
         }
         throw new IllegalArgumentException("'" + text + "' is no mail address, such as seats@example.org");
     }

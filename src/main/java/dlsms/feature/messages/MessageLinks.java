@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Creates the links in a message: the actions that the reader can take, or else the page with more details. */
+/** Creates a message's links: the reader's available actions or, failing that, a link to a details page. */
 public final class MessageLinks implements BiFunction<User, PersonalNotice, List<Letter.Link>> {
 
     private final String site;

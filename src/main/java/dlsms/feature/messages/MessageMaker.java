@@ -35,7 +35,9 @@ final class MessageMaker {
 
     private static final int CLUSTER_CHARS = 8;
 
-    /** The lifetime of a message about a free seat without a hold. Such a seat is soon taken by somebody else. */
+    /**
+     * The lifetime of a message about a free seat that is not held. It is short because such seats are quickly taken.
+     */
     private static final Duration SEAT_FREE = Duration.ofHours(1);
 
     /**
@@ -69,7 +71,9 @@ final class MessageMaker {
                 + id;
     }
 
-    /** Returns a message for each of the user's chosen channels and each webhook, or none if the notice is outdated. */
+    /**
+     * Returns one message per webhook and per channel that the user has chosen. An outdated notice yields no messages.
+     */
     Stream<QueuedMessage> of(PersonalNotice notice, String numbered) {
         String id = idIn(state.cluster(), numbered);
         return state.user(notice.user()).filter(user -> !user.isErased()).stream()
@@ -104,7 +108,9 @@ final class MessageMaker {
         return leftOut;
     }
 
-    /** Creates a webhook message. It always gets the default lifetime, because programs keep records of past events. */
+    /**
+     * Creates a webhook message. It always gets the default lifetime, because receiving systems also want past events.
+     */
     static QueuedMessage toWebhook(String name, PersonalNotice notice, String id, Instant now) {
         return new QueuedMessage(
                 id + "-webhook-" + name, MessageChannel.WEBHOOK, name, notice, now.plus(DEFAULT_LIFETIME));

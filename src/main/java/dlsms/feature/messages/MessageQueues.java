@@ -75,7 +75,7 @@ public final class MessageQueues {
     /** @param waiting the number of people who have not been notified yet and whose message is still queued */
     public record Announced(Announcement announcement, int waiting) {}
 
-    /** Returns the recent changes by staff that affected several people, or empty if messages were never enabled. */
+    /** Returns recent staff changes that affected several people, or empty if messaging was never enabled. */
     public CompletableFuture<Result<Optional<List<Announced>>>> announced(Call call) {
         Instant since = gateway.now().minus(ANNOUNCED_AGE_MAX);
         return gateway.read(call, state -> state.messages().progress().map(any -> Recent.of(state.messages(), since)))

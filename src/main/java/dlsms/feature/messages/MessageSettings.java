@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Manages a user's email address, language and choice of messages. Thread-safe. */
+/** Manages a user's email address, language and message preferences. Thread-safe. */
 public final class MessageSettings {
 
     private final Gateway gateway;
@@ -41,7 +41,7 @@ public final class MessageSettings {
     }
 
     /**
-     * Changes a user's language and choice of messages.
+     * Changes a user's language and message preferences.
      *
      * @param language empty to leave the language unchanged
      * @param choices the channels for each topic to change; other topics are left unchanged

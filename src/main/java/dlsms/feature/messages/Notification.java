@@ -24,7 +24,7 @@ record Notification(String id, Text text, String topic, String page, Instant use
     record Text(String language, String title, String detail) {}
 
     /**
-     * The maximum length of the title and of the body. Both fit into a push message even with the widest characters.
+     * The length limit for both title and body. Together they fit in a push message even with multi-byte characters.
      */
     private static final int CHARS_MAX = 300;
 

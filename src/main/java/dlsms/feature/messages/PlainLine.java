@@ -7,9 +7,7 @@ final class PlainLine {
 
     private static final int CHARS_MAX = 500;
 
-    /**
-     * Matches whitespace and line breaks, which would end a header. MARKS matches marks that would reorder nearby text.
-     */
+    /** Matches whitespace and line breaks, which could end a header. MARKS matches bidirectional control characters. */
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}\\p{Z}]+");
 
     private static final Pattern MARKS = Pattern.compile("[\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");

@@ -17,7 +17,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** Encrypts messages so that only the browser can read them, not its push service (RFC 8291). */
 final class PushCipher {
 
-    /** The size that every push service accepts, including the header and the tag (RFC 8030, section 7.2). */
+    /** The maximum size that every push service must accept, including header and tag (RFC 8030, section 7.2). */
     static final int BYTES_MAX = 4_096;
 
     private static final int SALT_BYTES = 16;

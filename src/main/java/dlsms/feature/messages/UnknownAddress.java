@@ -5,7 +5,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes mail server responses which mean that an address does not exist. A full mailbox, a spam filter or a
+ * Recognizes mail server responses indicating that an address does not exist. A full mailbox, a spam filter or a
  * refused sender does not count. If in doubt, the address is treated as valid.
  */
 final class UnknownAddress {
@@ -16,14 +16,17 @@ final class UnknownAddress {
     /** The status codes which mean that the mailbox or its domain is unknown, malformed or deleted. */
     private static final Set<String> CERTAIN = Set.of("5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.4.4");
 
-    /** Ambiguous status codes, for which the text of the response decides. */
+    /** Ambiguous status codes, which are classified by the response text. */
     private static final Set<String> VAGUE = Set.of("5.0.0", "5.1.0", "5.2.1", "5.4.1", "5.5.0");
 
     private static final Pattern UNKNOWN = Pattern.compile("(?i)user unknown|(unknown|no such) (user|recipient|mailbox)"
             + "|unroute?able address|(account|mailbox|user).{0,40}(does not exist|disabled|inactive)"
             + "|5\\.4\\.1 recipient address rejected");
 
-    /** Matches causes other than the recipient. Otherwise a wrong sender address would mark every recipient. */
+    /**
+     * Matches errors unrelated to the recipient, so that a wrong sender address does not mark every recipient as
+     * unknown.
+     */
     private static final Pattern OTHER_CAUSE = Pattern.compile("(?i)\\bsender\\b|quota|\\bfull\\b|\\bspam|to relay");
 
     private UnknownAddress() {}

@@ -152,7 +152,7 @@ public final class WebhookSender implements Sender, AutoCloseable {
         return body.toString();
     }
 
-    /** Adds the loan's fields to the JSON. Tickets, wishes and ranks are never sent to webhooks. */
+    /** Adds the loan's fields to the JSON. Tickets, preferences and ranks are never sent to webhooks. */
     private static void addLoan(JsonObject data, LoanNews news, LoanFacts facts) {
         data.addProperty("branch", facts.branch());
         facts.allocation().ifPresent(allocation -> data.addProperty("allocation_id", allocation.number()));

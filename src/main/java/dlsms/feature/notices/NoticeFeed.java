@@ -50,7 +50,7 @@ public final class NoticeFeed implements AutoCloseable {
     private final List<Listening> catchingUp = new ArrayList<>();
     private boolean isCatchUpPlanned;
 
-    /** The log index up to which all listeners that are not behind have received their notices. */
+    /** The log index up to which notices have been delivered to all non-lagging listeners. */
     private long readTo;
 
     public NoticeFeed(Gateway gateway, PersonalNotices notices) {
@@ -191,10 +191,10 @@ public final class NoticeFeed implements AutoCloseable {
 
     private Listening begin(UserId user, Listener listener, Optional<NoticeId> known) {
         long applied = gateway.appliedIndex();
-        if (listening.isEmpty()) { // skip the entries from when nobody listened
+        if (listening.isEmpty()) { // skip entries written while nobody was listening
             readTo = applied;
         }
-        // A position beyond the applied index dates from before a restore, so ignore it.
+        // A position beyond the applied index must predate a restore, so ignore it.
         NoticeId now = NoticeId.after(applied);
         NoticeId from = known.filter(position -> position.compareTo(now) < 0).orElse(now);
         var begun = new Listening(user, listener, from);
@@ -218,7 +218,7 @@ public final class NoticeFeed implements AutoCloseable {
         return listeners.get();
     }
 
-    // Schedules a read on the feed's thread. Called on the main loop, so it does nothing else.
+    // Schedules a read on the feed's thread. Runs on the main loop, so it must stay cheap.
     private void changed() {
         if (listeners.get() > 0 && awake.compareAndSet(false, true)) {
             soon(this::readNew);

@@ -74,7 +74,7 @@ public final class NoticeList {
     }
 
     /**
-     * Returns the waitlist waits that ended with a free seat in the period and are not yet in the totals. Reads the
+     * Returns the period's waitlist waiting times that ended with a free seat and are not yet in the totals. Reads from
      * disk.
      */
     public synchronized List<NamesCommand.Wait> waits(long applied, Slot when) {

@@ -28,12 +28,14 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Processes the passages that gates and card readers report. Thread-safe. */
+/** Processes the entries and exits reported by gates and card readers. Thread-safe. */
 public final class Gates {
 
     private static final Logger LOG = LoggerFactory.getLogger(Gates.class);
 
-    /** How far ahead a gate's clock may be. A later time would make the card's next passages look outdated. */
+    /**
+     * The maximum clock skew allowed for a gate. A future timestamp would make the card's later passages look stale.
+     */
     private static final Duration AHEAD_MAX = Duration.ofMinutes(5);
 
     private final Gateway gateway;
@@ -44,7 +46,7 @@ public final class Gates {
         this.keys = new DeviceKeys(gateway::clusterSecret);
     }
 
-    /** A passage as a gate reports it. */
+    /** An entry or exit reported by a gate. */
     public record Report(String card, Instant time, long number, boolean entered) {}
 
     /** The effect of a passage. The constants' names are part of the API. */
@@ -66,7 +68,10 @@ public final class Gates {
     private record Found(
             DeviceKeys.Device gate, Optional<User> user, List<Reservation> live, Timetable seats, boolean needsGate) {}
 
-    /** Returns the actor for a device, which acts for users with staff rights. The audit log shows its account. */
+    /**
+     * Returns a device's actor, which has staff rights to act on users' behalf. The audit log shows the device's
+     * account.
+     */
     static Actor actor(DeviceKeys.Device device) {
         return new Actor(device.account().id(), Role.STAFF, device.account().name());
     }

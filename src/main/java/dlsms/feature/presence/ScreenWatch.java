@@ -34,7 +34,7 @@ public final class ScreenWatch {
 
     private final Gateway gateway;
 
-    // When this node first saw that each area needs a screen. The screen's two-minute timeout starts no earlier.
+    // When this node first saw that each area needs a screen. The two-minute screen timeout never starts before then.
     private final Map<Scope, Instant> neededSince = new HashMap<>();
     private CompletableFuture<Result<Areas>> pendingRead = new CompletableFuture<>();
     private Instant readAt = Instant.EPOCH;

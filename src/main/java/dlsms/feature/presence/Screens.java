@@ -56,13 +56,13 @@ public final class Screens {
      */
     public record Code(DeviceKeys.Device screen, String digits, String scanCode, Duration left) {}
 
-    /** The proof that somebody has scanned a screen. */
+    /** Proof that a user has scanned the code on a screen. */
     public record Ticket(String text, Scope place, Instant until) {}
 
     /**
      * How presence is proven in an area today.
      *
-     * @param hasCaller whether the caller's address is in its networks
+     * @param hasCaller whether the caller's address is in one of the area's networks
      */
     public record Area(
             String id, Presence rule, boolean hasCaller, Optional<Instant> screenSeen, Optional<Instant> suspended) {}
@@ -129,7 +129,7 @@ public final class Screens {
     }
 
     public CompletableFuture<Result<Ticket>> scan(Call call, String code) {
-        // A cluster that is not yet initialized has no secret with which to verify a code.
+        // An uninitialized cluster has no secret to verify codes with.
         return gateway.read(call, state -> state.cluster().isPresent())
                 .thenApply(result -> result.flatMap(isFounded -> Proofs.valid(
                                 isFounded ? codes.checkScanned(code, gateway.now()) : new PresenceCodes.Check.Wrong()))

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The options of a node that determine where personal data goes. None of its values contains a password.
+ * The node options that determine where personal data goes. No value contains a password.
  *
  * @param folder the node's data folder
- * @param backups the folder of nightly backups, if the node knows it
+ * @param backups the nightly backup folder, if known to the node
  */
 public record Installation(
         String node, String folder, History history, Optional<String> backups, Servers servers, Guards guards) {
 
-    /** The numbers of entries that the log and the outbox keep. */
+    /** The maximum numbers of entries retained in the log and the outbox. */
     public record History(int logEntriesMax, long eventEntriesMax) {}
 
     /** The addresses of external servers. An empty list means that the integration is disabled. */

@@ -30,7 +30,9 @@ public final class NameSweeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NameSweeper.class);
     private static final long CHECK_INTERVAL_MILLIS = 500;
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
-    /** How often to search for old names. Most expire at midnight, but an import can add old ones at any time. */
+    /**
+     * How often to search for expired names. Most expire at midnight, but an import can add expired names at any time.
+     */
     private static final Duration SEARCH_EVERY = Duration.ofHours(1);
 
     /**
@@ -102,7 +104,8 @@ public final class NameSweeper implements AutoCloseable {
         }
     }
 
-    // Returns whether a sweep is due. After a long downtime, it waits until a Tick has ended the old reservations.
+    // Returns whether a sweep is due. After a long downtime, the sweep waits until a Tick has ended overdue
+    // reservations.
     private boolean isDue(Instant before) {
         return (!before.equals(sweptBefore) || gateway.now().isAfter(nextSearch))
                 && gateway.machine().nextDue().filter(before::isAfter).isEmpty();
@@ -111,7 +114,8 @@ public final class NameSweeper implements AutoCloseable {
     private void sweep(OldNamesSearch.Moment moment) {
         List<NamesCommand.Wait> waits = notices.waits(gateway.appliedIndex(), new Slot(Instant.EPOCH, moment.before()));
         search.run(moment, waits, command -> require(gateway.propose(call(), command, SeatAnswer::outcome)));
-        // Search again if the rules dropped less than expected: they use the entries' timestamps, which may be earlier.
+        // Search again if fewer names were dropped than expected: the rules use the log entry's timestamp, which may be
+        // earlier.
         if (gateway.machine().history().names().droppedBefore().isBefore(moment.before())) {
             search = new OldNamesSearch(gateway.machine());
         } else {

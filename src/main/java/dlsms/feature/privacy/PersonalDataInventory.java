@@ -54,7 +54,7 @@ public record PersonalDataInventory(
                 !state.loans().places().isEmpty());
     }
 
-    /** Counts the matching accounts of people, excluding programs, screens and erased accounts. */
+    /** Counts the matching personal accounts, excluding programs, screens and erased accounts. */
     public int people(Predicate<User> wanted) {
         return (int) users.stream()
                 .filter(wanted)
@@ -67,7 +67,7 @@ public record PersonalDataInventory(
         return users.stream().anyMatch(wanted);
     }
 
-    /** Counts the matching accounts of programs. */
+    /** Counts the matching program accounts. */
     public int programs(Predicate<User> wanted) {
         return (int) users.stream()
                 .filter(wanted)

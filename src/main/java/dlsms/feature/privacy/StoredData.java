@@ -36,7 +36,9 @@ public final class StoredData {
     /** The maximum number of reservations, and of invitations, returned for one person. */
     public static final int LISTED_MAX = 5_000;
 
-    /** The number of past reservations scanned for a user's own request. There is no index by guest. */
+    /**
+     * The scan limit for a user's own request. Past reservations must be scanned because they have no index by guest.
+     */
     private static final int SEARCHED_MAX = 200_000;
 
     /** The higher scan limit for staff, who ask rarely and must be able to give a complete answer. */
@@ -96,7 +98,7 @@ public final class StoredData {
                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
     }
 
-    /** Returns the maximum number of records that a search for this caller scans. */
+    /** Returns the maximum number of records to scan for this caller. */
     public static int searchedMax(Call call) {
         return call.actor().staff() ? SEARCHED_FOR_STAFF_MAX : SEARCHED_MAX;
     }

@@ -74,7 +74,10 @@ public final class BranchReport {
             return name;
         }
 
-        /** Returns the number of seats that are not closed now and have not been lent for the whole period so far. */
+        /**
+         * Returns the seat count, excluding seats that are currently closed or have been lent for the entire elapsed
+         * period.
+         */
         public int seats() {
             return seats;
         }
@@ -223,7 +226,9 @@ public final class BranchReport {
         }
     }
 
-    /** Adds a reservation, unless it was already counted: one that ends during the report may be passed twice. */
+    /**
+     * Adds a reservation unless already counted. A reservation that ends while the report is built may be passed twice.
+     */
     void add(Reservation reservation) {
         Seat seat = seats.get(reservation.seat());
         if (seat == null || !reservation.slot().overlaps(when) || counted.get(reservation.number())) {
@@ -288,7 +293,7 @@ public final class BranchReport {
             case USED_CHANGES -> inUse.change(minute(area, day, key), (int) amount);
             case SEATS -> {
                 Seat seat = seats.get(new SeatId(key));
-                if (seat != null && seat.maintenance() && closedSince.add(seat.id())) { // closed now, open then
+                if (seat != null && seat.maintenance() && closedSince.add(seat.id())) { // closed now, but was open
                     times(seat)
                             .filter(each -> !each.isLent())
                             .forEach(each -> addOpenTime(new Offered(area.name, each.slot(), false), 1));

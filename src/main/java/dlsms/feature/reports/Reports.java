@@ -48,7 +48,9 @@ public final class Reports {
     /** How many times a report is recomputed if reservations were moved to the totals while it was running. */
     private static final int REPEATS_MAX = 3;
 
-    /** Totals within this many days before a period prove that retention did not delete its reservations uncounted. */
+    /**
+     * How many days before a period to look for totals, which prove that its reservations were counted before deletion.
+     */
     private static final int DAYS_BEFORE = 14;
 
     private final Gateway gateway;

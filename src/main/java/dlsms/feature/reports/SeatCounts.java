@@ -15,7 +15,7 @@ public final class SeatCounts {
 
     private final Instant start;
     private final int minutes;
-    /** The change of the count at each minute. Each inner array covers 24 hours and is allocated on demand. */
+    /** The per-minute deltas of the count. Each inner array covers 24 hours and is allocated on demand. */
     private final int[][] changes;
 
     /** The highest number of seats taken, and the first time at which it was reached. */
@@ -57,7 +57,7 @@ public final class SeatCounts {
         return Optional.of(peak).filter(found -> found.seats() > 0);
     }
 
-    /** Returns a histogram: how long exactly one seat was taken, how long exactly two, and so on up to the peak. */
+    /** Returns a histogram of how long each number of seats was taken, from one seat up to the peak. */
     public List<Duration> lengths() {
         long[] lengths = new long[0];
         int seats = 0;

@@ -1,6 +1,6 @@
 package dlsms.feature.reports;
 
-/** Sums the minutes of several seats for a report. Not thread-safe. */
+/** Accumulates seat minutes for a report. Not thread-safe. */
 public final class SeatMinutes {
 
     private long open;

@@ -21,7 +21,7 @@ public record AgendaPlace(boolean over, Instant start, int id) implements Compar
                 !coming, reservation.slot().start(), reservation.id().value());
     }
 
-    /** Parses the result of {@link #toString}, or returns empty if the text is malformed. */
+    /** Parses the result of {@link #toString}, or returns empty if the string is malformed. */
     public static Optional<AgendaPlace> parse(String text) {
         String[] parts = text.split(SEPARATOR);
         try {
@@ -43,7 +43,7 @@ public record AgendaPlace(boolean over, Instant start, int id) implements Compar
         return over ? -byStart : byStart;
     }
 
-    /** Returns the text form that {@link #parse} reads. */
+    /** Returns the string form that {@link #parse} accepts. */
     @Override
     public String toString() {
         return over + SEPARATOR + start + SEPARATOR + id;

@@ -23,7 +23,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Serves a user's reservations as a calendar feed. Calendar apps identify the feed only by its address. Thread-safe.
+ * Serves a user's reservations as a calendar feed. The feed's URL is all that calendar apps send to identify it.
+ * Thread-safe.
  */
 public final class PersonalCalendars {
 

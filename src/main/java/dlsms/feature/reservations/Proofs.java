@@ -130,7 +130,10 @@ public final class Proofs {
         };
     }
 
-    /** Returns the user's reservations, even released ones, to which a proof at this time may apply. Reads the disk. */
+    /**
+     * Returns the user's reservations, including released ones, that a proof of presence at this time may apply to.
+     * Reads from disk.
+     */
     public static List<Reservation> recent(Gateway gateway, UserId user, List<Reservation> live, Instant time) {
         var concerned = new Slot(time, time.plus(Passage.STAY_MAX));
         return Stream.concat(live.stream(), gateway.machine().pastOf(user, PAST_SEARCHED_MAX).stream())

@@ -277,7 +277,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 answer -> answer);
     }
 
-    // Builds a page whose token is an end time. That is unique, because a seat's open reservations never overlap.
+    // Builds a page whose token is an end time. End times are unique because a seat's open reservations never overlap.
     private static ListSeatReservationsResponse ofSeat(Page page, List<Reservations.Detail> found) {
         return ListSeatReservationsResponse.newBuilder()
                 .addAllReservations(

@@ -27,7 +27,7 @@ public final class ReservationList {
     /** The default number of reservations in a list. */
     public static final int LIMIT_USUAL = 100;
 
-    /** The maximum of offset plus limit. */
+    /** The upper bound for offset plus limit. */
     public static final int LISTED_MAX = 10_000;
 
     /** The maximum number of past reservations scanned. It is high because the requested status may be rare. */
@@ -132,7 +132,7 @@ public final class ReservationList {
         return newest.list();
     }
 
-    /** Collects the {@code max} newest of the reservations that are added to it. */
+    /** Keeps the newest {@code max} reservations added to it. */
     private static final class Newest {
 
         private final Set<Reservation.Status> statuses;
@@ -154,7 +154,7 @@ public final class ReservationList {
             }
         }
 
-        /** Returns whether the list is full of reservations above this number, so that the search can stop. */
+        /** Returns whether the list is full and every reservation in it has a higher number, so the search can stop. */
         boolean isFullAbove(int number) {
             return found.size() == max && found.firstKey().value() > number;
         }

@@ -73,7 +73,8 @@ public final class Reservations {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 .flatMap(valid -> Inputs.slot(start, end))
                 .then(slot -> {
-                    // Below level 2, late reservations are always allowed and the flag does not exist.
+                    // Below cluster level 2, the {@code late} flag does not exist and late reservations are always
+                    // allowed.
                     boolean late = slot.start().isBefore(gateway.now())
                             && gateway.tooNew(Level.TWO).isEmpty();
                     return reserve(call, new SeatCommand.Reserve(user, seat, slot, late));
@@ -260,7 +261,9 @@ public final class Reservations {
                         .thenApply(shown -> new Result.Ok<>(found.details(shown), result.index()))));
     }
 
-    /** The parts of the state needed to list one user's reservations. Seats are never removed, so lookups succeed. */
+    /**
+     * The state needed to list one user's reservations. Seat lookups always succeed, because seats are never removed.
+     */
     private record OfUser(Held held, User user, Timetable seats, List<User> guests) {
 
         static OfUser of(SeatState state, UserId user) {

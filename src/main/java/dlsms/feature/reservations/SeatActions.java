@@ -50,12 +50,12 @@ public final class SeatActions {
 
     /** An action at a seat. The constants' names are part of the API. */
     public enum Action {
-        /** Takes the seat for an hour, or for as much of it as possible. */
+        /** Takes the seat for up to an hour. */
         SIT_DOWN,
         /** Checks in, or returns from a break. */
         CHECK_IN,
         STEP_AWAY,
-        /** Extends the reservation by 30 minutes, or else by 15. */
+        /** Extends the reservation by 30 minutes, or by 15 if 30 is not possible. */
         EXTEND,
         END,
         CANCEL,

@@ -51,7 +51,7 @@ public final class SeveralReservations {
                                 .toList()));
     }
 
-    /** Limits the number of invitations, because each sends a message. */
+    /** Limits the number of invitations, because each invitation triggers a message. */
     private static Optional<Failure> tooManyInvitations(long reservations, PartyWish party) {
         return reservations * party.guests().size() <= ReserveSeveral.MAX
                 ? Optional.empty()

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The use cases of the waitlist. Thread-safe. */
+/** The service layer for the waitlist. Thread-safe. */
 public final class Waitlist {
 
     private static final Comparator<WaitlistEntry> NEWEST_FIRST = Comparator.comparing(WaitlistEntry::created)
@@ -76,7 +76,7 @@ public final class Waitlist {
                         : Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected()))));
     }
 
-    /** Checks that the desired time has not passed. If the wish has an end time, the rules check that instead. */
+    /** Checks that the desired time has not passed. Requests with an end time are checked by the rules instead. */
     private Result<Inputs.Success> requireNotOver(Wish wish, Optional<Instant> moment) {
         boolean isOver = wish.endTime().isEmpty()
                 && moment.filter(gateway.now()::isAfter).isPresent();

@@ -48,7 +48,7 @@ final class ChangeMessages {
                 .with(localNames(request));
     }
 
-    /** Reads the translated names and strips them, so that a name of only spaces counts as empty. */
+    /** Reads and trims the translated names, so that a blank name counts as empty. */
     private static SortedMap<LocalName, String> localNames(Message request) {
         SortedMap<LocalName, String> names = NamedFieldCodec.read(LocalName.values(), request);
         names.replaceAll((language, name) -> name.strip());
@@ -71,7 +71,7 @@ final class ChangeMessages {
                         NamedFieldCodec.read(SeatText.values(), request)));
     }
 
-    /** Returns the details of a new seat that the command to add it cannot carry. */
+    /** Returns the attributes of a new seat that the AddSeat command has no fields for. */
     static SeatChange details(CreateSeatRequest request) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         request.getFeaturesList().stream()

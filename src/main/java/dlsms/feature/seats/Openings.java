@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Determines whether seats' places are open now or during a window, and caches that per place. Not thread-safe. */
+/**
+ * Checks whether a seat's location is open now or during a window, caching the result per location. Not thread-safe.
+ */
 final class Openings {
 
     /** How far ahead to search for the next opening or closing. Results expire after that time. */

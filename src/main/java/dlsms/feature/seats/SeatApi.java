@@ -109,7 +109,9 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 branch -> branch);
     }
 
-    /** Returns the changed branch from the list, or builds it: a branch with only retired seats is not listed. */
+    /**
+     * Finds the changed branch in the list, or builds it if absent (branches with only retired seats are not listed).
+     */
     private static Branch changed(List<Branch> found, PlaceDetails set) {
         String id = set.scope().branch();
         return found.stream()

@@ -38,12 +38,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class SeatFeed implements AutoCloseable {
 
-    /** The minimum interval between updates. The first change is sent at once, and later ones are coalesced. */
+    /** The minimum interval between updates. The first change is sent immediately; later changes are coalesced. */
     static final Duration PACE = Duration.ofMillis(100);
 
     private static final int WATCHERS_PER_MILLI = 40;
 
-    /** The longest that an update waits for watchers that are still receiving the previous update. */
+    /** The maximum time an update is delayed for watchers that are still receiving the previous update. */
     private static final Duration PACE_MAX = Duration.ofMillis(500);
 
     private static final int RETRY_MILLIS = 10;
@@ -52,7 +52,8 @@ public final class SeatFeed implements AutoCloseable {
     private static final int FEW = 20;
 
     /**
-     * The update interval without watchers. Changes are still tracked, so that a watcher from another node can resume.
+     * The update interval when there are no watchers. Changes are still tracked, so that another node's watchers can
+     * resume here.
      */
     private static final Duration PACE_UNWATCHED = Duration.ofSeconds(2);
 
@@ -110,7 +111,7 @@ public final class SeatFeed implements AutoCloseable {
     private record Remembered(long index, List<SeatId> seats) {}
 
     /**
-     * The cache key of a catch-up update. Many watchers request the same one when another node fails.
+     * The cache key of a catch-up update. After a node fails, many watchers request the same update.
      *
      * @param after the watcher's last index; 0 for all seats
      */
@@ -213,7 +214,7 @@ public final class SeatFeed implements AutoCloseable {
         return watchers.get();
     }
 
-    // Schedules a read on the feed's thread. Called on the main loop, so it does nothing else.
+    // Schedules a read on the feed's thread. Runs on the main loop, so it must stay cheap.
     private void changed() {
         if (awake.compareAndSet(false, true)) {
             try {
@@ -252,7 +253,7 @@ public final class SeatFeed implements AutoCloseable {
                 });
     }
 
-    /** Returns whether many watchers are still receiving the last update, so that another would delay both. */
+    /** Returns whether many watchers are still receiving the last update, in which case a new update should wait. */
     private boolean isStillSending() {
         int few = FEW + lastRecipients / FEW;
         return lastRecipients > few
@@ -300,7 +301,8 @@ public final class SeatFeed implements AutoCloseable {
         lastRecipients = count;
     }
 
-    // Returns the seats whose visible data changed. In a rush, most reservations are beyond the few that are shown.
+    // Returns the seats whose visible data changed. Under peak load, most new reservations are too far ahead to be
+    // shown.
     private List<SeatSchedule> visible(List<SeatSchedule> changed, Moment before) {
         var views = new SeatViews(gateway.now(), last.orElseThrow().calendars());
         return changed.stream()
@@ -323,7 +325,7 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private Change since(String branch, long after) {
-        // An index beyond this node's dates from before a restore, so send all seats.
+        // An index ahead of this node's must predate a restore, so send all seats.
         boolean complete = after <= 0
                 || after < rememberedFrom
                 || after > last.orElseThrow().index();

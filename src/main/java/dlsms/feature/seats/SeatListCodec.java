@@ -164,7 +164,7 @@ public final class SeatListCodec implements Codec<SeatList> {
         }
     }
 
-    // Reads a list of seats. The bytes are signed by a node, but counts are still never used to preallocate.
+    // Decodes a seat list. Although a node signed the bytes, their counts are not trusted for preallocation.
     private static SeatList readSeats(DataInputStream in) throws IOException {
         var areas = new ArrayList<Area>();
         for (int left = in.readInt(); left > 0; left--) {

@@ -32,7 +32,7 @@ final class SeatLists {
      */
     static final int PAUSE_MILLIS = 250;
 
-    /** The time that a caller must have left after the pause to share a read. Also that read's timeout. */
+    /** The timeout of a shared read. A caller can share the read only with this much time left after the delay. */
     private static final Duration SHARED_READ_TIMEOUT = Duration.ofSeconds(1);
 
     private final Gateway gateway;
@@ -60,7 +60,9 @@ final class SeatLists {
         return pause == null || !left.isPositive() ? askNow(call, query) : pause.next(call.within(left), query);
     }
 
-    /** The wait before a list may be recomputed. Callers who need the same freshness then share one read. */
+    /**
+     * The delay before a list may be recomputed. Waiting callers with the same freshness requirement share one read.
+     */
     private final class Pause {
 
         private final CompletableFuture<Void> over = new CompletableFuture<>();

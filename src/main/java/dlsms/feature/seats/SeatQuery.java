@@ -11,10 +11,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** A cacheable query about many seats, which also defines what its answer depends on. */
+/** A cacheable multi-seat query. It also defines which changes invalidate its cached answer. */
 sealed interface SeatQuery {
 
-    /** The longest branch or area name in a cached query. Longer names cannot exist, so caching them is pointless. */
+    /** The maximum length of a branch or area name in a cached query. No real name is longer. */
     int TEXT_CHARS_MAX = 200;
 
     /**
@@ -59,7 +59,7 @@ sealed interface SeatQuery {
         };
     }
 
-    /** Returns the query's canonical text, for use in the cache key. */
+    /** Returns the query's canonical string form, for use in the cache key. */
     default String text() {
         return switch (this) {
             case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->

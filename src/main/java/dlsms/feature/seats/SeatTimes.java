@@ -53,7 +53,7 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
         }
     }
 
-    /** @param window the period of interest; empty for now */
+    /** @param window the period to check; empty for the current time */
     static SeatTimes of(SeatSchedule seat, Instant now, Optional<Slot> window) {
         List<Taken> next = after(seat, now, TAKEN_MAX + 1);
         Instant free = window.map(Slot::end).orElse(now);

@@ -116,7 +116,7 @@ public final class Seats {
      */
     public record Availability(SeatId seat, boolean available, Optional<Slot> window, List<Reservation> conflicts) {}
 
-    /** A branch with its numbers of seats. */
+    /** A branch with its seat counts. */
     public record Branch(String name, int seats, int withPower, int withMonitor) {
 
         Branch and(Seat seat) {
@@ -188,7 +188,7 @@ public final class Seats {
                 .thenApply(result -> result.flatMap(Seats::known).map(Seat::shown));
     }
 
-    /** Returns whether a seat is free in a window, and the next time at which it is. */
+    /** Returns whether a seat is free during a window, and when it is next free. */
     public CompletableFuture<Result<Plan>> plan(Call call, SeatId id, Slot window) {
         return gateway.read(
                         call,
@@ -208,7 +208,7 @@ public final class Seats {
         }
     }
 
-    /** @param refused why the rules forbid the caller this window, even if the seat is free */
+    /** @param refused why the rules do not let the caller reserve this window, even if the seat is free */
     private record Asked(SeatWithHours look, Optional<Outcome.Rejected> refused) {}
 
     private CompletableFuture<Result<SeatWithHours>> readSeat(Call call, SeatId id) {
@@ -256,9 +256,9 @@ public final class Seats {
         }
 
         /**
-         * Returns the earliest start at which the seat is free and the place is open for the wanted length.
+         * Returns the earliest start at which the seat is free and its location is open for the requested duration.
          *
-         * @param from the first slot to try; as long as {@code wanted}, and not before it
+         * @param from the first slot to try; it has the length of {@code wanted} and starts no earlier
          */
         private static Optional<Instant> nextFree(SeatWithHours look, Slot wanted, Slot from) {
             Instant free = look.seat().nextFree(from);

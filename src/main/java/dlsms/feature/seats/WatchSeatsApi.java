@@ -79,7 +79,8 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
     @Override
     public void begins(NoticeId id, UserId user) {} // a reconnecting client reloads its notices
 
-    // Sends a notice with the index of the last seat update, so that a client that resumes from it misses no seat.
+    // Sends a notice tagged with the last seat update's index, so that a client resuming from it misses no seat
+    // changes.
     @Override
     public synchronized void tell(PersonalNotice notice) {
         send(SeatsChange.newBuilder()

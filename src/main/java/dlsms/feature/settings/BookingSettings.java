@@ -36,7 +36,7 @@ public final class BookingSettings {
         this.gateway = gateway;
     }
 
-    /** Returns the booking rules that are set, for each place. */
+    /** Returns each place's explicitly configured booking rules. */
     public CompletableFuture<Result<List<BookingRules>>> all(Call call) {
         return gateway.read(call, state -> List.copyOf(state.rules().all()));
     }
@@ -69,7 +69,7 @@ public final class BookingSettings {
         return checked(typed).then(command -> gateway.change(call, command, BookingRules.class));
     }
 
-    /** Validates the command and returns it with normalized texts. */
+    /** Validates the command and returns it with its strings normalized. */
     static Result<SeatCommand.SetBookingRules> checked(SeatCommand.SetBookingRules typed) {
         RuleTerms terms = typed.terms();
         var texts = new TreeMap<BookingRule, String>();

@@ -23,10 +23,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Closes places on the holidays of a calendar file. Thread-safe. */
+/** Closes places on the holidays listed in a calendar file. Thread-safe. */
 public final class Holidays {
 
-    /** How many days of a calendar are read. People reserve a year ahead, and calendars cover a year or two. */
+    /** How many days ahead a calendar file is read. Users reserve a year ahead, and calendars cover a year or two. */
     private static final int AHEAD_DAYS = 800;
 
     private final Gateway gateway;

@@ -161,7 +161,7 @@ public final class HoursMessages {
                 : Convert.badValue(field, "'" + text + "' is no time of day, such as 08:30");
     }
 
-    /** Parses an optional date. An empty text gives an empty result. */
+    /** Parses an optional date. An empty string yields an empty result. */
     public static Result<Optional<LocalDate>> optionalDate(String field, String text) {
         return text.isEmpty() ? Result.ok(Optional.empty()) : date(field, text).map(Optional::of);
     }

@@ -36,12 +36,12 @@ public final class OpeningSettings {
         this.gateway = gateway;
     }
 
-    /** Returns the use cases that import holidays from a calendar file. */
+    /** Returns the service that imports holidays from a calendar file. */
     public Holidays holidays() {
         return new Holidays(gateway, this);
     }
 
-    /** Returns the opening hours that are set, for each place. */
+    /** Returns each place's explicitly configured opening hours. */
     public CompletableFuture<Result<List<OpeningHours>>> all(Call call) {
         return gateway.read(call, state -> List.copyOf(state.calendars().all()));
     }

@@ -84,10 +84,7 @@ public final class Places {
                 .findFirst();
     }
 
-    /**
-     * Rewrites a validation failure to name the translated name's field, because the rule always reports {@code
-     * branch}.
-     */
+    /** Makes a validation failure refer to the translated name's field; the validator always reports {@code branch}. */
     private static Failure about(LocalName name, Failure failure) {
         return failure instanceof Failure.Invalid(Failure.Flaw flaw, String field, String text, OptionalLong max)
                 ? new Failure.Invalid(flaw, name.field(), text.replace(field, name.field()), max)

@@ -39,9 +39,9 @@ public final class TimeZones {
     }
 
     /**
-     * Returns a zone's offsets from the start of last year on, or empty if the zone is unknown.
+     * Returns a zone's offsets since the start of last year, or empty if the zone is unknown.
      *
-     * @param typed the zone's id, in any letter case
+     * @param typed the zone's id, case-insensitive
      */
     public static Optional<ZoneOffsets> table(String typed, Instant now) {
         return ZoneId.getAvailableZoneIds().stream()
