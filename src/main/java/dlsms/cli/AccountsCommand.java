@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code accounts} command: ends accounts that are no longer needed, and shows how full the cluster is. */
+/** The {@code accounts} command: expires accounts that are no longer needed and shows the cluster's capacity usage. */
 @Command(description = "Manages the expiry of accounts that are no longer needed.", synopsisSubcommandLabel = "COMMAND")
 final class AccountsCommand {
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options of {@code log search}, which select entries of the audit log. */
+/** The options of {@code log search}, which filter the audit log. */
 final class AuditFilter {
 
     @Parameters(

@@ -33,7 +33,7 @@ final class BackupFile implements AutoCloseable {
         this(file, replace, BackupFile::sync);
     }
 
-    /** Syncs a folder, so that new file names in it survive a power cut. */
+    /** Fsyncs a folder, so that its new directory entries survive a power failure. */
     interface FolderSync {
 
         void sync(Path folder) throws IOException;

@@ -17,8 +17,8 @@ import picocli.CommandLine.Mixin;
 final class ClockCommand {
 
     /**
-     * The {@code clock set-back} command. If a wrong clock has moved the cluster's time into the future, that time
-     * would otherwise stand still until real time caught up.
+     * The {@code clock set-back} command. Use it after a faulty clock has moved the cluster's time into the future;
+     * otherwise the cluster's time stays frozen until real time catches up.
      */
     @Command(
             name = "set-back",

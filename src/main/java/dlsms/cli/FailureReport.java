@@ -43,7 +43,7 @@ final class FailureReport {
                 .orElse("");
     }
 
-    /** Sorts a word's letters, to detect swapped letters near the start, for which picocli suggests nothing. */
+    /** Sorts a word's letters to detect transpositions; picocli misses those near a word's start. */
     private static String sorted(String word) {
         return word.chars().sorted().mapToObj(Character::toString).collect(Collectors.joining());
     }
@@ -81,7 +81,8 @@ final class FailureReport {
             return oneLine(error.getMessage());
         }
         if (error.unreachable()) {
-            // gRPC's message gives the timeout of a single attempt, which would suggest that --timeout was ignored.
+            // Replace gRPC's message: it quotes the per-attempt timeout, which would suggest that --timeout was
+            // ignored.
             String why = error.code().equals("DEADLINE_EXCEEDED") ? "no answer in time" : error.getMessage();
             return "no node can be reached: " + why + WHICH_NODES;
         }

@@ -32,8 +32,8 @@ final class Json {
     }
 
     /**
-     * Converts one of Gson's escape sequences to the format of the first release, because scripts may compare the text.
-     * That format writes control characters as numeric escapes and doesn't escape line or paragraph separators.
+     * Converts a Gson escape sequence to the first release's format, because scripts may compare output verbatim. That
+     * format writes control characters as numeric escapes and doesn't escape line or paragraph separators.
      */
     private static String toReleasedEscape(String escaped) {
         return switch (escaped) {

@@ -20,8 +20,8 @@ record LocalNodes(List<Path> roots) {
     private static final Path INSTALLED = Path.of("/var/lib/dlsms");
 
     /**
-     * Creates an instance that searches the data folders of the checkout and of {@code dlsms-cluster} (the start
-     * scripts pass their locations), and {@link #INSTALLED}.
+     * Creates an instance that searches {@link #INSTALLED} and the data folders passed by the start scripts: the
+     * checkout's folder and the one used by {@code dlsms-cluster}.
      */
     static LocalNodes ofThisProcess() {
         Stream<Path> folders = Stream.of(

@@ -55,7 +55,7 @@ public final class Main {
      * Disables the JVM's DNS cache, because a restarted server or container may have a new address. By default the JVM
      * caches a result for 30 seconds and a failure for 10, whereas the system's resolver knows the real TTL.
      *
-     * <p>Call this before the first lookup. The start scripts already set the properties, because setting one here
+     * <p>Call this before the first lookup. The start scripts already set the properties, because setting them here
      * makes the JVM scan all libraries.
      */
     static void disableDnsCache() {

@@ -127,7 +127,7 @@ final class ManPages {
         return render(spec.usageMessage().description());
     }
 
-    /** Renders a description as the help does: picocli treats descriptions as format strings. */
+    /** Renders a description the way {@code --help} does, as a picocli format string. */
     private static String render(String... lines) {
         return Ansi.OFF.string(String.format(String.join(" ", lines)));
     }

@@ -48,7 +48,7 @@ final class NodeCommand implements Callable<Integer> {
         return spec;
     }
 
-    /** Builds a command whose {@code test} subcommand accepts all node options, in order to test them. */
+    /** Builds a command with a {@code test} subcommand that accepts all node options. */
     static CommandLine withTest(Object command, Callable<Integer> test) {
         var tests = new CommandLine(test);
         withOptions(tests.getCommandSpec());
@@ -69,9 +69,9 @@ final class NodeCommand implements Callable<Integer> {
     }
 
     /**
-     * Parses the options without picocli, which is ten times faster. Returns empty if an option is repeated or is not
-     * of the form {@code --option value} ({@code --option} for a switch). The caller then lets picocli report the error
-     * or show the help.
+     * Parses the options directly, which is ten times faster than using picocli. Returns empty if an option is repeated
+     * or is not of the form {@code --option value} ({@code --option} for a switch). The caller then lets picocli report
+     * the error or show the help.
      */
     static Optional<Map<NodeOption, String>> plainOptions(String... arguments) {
         Map<String, NodeOption> known = new TreeMap<>();

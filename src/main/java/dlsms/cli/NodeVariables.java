@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** Finds the settings of the local node, for commands that test these settings. */
+/** Finds the local node's settings for the {@code test} subcommands. */
 final class NodeVariables {
 
     private static final Path PACKAGE_CONFIG = Path.of("/etc/dlsms/dlsms.conf");

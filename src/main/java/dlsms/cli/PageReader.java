@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** Reads a paginated list to its end or up to {@code --limit} elements. */
 final class PageReader {
 
-    /** The largest page size of the API. */
+    /** The API's maximum page size. */
     private static final int SIZE_MAX = 1_000;
 
     @Option(names = "--limit", paramLabel = "COUNT", description = "maximum number of results; all by default")
@@ -27,8 +27,8 @@ final class PageReader {
     /**
      * Reads the pages in order and returns their elements.
      *
-     * @param ask fetches the page for a page token; the token of the first page is empty
-     * @param nextToken extracts the token of the next page, which is empty on the last page
+     * @param ask fetches the page for a page token; the first page's token is empty
+     * @param nextToken extracts the next page token, which is empty on the last page
      */
     <A, E> List<E> read(Function<String, A> ask, Function<A, List<E>> elements, Function<A, String> nextToken) {
         List<E> found = new ArrayList<>();

@@ -30,7 +30,7 @@ final class SampleCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
-    /** The number of consecutive failures after which the command gives up. Reaching it takes at least 15 minutes. */
+    /** The number of consecutive failures after which the command gives up (15 minutes or more). */
     private static final int FAILURES_MAX = 90;
 
     @Mixin

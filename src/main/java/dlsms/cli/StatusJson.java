@@ -69,7 +69,7 @@ final class StatusJson {
         return json;
     }
 
-    /** Adds the fields about disk, snapshots and clock. */
+    /** Adds the disk, snapshot and clock fields. */
     private static void addMachine(JsonObject json, GetStatusResponse status) {
         json.addProperty("syncs", status.getSyncs());
         json.addProperty("synced_entries", status.getSyncedEntries());

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The {@code submit} command: tests the cluster by sending a text through the whole write path. */
+/** The {@code submit} command: tests the cluster by sending a string through the whole write path. */
 @Command(description = "Replicates a text as a log entry and shows its position in the log.")
 final class SubmitCommand implements Callable<Integer> {
 

@@ -115,8 +115,8 @@ final class TableFiles {
     }
 
     /**
-     * Creates the file for the one-time codes. This happens before the import, because the codes can't be fetched again
-     * if the file turns out to be unwritable.
+     * Creates the file for the one-time codes. Called before the import, because the codes would be lost if the file
+     * later proved unwritable.
      */
     private static void create(Path path, int accounts) {
         if (accounts > 0) {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
  * The JVM training run. It runs once per build and records, in an AOT cache, which classes a node needs and how their
  * methods are used. Nodes start faster with this cache.
  *
- * <p>The run loads three nodes with a {@link TrainingRush}, lets a fourth node join, and restarts one node. {@code
+ * <p>The run puts three nodes under load with a {@link TrainingRush}, adds a fourth node, and restarts one node. {@code
  * bin/dlsms} is trained in a separate process.
  */
 @Command(hidden = true, description = "Runs a few nodes for a while, as a training run for the build.")

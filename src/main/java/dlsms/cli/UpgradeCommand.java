@@ -24,7 +24,7 @@ final class UpgradeCommand {
 
     /**
      * The prefix of the text operation that holds or releases an upgrade; {@code seat.UpgradeHold} parses it. A text
-     * operation is used because nodes of the first release can also apply it.
+     * operation is used for compatibility with first-release nodes.
      */
     private static final String OPERATION = "upgrade ";
 

@@ -62,8 +62,8 @@ final class ApiRoutes {
     }
 
     /**
-     * Parses the request a second time, converting times without an offset in the time zone of the branch or seat
-     * concerned. That zone is known only after the first parse.
+     * Reparses the request, interpreting local times in the time zone of the branch or seat it refers to. That zone is
+     * known only after the first parse.
      */
     private void readAgain(HttpBinding binding, RoutingContext context, Message request) {
         Context thread = context.vertx().getOrCreateContext();

@@ -8,7 +8,7 @@ public final class BadInputException extends RuntimeException {
     private final String reason;
     private final String field;
 
-    /** @param field the name of the invalid field, or empty if the request as a whole is invalid */
+    /** @param field the name of the invalid field, or empty for a request-level error */
     public BadInputException(String field, String text) {
         this("BAD_REQUEST", field, text);
     }

@@ -7,15 +7,15 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
 /**
- * Lets pages from the origins that an operator has listed read responses (CORS). Vert.x's own handler is unsuitable,
- * because it also refuses this site's own pages unless their origin is listed.
+ * Allows cross-origin (CORS) requests from the origins that an operator has listed. Vert.x's CORS handler is
+ * unsuitable, because it also refuses this site's own pages unless their origin is listed.
  */
 final class CorsPolicy {
 
     /** How long a browser may cache a preflight response. */
     private static final String MAX_AGE_SECONDS = "600";
 
-    /** The path of the only response without personal data. Any site may read it, and proxies may cache it. */
+    /** The only endpoint that returns no personal data. Any site may read its response, and proxies may cache it. */
     static final String FREE_SEATS = "/v1/free";
 
     private final List<String> origins;

@@ -9,8 +9,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.regex.Pattern;
 
 /**
- * Serves QR codes for desks and screens; each code contains the URL of a page. The requesting page supplies that URL,
- * because only it knows this site's public address. Must be called on the event loop.
+ * Serves QR codes for desks and screens. The requesting page supplies the URL to encode, because only the browser knows
+ * this site's public address. Must be called on the event loop.
  */
 final class DeskCodes {
 

@@ -71,8 +71,8 @@ public final class HttpPort implements AutoCloseable {
     private static final long CLOSING_SECONDS_MAX = 10;
 
     /**
-     * The number of event loops that share the connections. One loop would be too slow to update thousands of seat
-     * watchers.
+     * The number of event loops that share the connections. One loop would be too slow to update thousands of clients
+     * that watch seats.
      */
     private static final int LOOPS = 2;
 
@@ -251,7 +251,7 @@ public final class HttpPort implements AutoCloseable {
             String path = context.request().path();
             if (context.request().method() == HttpMethod.POST
                     && ACTION.matcher(path).matches()) {
-                // an unknown action is matched as part of an id
+                // An unknown action gets here because the router matches it as part of an id.
                 Responses.problem(context, 404, "NOT_FOUND", "Not found");
                 return;
             }
@@ -272,7 +272,7 @@ public final class HttpPort implements AutoCloseable {
         router = monitoringOnly("The node is stopping");
     }
 
-    /** Returns a router that serves only the pages for monitoring, and answers all other requests with 503. */
+    /** Returns a router that serves only the monitoring pages and answers all other requests with 503. */
     private Supplier<Router> monitoringOnly(String why) {
         Router none = router();
         none.route().handler(context -> Responses.problem(context, 503, "NOT_READY", why));
@@ -323,7 +323,7 @@ public final class HttpPort implements AutoCloseable {
     private void connected(HttpConnection connection) {
         Permit permit = gate.connect(RemoteAddress.address(connection.remoteAddress()));
         silent.add(connection);
-        // The idle timeout doesn't catch a client that sends its headers one byte at a time.
+        // A separate timer is needed, because the idle timeout misses clients that send headers one byte at a time.
         long timer = vertx.setTimer(REQUEST_MILLIS_MAX, late -> {
             if (silent.contains(connection)) {
                 connection.close();

@@ -23,10 +23,10 @@ final class OpenApiSchemas {
 
     private static final String REF_PREFIX = "#/components/schemas/";
 
-    /** The reference to the schema of all error responses. */
+    /** The reference to the error response schema. */
     static final String PROBLEM = REF_PREFIX + "Problem";
 
-    /** The ways in which a message can be used, each with the suffix for its schema name. */
+    /** The contexts in which a message is used, each with its schema name suffix. */
     enum Use {
         ANSWER(""),
         REQUEST("Input"),
@@ -80,7 +80,7 @@ final class OpenApiSchemas {
         return OpenApi.object("$ref", REF_PREFIX + name);
     }
 
-    // Returns the schema name of a message. The name of a nested message includes the name of the enclosing message.
+    // Returns a message's schema name. For a nested message, this includes the enclosing message's name.
     private String name(Descriptor message, Use use) {
         String name = message.getFullName()
                 .substring(message.getFile().getPackage().length() + 1)

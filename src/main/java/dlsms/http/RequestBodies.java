@@ -23,7 +23,7 @@ import java.util.zip.GZIPInputStream;
 
 /**
  * Reads a request body of any content type and decompresses gzip. The caller is not authenticated yet, so the bytes
- * count against the limit of the caller's IP address until the response is sent.
+ * count against the per-IP limit until the response is sent.
  */
 final class RequestBodies {
 

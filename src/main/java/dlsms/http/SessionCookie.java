@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * The cookie that holds a browser's session token. It is HttpOnly and SameSite=Strict. As a further defence against
- * CSRF, a request that changes data must have a header that shows it comes from a page of this site.
+ * CSRF, state-changing requests must carry a header that identifies them as coming from this site.
  */
 final class SessionCookie {
 

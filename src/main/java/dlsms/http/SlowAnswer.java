@@ -8,9 +8,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * A unary response that may take up to an hour. Proxies, phones and this server close idle connections, so spaces are
- * sent until the message is ready. Sending the first space commits to a success status; if the call fails after that,
- * the response is aborted.
+ * A unary response that may take up to an hour. Sends spaces as keepalives until the message is ready, because proxies,
+ * phones and this server close idle connections. The first space commits the response to a success status; if the call
+ * fails after that, the response is aborted.
  */
 final class SlowAnswer implements DirectCalls.Answers {
 

@@ -46,8 +46,8 @@ final class StaticPages {
             Pattern.compile("/draw(?:/[0-9]{1,10})?"), "/draw.html");
 
     /**
-     * The order of this route. It must precede all other routes, because the last route that matches a path determines
-     * whether the response is "method not allowed".
+     * The route's priority. This route must come first, because the last route that matches a path determines whether
+     * the response is "method not allowed".
      */
     static final int ORDER = -1;
 

@@ -16,8 +16,8 @@ import java.util.function.Function;
 final class UnaryAnswer implements DirectCalls.Answers {
 
     /**
-     * The maximum size of a message that is encoded on the event loop. A larger message is encoded on another thread,
-     * so that it doesn't block the loop, and only once for all callers.
+     * The maximum size of a message that is encoded on the event loop. Larger messages are encoded on another thread to
+     * avoid blocking the loop, and all callers share the result.
      */
     private static final int ON_LOOP_BYTES_MAX = 16 << 10;
 

@@ -17,7 +17,7 @@ final class UniversitySignOut {
 
     static final String PAGE = "/sign-out";
 
-    /** The prefix of the {@code state} parameter in a sign-out. The path of the page follows it. */
+    /** The prefix of the {@code state} parameter in a sign-out, followed by the page's path. */
     private static final String STATE = "signed-out";
 
     /** The cookie that holds the ID token, which tells the account service whose session to end. */
@@ -65,8 +65,8 @@ final class UniversitySignOut {
             return;
         }
         set(context, TOKEN, "");
-        // Record the sign-out, because the user may decline it at the account service, or the service may not support
-        // it.
+        // Record the sign-out in a cookie, because the account service's session may survive: the user may decline to
+        // end it, or the service may not support sign-out.
         set(context, SIGNED_OUT, "yes");
         var address = accounts.endOfSession(
                 Optional.of(token.getValue()).filter(text -> !text.equals(TOO_LONG)),
@@ -89,8 +89,8 @@ final class UniversitySignOut {
                 .addCookie(Responses.cookie(context, name, text)
                         .setPath(isToken ? PAGE : UniversitySignIn.BEGIN)
                         .setMaxAge(text.isEmpty() ? 0 : Tokens.LIFETIME.toSeconds())
-                        // Strict stops other sites from signing a user out.
-                        // Lax is needed on the redirect back from the account service.
+                        // SameSite=Strict stops other sites from signing a user out. Lax is needed for cookies that are
+                        // read on the redirect back from the account service.
                         .setSameSite(isToken ? CookieSameSite.STRICT : CookieSameSite.LAX));
     }
 }

@@ -64,8 +64,8 @@ public final class OriginalRoutes {
      * A REST route of the original system.
      *
      * @param status the HTTP status of a successful response
-     * @param needed the required fields; if one is missing, the request is refused with the text {@code refusal}
-     * @param defaults the default values of fields that the request omits
+     * @param needed the required fields; if any is missing, the request is refused with the message {@code refusal}
+     * @param defaults the default values for omitted fields
      */
     private record OriginalRoute(
             HttpBinding binding, int status, List<String> needed, String refusal, Map<String, String> defaults) {

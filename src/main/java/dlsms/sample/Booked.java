@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The existing reservations of the sample branches in a period. They show what an earlier run has already done. */
+/** The sample branches' existing reservations in a period, used to find out what an earlier run has already done. */
 final class Booked {
 
     private final Map<Integer, List<One>> bySeat = new HashMap<>();
@@ -57,7 +57,9 @@ final class Booked {
                 .findFirst();
     }
 
-    /** Finds the reservation of a simulated user who has checked in at the visit's seat for the rest of its time. */
+    /**
+     * Finds the reservation of a simulated user who took over the visit's seat for the remaining time and checked in.
+     */
     Optional<One> successor(Visit visit) {
         return during(visit)
                 .filter(one -> one.status() == Reservation.Status.CHECKED_IN && People.isOne(one.studentId()))

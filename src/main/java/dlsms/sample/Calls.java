@@ -91,7 +91,7 @@ final class Calls implements AutoCloseable {
     /**
      * Calls a method as the given student. Returns empty if the call is refused.
      *
-     * @param request builds the request from the value for its user field
+     * @param request builds the request, given the value of its user field
      */
     <Q, A> Optional<A> as(String studentId, MethodDescriptor<Q, A> method, Function<String, Q> request) {
         signInIfDue(studentId);

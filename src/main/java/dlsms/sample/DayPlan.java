@@ -26,7 +26,7 @@ final class DayPlan {
     /** The time zone of the nodes' built-in sample data. */
     static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
 
-    /** The maximum time by which a simulated user reserves in advance. */
+    /** How far in advance a simulated user may reserve. */
     static final Duration AHEAD_MAX = Duration.ofHours(30);
 
     private static final Duration STEP = Duration.ofMinutes(15);

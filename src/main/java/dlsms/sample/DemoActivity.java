@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates visible activity in the first sample room. In a real room a seat changes only every few minutes, which is too
- * slow for a demo. So simulated users leave early, and others take over the rest of their time, which keeps the planned
- * occupancy. Not thread-safe.
+ * Creates visible activity in the first sample room. In a real room a seat changes hands only every few minutes, which
+ * is too slow for a demo. Simulated users therefore leave early and other users take over their remaining time, so the
+ * planned occupancy is preserved. Not thread-safe.
  */
 final class DemoActivity {
 
-    /** How long the fast pace lasts after the start, when somebody is most likely watching. */
+    /** The duration of the initial fast phase, when somebody is most likely to be watching. */
     private static final Duration BRISK_FOR = Duration.ofMinutes(20);
 
     private static final int BRISK_SECONDS = 8;

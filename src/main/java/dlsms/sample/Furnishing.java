@@ -32,7 +32,7 @@ final class Furnishing {
     }
 
     /**
-     * Returns whether the setup is complete, by checking for the account that it creates last. A complete setup is not
+     * Returns whether the setup is complete, that is, whether its last account exists. A completed setup is not
      * repeated, so later changes by staff are kept.
      */
     boolean isDone() {

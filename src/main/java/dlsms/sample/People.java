@@ -10,7 +10,7 @@ final class People {
     /** The number of students who have planned visits, at most one per day. */
     static final int REGULARS = 1_400;
 
-    /** The total number of students. Those who are not regulars take seats that have just become free. */
+    /** The total number of students. Students beyond {@link #REGULARS} take seats that have just become free. */
     static final int ALL = REGULARS + 150;
 
     private static final int FIRST_ID = 2_400_001;

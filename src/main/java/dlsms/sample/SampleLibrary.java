@@ -25,7 +25,10 @@ public final class SampleLibrary implements AutoCloseable {
     /** The days of history to import. Reports cover four weeks by default. */
     public static final int HISTORY_DAYS = 28;
 
-    /** The longest gap that the simulation catches up on. After a longer gap, such as a laptop's sleep, it restarts. */
+    /**
+     * The longest gap that the simulation catches up on. It restarts after a longer gap, for example when a laptop
+     * wakes from sleep.
+     */
     private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
 
     private final Calls calls;
@@ -42,8 +45,8 @@ public final class SampleLibrary implements AutoCloseable {
     }
 
     /**
-     * Returns whether the nodes have finished loading their built-in sample data, which ends with the time zone and the
-     * tenth user. This check also keeps the simulation out of a real library.
+     * Returns whether the nodes have finished loading their built-in sample data; the time zone and the tenth user are
+     * loaded last. This check also prevents the simulation from running against a real library.
      */
     public boolean canBegin() {
         var hours = calls.call(

@@ -8,15 +8,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the restart of a node that a recovery has excluded from the cluster. Such a node must not serve, because
- * several of them could form a majority of the old cluster. But if the node has been serving for a while when it learns
- * of the recovery, the recovery may have been a mistake. In that case it keeps running, and an operator must decide.
+ * Handles the restart of a node that a recovery has excluded from the cluster. Such a node must not serve requests,
+ * because several excluded nodes could form a majority of the old cluster. However, if the node has been serving for a
+ * while when it learns of the recovery, the recovery may have been a mistake. In that case the node keeps running, and
+ * an operator must decide what to do.
  */
 final class AbandonedMember {
 
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedMember.class);
 
-    /** A node exits if it learns within this time after its start that a recovery has excluded it. */
+    /** The startup period during which a node exits if it learns that a recovery has excluded it. */
     private static final Duration JUST_STARTED = Duration.ofMinutes(1);
 
     private AbandonedMember() {}

@@ -39,7 +39,7 @@ import io.grpc.BindableService;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates the gRPC services of all features, and passes each one the use cases that it needs. */
+/** Creates each feature's gRPC service and injects the use cases it needs. */
 public record ApiServices(
         UseCases useCases,
         Upkeep upkeep,

@@ -4,13 +4,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Opens a part on its own thread while other parts are created that don't need it yet. */
+/** Opens a component on a background thread while startup continues with components that don't need it yet. */
 final class BackgroundOpening<T> implements AutoCloseable {
 
     private final CompletableFuture<T> part = new CompletableFuture<>();
     private final Consumer<T> close;
 
-    /** @param close closes the part after it was opened */
+    /** @param close closes the opened component */
     BackgroundOpening(String name, Supplier<T> open, Consumer<T> close) {
         this.close = close;
         Thread.ofPlatform().name("open-" + name).daemon().start(() -> {
@@ -23,15 +23,15 @@ final class BackgroundOpening<T> implements AutoCloseable {
     }
 
     /**
-     * Waits for the part.
+     * Waits until the component is open and returns it.
      *
-     * @throws CompletionException with the reason if it can't be opened
+     * @throws CompletionException if opening failed
      */
     T opened() {
         return part.join();
     }
 
-    /** Waits until the part is open, then closes it. If opening failed, there is nothing to close. */
+    /** Waits until the component is open, then closes it. Does nothing if opening failed. */
     @Override
     public void close() {
         part.thenAccept(close).exceptionally(never -> null).join();

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The work that a node does without a request: initializing the cluster, upgrades, deadlines and retention. */
+/** A node's background tasks: cluster initialization, upgrades, deadlines and retention. */
 final class BackgroundTasks {
 
     private final ServerConfig config;

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Metrics of the nightly backups. The backup script ({@code package/backup}) leaves an empty marker file in the backup
- * folder, whose name tells success from failure.
+ * Nightly backup metrics. The backup script ({@code package/backup}) leaves an empty marker file in the backup folder;
+ * the file's name indicates success or failure.
  */
 final class BackupMetrics {
 
@@ -18,7 +18,7 @@ final class BackupMetrics {
 
     private BackupMetrics() {}
 
-    /** @param folder empty if this machine makes no backups */
+    /** @param folder the backup folder, or empty if this machine makes no backups */
     static void watch(MeterRegistry registry, Optional<Path> folder) {
         Gauge.builder(
                         "dlsms.backup.complete.seconds",

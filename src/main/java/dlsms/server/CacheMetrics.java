@@ -10,7 +10,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Metrics of the cache for Prometheus. Without Redis its metrics are 0; see {@link MetricTexts}. */
+/** Prometheus metrics for the cache; see {@link MetricTexts}. The Redis metrics are 0 if Redis is not configured. */
 final class CacheMetrics {
 
     private final MeterRegistry registry;

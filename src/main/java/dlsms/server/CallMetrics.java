@@ -23,9 +23,7 @@ final class CallMetrics implements ServerInterceptor {
         this.registry = registry;
     }
 
-    /**
-     * The key of a timer. There is at most one per method and status code, so callers can't create unlimited metrics.
-     */
+    /** The key of a timer. Having one timer per method and status code bounds the metric's cardinality. */
     private record Kind(String method, Status.Code code) {}
 
     @Override

@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.Function;
 
-/** Metrics for the number of accounts and seats against their limits, and for loans that need staff's attention. */
+/** Metrics for account and seat counts relative to their limits, and for loans that need staff attention. */
 final class CapacityMetrics {
 
     private CapacityMetrics() {}

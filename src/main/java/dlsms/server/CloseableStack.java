@@ -5,7 +5,7 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Closes parts in the reverse order of their opening. Not thread-safe. */
+/** Closes components in reverse order of opening. Not thread-safe. */
 final class CloseableStack implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloseableStack.class);
@@ -17,7 +17,7 @@ final class CloseableStack implements AutoCloseable {
         return part;
     }
 
-    /** Closes all parts, even if closing one of them fails. */
+    /** Closes all components, even if some fail to close. */
     @Override
     public void close() {
         while (!opened.isEmpty()) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Counts failed password attempts on the leader, for all nodes. The limit can't be divided among the nodes, because
- * directories lock an account after as few as five failures.
+ * Keeps a cluster-wide count of failed password attempts on the leader. The limit is too small to split among the
+ * nodes, because directories lock an account after as few as five failures.
  */
 record ClusterWrongPasswords(Node node, PeerLinks links) implements WrongPasswords {
 

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** Combines the sources of a configuration and checks every value. */
+/** Merges the configuration sources and validates every value. */
 final class ConfigReader {
 
     static final int MEMBERS_MAX = 9;
@@ -94,7 +94,7 @@ final class ConfigReader {
                         Set.of(hosts.toLowerCase(Locale.ROOT).split(" *, *")), authority));
     }
 
-    /** With TLS, plain HTTP is open to other machines only if an option says so. */
+    /** Reads the listen addresses. With TLS, other machines can reach plain HTTP only if {@code --http-bind} is set. */
     private ListenAddresses binding() {
         Optional<String> http = given(NodeOption.HTTP_BIND)
                 .or(() -> given(NodeOption.TLS).map(encrypted -> NodeOption.BIND.defaultValue()));
@@ -141,7 +141,7 @@ final class ConfigReader {
                 authority.map(SSLContext::getSocketFactory)));
     }
 
-    /** Parses an option's value or its default. Returns empty if it has neither. */
+    /** Parses an option's value, falling back to its default. Returns empty if neither exists. */
     <T> Optional<T> checked(NodeOption option, Function<String, T> read) {
         try {
             return given(option)

@@ -8,10 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/**
- * Creates the data folder. It contains the token secret and the hashes of passwords, so no other user of the machine
- * may read it.
- */
+/** Creates the data folder with owner-only permissions, because it contains the token secret and password hashes. */
 final class DataFolder {
 
     private static final FileAttribute<?> FOR_THE_OWNER =
@@ -20,8 +17,8 @@ final class DataFolder {
     private DataFolder() {}
 
     /**
-     * Creates the folder if it doesn't exist. An existing one isn't changed; problems with it are reported when it is
-     * opened.
+     * Creates the folder if it doesn't exist. An existing folder is left unchanged; any problems are reported when it
+     * is opened.
      */
     static void make(Path folder) {
         try {

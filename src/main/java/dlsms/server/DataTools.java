@@ -54,10 +54,10 @@ public final class DataTools {
     }
 
     /**
-     * The options of a restore.
+     * The restore options.
      *
-     * @param id name of the node; empty for the name of the node that made the backup
-     * @param peerAddress address of the node's peer port; empty for a single-node cluster
+     * @param id the node's name; empty to use the name of the node that made the backup
+     * @param peerAddress the node's peer address; empty for a single-node cluster
      * @param overExisting whether existing data in the folder may be replaced
      */
     public record Restoring(
@@ -79,9 +79,11 @@ public final class DataTools {
     }
 
     /**
-     * Restores a backup, and makes the new cluster repeat the erasures of accounts that happened after the backup.
+     * Restores a backup, and makes the new cluster erase again any accounts that were erased after the backup was
+     * taken.
      *
-     * @param newer the data folder of a stopped node that has these erasures; if empty, the replaced data is searched
+     * @param newer the data folder of a stopped node that has recorded these erasures; if empty, they are read from the
+     *     data being replaced
      */
     public static String restore(Restoring wanted, Optional<Path> newer) {
         Optional<LaterErasures> known = erasures(newer.orElse(wanted.data()), wanted.file());
@@ -97,8 +99,8 @@ public final class DataTools {
                 + known.get().noteIn(wanted.data());
     }
 
-    // Reads the later erasures from a folder. Damage is a common reason for a restore, so an unreadable folder is
-    // ignored.
+    // Reads the erasures made after the backup from a data folder. Ignores an unreadable folder, because corruption is
+    // a common reason for a restore.
     private static Optional<LaterErasures> erasures(Path data, Path backup) {
         try {
             return LaterErasures.knownTo(data, reading(backup, input -> new BackupReader(input).info()));

@@ -12,7 +12,7 @@ final class DirectoryOptions {
 
     private static final Pattern WRONG_PASSWORDS = Pattern.compile("([1-9][0-9]{0,2})/([1-9][0-9]{0,3})");
 
-    /** The options that need {@code --ldap}. */
+    /** The options that require {@code --ldap}. */
     private static final List<NodeOption> DEPENDENT_OPTIONS = List.of(
             NodeOption.LDAP_LOGIN,
             NodeOption.LDAP_SEARCH_LOGIN,

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the free disk space. Below the reserve, the node accepts no new data. It resumes when twice the reserve is
- * free. Not thread-safe.
+ * Monitors free disk space. The node stops accepting new data when free space drops below the reserve, and resumes at
+ * twice the reserve. Not thread-safe.
  */
 final class DiskSpace {
 
@@ -23,7 +23,7 @@ final class DiskSpace {
     private boolean unknown;
     private volatile long usableBytes;
 
-    /** The source of the free disk space. */
+    /** Reports the free disk space. */
     interface Disk {
 
         long usableBytes() throws IOException;
@@ -60,7 +60,8 @@ final class DiskSpace {
         }
     }
 
-    // The gap between the two thresholds keeps the node from alternating between refusing and accepting writes.
+    // Updates the disk's health. Uses two thresholds (hysteresis), so that the node doesn't flap between refusing and
+    // accepting writes.
     private void judge(long usable) {
         if (usable < reserveBytes) {
             if (!full) {

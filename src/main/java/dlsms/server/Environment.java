@@ -16,7 +16,7 @@ final class Environment {
      */
     static final String JWT_SECRET = PREFIX + "JWT_SECRET";
 
-    /** Variables of the scripts and the operator's tool; a node ignores them. */
+    /** Variables that only the scripts and the command-line tool use. A node ignores them. */
     static final Set<String> NOT_OPTIONS = Set.of(
             JWT_SECRET,
             PREFIX + "JAVA_HOME",

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Erases the accounts that a restore has brought back; see {@link LaterErasures}. Not thread-safe. */
+/** Re-erases accounts that a restore has brought back; see {@link LaterErasures}. Not thread-safe. */
 final class ErasureRepeater {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -44,7 +44,7 @@ final class ErasureRepeater {
         }
     }
 
-    /** Erases an account. The result is true if the account is erased afterwards. */
+    /** Erases an account. The future completes with true if the account is now erased. */
     private CompletableFuture<Boolean> erase(UserId user) {
         Call call = Call.bySystem("", TIMEOUT);
         return gateway.propose(call, new SeatCommand.EraseUser(user), SeatAnswer::outcome)

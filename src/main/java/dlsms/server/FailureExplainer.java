@@ -10,12 +10,15 @@ import dlsms.feature.cluster.StateDiffersException;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/** Converts exceptions to conditions with exit codes. */
+/** Converts exceptions to {@link FatalCondition}s, which carry an exit code. */
 final class FailureExplainer {
 
     private FailureExplainer() {}
 
-    /** Runs a tool's work on a data folder and converts its failures. For a tool, a wrong folder is a usage error. */
+    /**
+     * Runs a command-line operation on a data folder and converts its exceptions. A wrong folder is reported as a usage
+     * error.
+     */
     static <R> R run(Supplier<R> work) {
         try {
             return work.get();

@@ -17,7 +17,7 @@ public final class FatalCondition extends RuntimeException {
         this.exitCode = exitCode;
     }
 
-    /** Creates the condition for a wrong option, environment variable or configuration file. */
+    /** Creates a usage error for an invalid option, environment variable or configuration file. */
     static FatalCondition usage(String message) {
         return new FatalCondition(ExitCode.USAGE, message);
     }

@@ -32,10 +32,10 @@ final class FirstStart {
     }
 
     /**
-     * Returns the latest membership in the log. At the first start, it asks the other nodes and stores the answer,
-     * which can take until all founding nodes have started.
+     * Returns the latest membership in the log. On the first start, queries the other nodes and stores the result; this
+     * may block until all founding nodes have started.
      *
-     * @throws FatalCondition if the nodes belong to two clusters or have different lists of members
+     * @throws FatalCondition if the nodes belong to different clusters or have different member lists
      */
     Membership members(NodeStorage store) {
         if (store.log().membership().isEmpty()) {

@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToDoubleFunction;
 
-/** Metrics of the connections, calls and refusals on the public port; see {@link MetricTexts}. */
+/** Connection, call and refusal metrics for the public port; see {@link MetricTexts}. */
 final class GateMetrics {
 
     private final MeterRegistry registry;

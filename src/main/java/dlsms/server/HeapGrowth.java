@@ -8,16 +8,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the heap in proportion to the state. The serial collector removes old garbage only when the heap has reached
- * its maximum, so a node with a small state would use all of it in the end. This check asks for a full collection when
- * the old generation has doubled, and has grown by at least 48 to 64 MiB. Confined to one thread.
+ * Keeps the heap size proportional to the state. The serial collector collects the old generation only when the heap
+ * reaches its maximum size, so even a node with little state would eventually use the whole heap. This class requests a
+ * full GC when the old generation has doubled and has grown by a minimum amount (48 to 64 MiB). Confined to one thread.
  */
 final class HeapGrowth {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeapGrowth.class);
     private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
 
-    /** Randomized, because all nodes produce the same garbage and would otherwise pause at the same moment. */
+    /**
+     * The minimum growth that triggers a full GC. Randomized, because all nodes produce the same garbage and would
+     * otherwise pause at the same moment.
+     */
     private final long growthBytesMin = ThreadLocalRandom.current().nextLong(48L << 20, 64L << 20);
 
     void collectIfDue() {
@@ -40,7 +43,10 @@ final class HeapGrowth {
         return usedBytes - liveBytes >= Math.max(growthBytesMin, liveBytes);
     }
 
-    /** Loaded at the first check, so that the start doesn't wait for it. Other collectors have no such pool. */
+    /**
+     * Holds the serial collector's old-generation pool; empty with other collectors. Loaded lazily to keep startup
+     * fast.
+     */
     private static final class Pools {
         static final List<MemoryPoolMXBean> OLD = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals(SERIAL_OLD_GENERATION))

@@ -11,8 +11,8 @@ public record HostPort(String host, int port) {
     /**
      * Parses an address.
      *
-     * @param what names the option in the error message
-     * @throws FatalCondition if the text is not a valid address
+     * @param what the option name for the error message
+     * @throws FatalCondition if the string is not a valid address
      */
     static HostPort parse(String what, String text) {
         int colon = text.lastIndexOf(':');
@@ -51,7 +51,7 @@ public record HostPort(String host, int port) {
         return address;
     }
 
-    /** Returns an address to connect to, whose name is resolved at each connection. */
+    /** Returns an unresolved address, so that the host name is looked up again for each connection. */
     InetSocketAddress unresolved() {
         return InetSocketAddress.createUnresolved(host, port);
     }

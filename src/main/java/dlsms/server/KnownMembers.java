@@ -14,12 +14,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The members of a node's cluster and their addresses. Each node keeps them in a small file in its data folder, because
- * {@code bin/dlsms rebuild} needs them most when the database can't be read.
+ * The cluster's members and their addresses. Each node keeps them in a small file in its data folder, because {@code
+ * bin/dlsms rebuild} needs them even when the database is unreadable.
  *
- * @param cluster id of the cluster; empty if unknown
- * @param addresses the known addresses of the members' peer ports
- * @param tls folder with the node's keys; empty if the nodes use plain text
+ * @param cluster the cluster id, or empty if unknown
+ * @param addresses the members' known peer addresses
+ * @param tls the node's key folder, or empty if the nodes don't use TLS
  */
 record KnownMembers(NodeId self, Optional<String> cluster, SortedMap<NodeId, HostPort> addresses, Optional<Path> tls) {
 
@@ -27,7 +27,7 @@ record KnownMembers(NodeId self, Optional<String> cluster, SortedMap<NodeId, Hos
 
     private static final String MEMBER = "member.";
 
-    /** Returns the members as a running node knows them. */
+    /** Returns a running node's view of the members. */
     static KnownMembers of(ServerConfig config, Optional<String> cluster, Membership members) {
         SortedMap<NodeId, HostPort> addresses = new TreeMap<>();
         for (Member member : members.members()) {
@@ -50,7 +50,7 @@ record KnownMembers(NodeId self, Optional<String> cluster, SortedMap<NodeId, Hos
         return new KnownMembers(new NodeId(node.node()), node.cluster(), addresses, Optional.empty());
     }
 
-    /** Reads the file; empty if it is missing or can't be read. */
+    /** Reads the members file. Returns empty if it is missing or unreadable. */
     static Optional<KnownMembers> read(Path dataDir) {
         try {
             var lines = new Properties();
@@ -72,7 +72,7 @@ record KnownMembers(NodeId self, Optional<String> cluster, SortedMap<NodeId, Hos
         }
     }
 
-    /** Returns the contents of the file for {@link #read}. */
+    /** Returns the file contents in the format that {@link #read} parses. */
     String text() {
         var text = new StringBuilder("# Written by the node, for bin/dlsms rebuild\nself=" + self + "\n");
         cluster.ifPresent(id -> text.append("cluster=").append(id).append('\n'));

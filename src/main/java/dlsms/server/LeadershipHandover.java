@@ -10,17 +10,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Transfers leadership before a node stops, so that the others don't have to wait for an election timeout (T§3.10). */
+/**
+ * Transfers leadership before a node stops, so that the other nodes don't have to wait for an election timeout
+ * (T§3.10).
+ */
 final class LeadershipHandover {
 
-    /** The longest wait for a transfer. After it, the node stops and the others hold a normal election. */
+    /** The transfer timeout. When it expires, the node stops and the other nodes hold a normal election. */
     static final Duration LIMIT = Duration.ofSeconds(1);
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
     private LeadershipHandover() {}
 
-    /** Returns when another node leads or {@link #LIMIT} has passed. */
+    /** Transfers leadership. Blocks until another node is the leader or {@link #LIMIT} has elapsed. */
     static void from(Node node) {
         long end = System.nanoTime() + LIMIT.toNanos();
         CompletableFuture<Void> change = node.nextLeader();

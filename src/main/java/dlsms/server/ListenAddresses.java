@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * The local addresses on which the ports listen. Each is empty if its option is not set.
  *
- * @param all for all ports that have no option of their own
- * @param peers for the peer port, whose callers can act as nodes
- * @param http for the HTTP port, which monitoring uses
+ * @param all the default address, for ports without their own option
+ * @param peers the address for the peer port, whose callers can act as nodes
+ * @param http the address for the HTTP port, which monitoring uses
  */
 public record ListenAddresses(Optional<String> all, Optional<String> peers, Optional<String> http) {
 
@@ -22,7 +22,7 @@ public record ListenAddresses(Optional<String> all, Optional<String> peers, Opti
         return http.orElseGet(this::grpcHost);
     }
 
-    /** @param called the address by which the other nodes know this one */
+    /** @param called this node's advertised address */
     String peerHost(String called) {
         return peers.or(() -> all).orElse(called);
     }

@@ -17,11 +17,11 @@ import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
  * Configures logging: one key=value line per event on stderr, because stdout is reserved for the READY line. The
- * configuration is in code, because finding and reading a Logback file would slow down the start noticeably.
+ * configuration is in code, because loading a Logback file would slow startup noticeably.
  */
 public final class LogLines implements SLF4JServiceProvider {
 
-    /** The line format. Control characters are replaced, so that users' text can't forge a log line. */
+    /** The line format. Control characters are replaced, so that user input can't forge a log line. */
     static final String PATTERN = "time=%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} level=%level source=%logger{0}"
             + " %replace(%msg){'[\u0000-\u001f\u007f\u0085\u2028\u2029]+', ' '}%n%ex";
 
@@ -33,8 +33,8 @@ public final class LogLines implements SLF4JServiceProvider {
     private final LogbackMDCAdapter mdc = new LogbackMDCAdapter();
 
     /**
-     * Selects this configuration for the process. To be called before anything is logged. If a configuration file for
-     * Logback is set, that file is used instead.
+     * Installs this logging configuration, unless a Logback configuration file is set. Call this before anything is
+     * logged.
      */
     public static void use() {
         if (System.getProperty("logback.configurationFile") == null) {

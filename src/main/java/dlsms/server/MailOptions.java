@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Reads the options of the mail server. */
+/** Reads the mail server options. */
 final class MailOptions {
 
     private static final int PER_HOUR_MAX = 1_000_000;

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The result of sending a test email with a node's settings.
  *
- * @param problem what is wrong and what to do; empty if the server has accepted the email and the bounce mailbox can be
+ * @param problem the error and how to fix it; empty if the server accepted the email and the bounce mailbox can be
  *     opened
  */
 public record MailTrial(String server, Optional<String> problem) {

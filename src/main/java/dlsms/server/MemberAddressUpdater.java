@@ -61,7 +61,7 @@ final class MemberAddressUpdater {
 
     /**
      * Checks the addresses now and waits until any change is in the log, because other nodes may join as soon as this
-     * one is ready.
+     * node is ready.
      */
     void settle() {
         recordMovedMember();
@@ -81,9 +81,9 @@ final class MemberAddressUpdater {
         }
     }
 
-    // Returns whether a member's address may be recorded. If the founding nodes know each other by different addresses,
-    // for example through relays, the log has no addresses on purpose. If only one member lacks an address, it was a
-    // single node before the others joined.
+    // Returns whether a member's address may be recorded. The log deliberately has no addresses if the founding nodes
+    // know each other by different addresses, for example through relays. If only one member lacks an address, that
+    // member started as a single-node cluster.
     private static boolean mayRecordAddress(Member member, Collection<Member> members) {
         return !member.address().isEmpty()
                 || members.size() == 1
@@ -101,8 +101,8 @@ final class MemberAddressUpdater {
         if (!member.id().equals(config.id())) {
             return links.reachedAt(member.id());
         }
-        // Other nodes may reach this one through a relay, so their address for it counts only if it matches this node's
-        // own options. A single node has no peers to ask.
+        // Peers may reach this node through a relay, so the address they use is accepted only if it matches this node's
+        // configuration. A single-node cluster has no peers to ask.
         Optional<String> configured = configured(config, member.id());
         boolean alone = node.status().membership().membership().members().size() == 1;
         return alone && member.address().isEmpty()

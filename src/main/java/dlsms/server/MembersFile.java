@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the file with the {@link KnownMembers} of a running node up to date. Called by one thread. */
+/** Keeps a running node's {@link KnownMembers} file up to date. Confined to one thread. */
 final class MembersFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembersFile.class);
@@ -34,7 +34,7 @@ final class MembersFile {
         if (text.equals(written)) {
             return;
         }
-        written = text; // if writing fails, it is tried again at the next change
+        written = text; // a failed write is retried at the next change
         Path file = config.data().resolve(KnownMembers.FILE);
         try {
             Path fresh = Files.writeString(file.resolveSibling(KnownMembers.FILE + ".new"), text);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs a node's role in the cluster whenever it changes. Called by one thread. */
+/** Logs a node's role in the cluster whenever it changes. Confined to one thread. */
 final class MembershipLogger {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipLogger.class);

@@ -11,7 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Locale;
 
-/** Counts the attempts to send messages for Prometheus; see {@link MetricTexts}. */
+/** Prometheus counters for message delivery attempts; see {@link MetricTexts}. */
 final class MessageMetrics implements MessageCounts {
 
     private static final String SENT = "sent";

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Creates and runs the senders of emails, push notifications and webhooks that are configured. */
+/** Creates and runs the configured email, push notification and webhook senders. */
 final class Messaging implements AutoCloseable {
 
     private final ServerConfig.ExternalServices config;
@@ -67,7 +67,7 @@ final class Messaging implements AutoCloseable {
         return mail.map(MailedCodes::new);
     }
 
-    /** Returns the sender of push notifications, or empty if they are not configured. */
+    /** Returns the push notification sender, or empty if push is not configured. */
     Optional<NotificationSender> notifications() {
         return push.map(sender -> sender);
     }

@@ -17,7 +17,7 @@ final class MetricTexts implements MeterFilter {
     private final NamingConvention names;
     private final Properties texts = new Properties();
 
-    /** @param names converts meter names to Prometheus names, without the suffix of counters */
+    /** @param names converts meter names to Prometheus names, without the counter suffix */
     MetricTexts(NamingConvention names) {
         this.names = names;
         try (InputStream file = MetricTexts.class.getResourceAsStream(RESOURCE)) {

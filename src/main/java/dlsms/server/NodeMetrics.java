@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/** Metrics of a node for Prometheus; see {@link MetricTexts}. */
+/** A node's Prometheus metrics; see {@link MetricTexts}. */
 final class NodeMetrics implements AutoCloseable {
 
     private static final double NANOS = 1e9;
@@ -35,13 +35,13 @@ final class NodeMetrics implements AutoCloseable {
     private Optional<JvmGcMetrics> garbage = Optional.empty();
     private boolean closed;
 
-    /** @param backups folder of this machine's backups */
+    /** @param backups this machine's backup folder */
     NodeMetrics(Optional<Path> backups) {
         registry.config().meterFilter(new MetricTexts(registry.config().namingConvention()));
         BackupMetrics.watch(registry, backups);
     }
 
-    /** Adds the metrics of the process. This takes a while, so it must not run on the thread that starts the node. */
+    /** Registers the process metrics. This is slow, so it must not run on the startup thread. */
     synchronized void watchProcess() {
         if (closed) {
             return;

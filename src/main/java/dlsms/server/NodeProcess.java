@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Runs a node as the process's main task, until a signal or a failure stops it. */
 public final class NodeProcess {
 
-    /** The longest time for a clean shutdown. After it the process halts, which is safe for durable data. */
+    /** The timeout for a graceful shutdown. When it expires the process halts, which doesn't endanger durable data. */
     static final Duration STOP_LIMIT = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
@@ -68,8 +68,8 @@ public final class NodeProcess {
         return lack.map(each -> " lacks=" + each.word()).orElse("");
     }
 
-    // Closes the server and halts. Without the halt, the JVM would exit with 143 after SIGTERM, but a requested stop is
-    // a success.
+    // Closes the server and halts the JVM. Without the halt, SIGTERM would produce exit code 143, although a requested
+    // stop should count as success.
     private void shutDown() {
         Thread.ofPlatform().daemon().start(() -> {
             LockSupport.parkNanos(STOP_LIMIT.toNanos());

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 /** The contents of a node's data folder. */
 record NodeStorage(RocksDatabase database, RocksLogStore log, SeatMachine machine) implements AutoCloseable {
 
-    /** Opens the folder or creates it. */
+    /** Opens the data folder, creating it if necessary. */
     static NodeStorage open(ServerConfig config) {
         DataFolder.make(config.data());
         var database = new RocksDatabase(config.data(), config.id());

@@ -27,7 +27,7 @@ final class NodeTls implements AutoCloseable {
     private KeyAndCertificates shown;
 
     private NodeTls(ServerConfig config, ServerConfig.Tls wanted) {
-        // While plain text is allowed, nodes reach each other even if a certificate is for servers only.
+        // If plain text is allowed, the nodes can connect to each other even with a server-only certificate.
         this.folder = new TlsFolder(wanted.folder(), config.peers().size() > 1 && !wanted.allowsPlain());
         this.shown = folder.now().callers();
         this.ports = new SecurePorts(folder, wanted.allowsPlain(), () -> hosts(config));
@@ -79,7 +79,7 @@ final class NodeTls implements AutoCloseable {
         }
     }
 
-    /** Reports when the certificates of the node and of the web server in front of it expire. */
+    /** Reports the expiry times of the node's and the reverse proxy's certificates. */
     static void watchCertificates(
             ServerConfig config, Optional<NodeTls> secured, MeterRegistry registry, CloseableStack parts) {
         Optional<FrontCertificate> front = config.outside().frontCertificate().map(FrontCertificate::new);

@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The addresses on which a started node listens, with the ports that the system has chosen. */
+/** The addresses on which a running node listens, including system-assigned port numbers. */
 record OpenPorts(ServerConfig config, HostPort grpc, Optional<HostPort> peer, HostPort http, Optional<HostPort> https) {
 
-    // Operators find all start-up events under source=Server.
+    // Uses Server's logger, so that all startup events appear under source=Server.
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     static OpenPorts of(ServerConfig config, int grpcPort, Optional<HostPort> peer, HttpPort http) {
@@ -30,7 +30,7 @@ record OpenPorts(ServerConfig config, HostPort grpc, Optional<HostPort> peer, Ho
                 + https.map(address -> " https=" + address).orElse("");
     }
 
-    /** Logs the addresses, and warns about ports that are more open than usual. */
+    /** Logs the addresses, and warns about unusually exposed ports. */
     void log() {
         LOG.info("event=open {}", all());
         if (peer.map(HostPort::host).filter(config.bind()::opensPeersUnasked).isPresent()) {

@@ -15,7 +15,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a token for operators in the data folder: whoever can read the node's disk may administer the cluster. */
+/**
+ * Keeps an operator token in the data folder, so that anyone who can read the node's disk can administer the cluster.
+ */
 final class OperatorToken implements AutoCloseable {
 
     static final String FILE = "operator-token";
@@ -36,11 +38,11 @@ final class OperatorToken implements AutoCloseable {
     OperatorToken(Path dataFolder, Supplier<Optional<String>> issue) {
         this.file = dataFolder.resolve(FILE);
         this.issue = issue;
-        // The first signature is slow, so it is made in the background and doesn't delay the start.
+        // Signing the first token is slow, so do it in the background to avoid delaying startup.
         tryAfter(TRIED_EVERY);
     }
 
-    /** Writes the file now if there is none, so that a command that follows READY finds it. */
+    /** Writes the token file now if it is missing, so that commands run right after READY can find it. */
     void writeIfMissing() {
         if (!Files.exists(file)) {
             tryToWrite();
@@ -82,7 +84,7 @@ final class OperatorToken implements AutoCloseable {
         return true;
     }
 
-    /** Waits for a running write, and prevents further ones. */
+    /** Waits for any write in progress and prevents further writes. */
     @Override
     public synchronized void close() {
         thread.shutdownNow();

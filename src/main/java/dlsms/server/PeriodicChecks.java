@@ -31,7 +31,7 @@ final class PeriodicChecks implements AutoCloseable {
             try {
                 check.run();
             } catch (RuntimeException e) {
-                // A failed check must not prevent the next ones.
+                // A failed check must not stop later checks.
                 LOG.error("event=look-failed", e);
             }
         }

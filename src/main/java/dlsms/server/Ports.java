@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Opens ports. If that fails, the error names the responsible option. */
+/** Opens ports. On failure, the error message names the option that configures the port. */
 final class Ports {
 
     private Ports() {}

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the projection of the node's state to PostgreSQL. */
+/** Creates the projection that copies the node's state to PostgreSQL. */
 final class PostgresSetup {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSetup.class);

@@ -11,7 +11,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** Metrics of the projection to PostgreSQL, all 0 if there is none; see {@link MetricTexts}. */
+/** Metrics for the PostgreSQL projection; see {@link MetricTexts}. All are 0 if PostgreSQL is not configured. */
 final class ProjectionMetrics {
 
     private final MeterRegistry registry;

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** The gRPC port for clients. */
 final class PublicPort implements AutoCloseable {
 
-    /** How long running calls may take when the node stops. */
+    /** The grace period for in-flight calls when the node stops. */
     static final Duration DRAIN_LIMIT = Duration.ofSeconds(5);
 
     private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(5);
@@ -30,13 +30,13 @@ final class PublicPort implements AutoCloseable {
     PublicPort(HostPort address, GrpcApi api, CallMetrics metrics, IoLoop io) {
         var builder = io.serve(
                         NettyServerBuilder.forAddress(address.resolved(NodeOption.GRPC_PORT.flag())), api.gate()::watch)
-                // No handler of the API blocks, so they can run on the I/O thread.
+                // API handlers never block, so they can run on the I/O thread.
                 .directExecutor()
                 .addServices(api.publicServices())
                 .compressorRegistry(Gzip.registry())
                 .addStreamTracerFactory(api.streamWatch())
                 .intercept(metrics)
-                // With a fixed window, gRPC sends no pings to measure each connection.
+                // A fixed window stops gRPC from sending pings to measure each connection.
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                 .maxInboundMessageSize(GrpcLimits.REQUEST_BYTES_MAX)
                 .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
@@ -53,12 +53,12 @@ final class PublicPort implements AutoCloseable {
         return server.getPort();
     }
 
-    /** Refuses new calls; running ones continue. */
+    /** Refuses new calls. In-flight calls continue. */
     void refuseNewCalls() {
         server.shutdown();
     }
 
-    /** Waits until the running calls have ended, for a limited time. */
+    /** Waits up to {@link #DRAIN_LIMIT} for in-flight calls to finish. */
     @Override
     public void close() {
         server.shutdown();

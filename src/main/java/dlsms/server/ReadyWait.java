@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides when a starting node prints READY. If the node still depends on other nodes, which a script may start only
- * after this READY, it prints READY after a timeout anyway and adds what it lacks. Existing scripts wait for this one
- * word on one line, so there is no second kind of line.
+ * Decides when a starting node prints READY. A node may be waiting for peers that a script starts only after seeing
+ * READY, so after a timeout the node prints READY anyway, along with the unmet condition. The same keyword is used in
+ * both cases, because existing scripts wait for it.
  */
 final class ReadyWait {
 
@@ -33,7 +33,7 @@ final class ReadyWait {
     }
 
     /**
-     * Waits until READY may be printed, and returns what the node still lacks.
+     * Waits until READY may be printed, and returns the unmet readiness condition, if any.
      *
      * @param over returns true to stop waiting
      */
@@ -51,13 +51,13 @@ final class ReadyWait {
         return lack;
     }
 
-    /** Returns how long the node delays READY while it lacks the given thing. */
+    /** Returns how long the node delays READY while the given condition is unmet. */
     static Duration patience(Lack lack, boolean reachesMajority) {
         return switch (lack) {
             case MEMBERSHIP -> Duration.ZERO; // an operator adds the node after it has started
             case LEADER -> reachesMajority ? LONGEST : WITHOUT_MAJORITY;
             case LOOP, DISK, CALLS, ACCOUNTS, LEVEL -> LONGEST;
-            case LOG, VOTE, STOPPING -> FOREVER; // the leader is already replicating to it, or it is stopping
+            case LOG, VOTE, STOPPING -> FOREVER; // the node is catching up with the leader, or stopping
         };
     }
 }

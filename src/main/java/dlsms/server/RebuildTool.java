@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Empties the data folder of a stopped node, so that the cluster sends it the whole state again. This is safe only if
- * the other nodes have the data and can do without this node meanwhile.
+ * Empties a stopped node's data folder, so that the cluster resends the whole state. This is safe only if the other
+ * nodes have the data and can operate without this node in the meantime.
  */
 public final class RebuildTool {
 
@@ -34,11 +34,11 @@ public final class RebuildTool {
     private final Optional<KnownMembers> known;
 
     /**
-     * Reads what the stopped node knows about the others.
+     * Reads the stopped node's information about the other members.
      *
-     * @param peers value of the option; empty to use the folder's data
-     * @param tls folder with the node's keys; empty to use the folder's data
-     * @throws FatalCondition if there is no data, or a node is running there
+     * @param peers the {@code --peers} value; empty to use the addresses stored in the data folder
+     * @param tls the node's key folder; empty to use the path stored in the data folder
+     * @throws FatalCondition if the folder has no data or is in use by a running node
      */
     public RebuildTool(Path data, Optional<String> peers, Optional<Path> tls) {
         this.data = data;
@@ -64,7 +64,7 @@ public final class RebuildTool {
     /**
      * Asks the other nodes whether the folder can be emptied safely.
      *
-     * @return the reason against it, or empty if it is safe
+     * @return the reason why it is unsafe, or empty if it is safe
      */
     public Optional<String> objection() {
         if (known.isEmpty()) {
@@ -88,7 +88,7 @@ public final class RebuildTool {
         }
     }
 
-    /** Returns the voters that joined or moved after this node stopped, according to the answers. */
+    /** Returns the voters that joined or moved after this node stopped, according to the other nodes' responses. */
     static SortedMap<NodeId, InetSocketAddress> elsewhere(
             KnownMembers here, SortedMap<NodeId, InetSocketAddress> asked, SortedMap<NodeId, Answer> answers) {
         SortedMap<NodeId, InetSocketAddress> others = new TreeMap<>();
@@ -124,7 +124,7 @@ public final class RebuildTool {
         }
     }
 
-    /** Returns the reason against a rebuild, given the other nodes' answers. */
+    /** Returns why a rebuild is unsafe, based on the other nodes' responses, or empty if it is safe. */
     static Optional<String> objection(KnownMembers here, SortedMap<NodeId, Answer> answers) {
         if (answers.isEmpty()) {
             return Optional.of("none of the other nodes answers, so nobody is known to hold this library");
@@ -156,7 +156,7 @@ public final class RebuildTool {
                 || here.cluster().filter(answer.cluster()::equals).isPresent();
     }
 
-    /** Deletes log and state. */
+    /** Deletes the node's log and state. */
     public void empty() {
         FailureExplainer.run(() -> FolderRebuild.of(data));
     }

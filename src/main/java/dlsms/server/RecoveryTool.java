@@ -14,9 +14,7 @@ import dlsms.engine.raft.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The steps that an operator carries out on each surviving node after most machines of a cluster were lost for good.
- */
+/** The recovery steps that an operator runs on each surviving node after a majority has been permanently lost. */
 public final class RecoveryTool {
 
     private static final int ENTRIES_BYTES_MAX = 4 << 20;

@@ -4,7 +4,7 @@ import dlsms.core.seat.value.Level;
 import dlsms.service.ReleaseName;
 import java.util.Optional;
 
-/** Describes the release from which a tool or node runs. */
+/** Describes the installed release of the command-line tool or node. */
 public final class Release {
 
     private Release() {}

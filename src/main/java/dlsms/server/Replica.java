@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** The Raft side of a node: its main loop, its links to the other nodes, and the checks that watch them. */
 final class Replica {
 
-    // Operators find all start-up events under source=Server.
+    // Uses Server's logger, so that all startup events appear under source=Server.
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     private final ServerConfig config;
@@ -66,7 +66,7 @@ final class Replica {
         monitor(store, tokenKeys, metrics);
     }
 
-    /** Completes exceptionally if this node's data belongs to a different cluster than the other members' data. */
+    /** Returns a future that fails if this node's data belongs to a different cluster than the other members' data. */
     private CompletableFuture<?> belongsToOtherCluster(RocksDatabase database) {
         return links.outvoted().thenCompose(cluster -> {
             database.requireCluster(cluster);
@@ -94,7 +94,7 @@ final class Replica {
         parts.own(new PeriodicChecks(checks)).start();
     }
 
-    /** Opens the peer port and returns its address. A cluster that has always had one node has no peer port. */
+    /** Opens the peer port and returns its address. Returns empty if the cluster has never had more than one node. */
     Optional<HostPort> openPeerPort(ServerServiceDefinition probe) {
         var service = new PeerService(transport, links, node, io).with(probe);
         Optional<HostPort> address = config.peerAddress(membersAtStart);
@@ -140,7 +140,7 @@ final class Replica {
         addresses.settle();
     }
 
-    /** Returns the future to fail when this node's state differs from that of a majority. */
+    /** Returns the future that must be completed exceptionally if this node's state diverges from the majority's. */
     CompletableFuture<Void> diverged() {
         return diverged;
     }

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The cache for lists of seats, in this process and optionally in Redis. */
+/** The seat list cache, kept in memory and optionally in Redis. */
 record SeatListCache(AnswerCache<SeatList> answers) implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeatListCache.class);

@@ -26,12 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Wires the parts of a node. They are opened in order and closed in reverse order, by one thread. */
+/** Wires up a node's components. A single thread opens them in order and closes them in reverse order. */
 public final class Server implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
-    /** The identity of the token in the data folder. */
+    /** The actor that the operator token in the data folder represents. */
     private static final Actor OPERATOR = new Actor(new UserId(0), Role.STAFF, "operator");
 
     private final ServerConfig config;
@@ -42,14 +42,14 @@ public final class Server implements AutoCloseable {
     private final OpenPorts ports;
     private final OperatorToken operatorToken;
 
-    // The status pages and the token check exist before the node does.
+    // Empty until the node is open. The status pages and token validation are created earlier.
     private volatile Optional<Gateway> opened = Optional.empty();
 
-    /** Opens all parts and ports, or throws a {@link FatalCondition}. */
+    /** Opens all components and ports, or throws a {@link FatalCondition}. */
     public Server(ServerConfig config) {
         this.config = config;
         try {
-            // Opening the database takes longest, so it starts before the first log line.
+            // Opening the database is the slowest step, so start it first, even before logging anything.
             var opening =
                     parts.own(new BackgroundOpening<>("store", () -> NodeStorage.open(config), NodeStorage::close));
             LOG.info("event=starting node={} data={}", config.id(), config.data());
@@ -95,7 +95,7 @@ public final class Server implements AutoCloseable {
             ports = OpenPorts.of(config, publicPort.port(), peerAddress, httpPort);
             ports.log();
 
-            // Both are slow the first time, and run on threads of their own.
+            // Signing the first token and registering process metrics are slow, so both run on background threads.
             operatorToken = parts.own(new OperatorToken(config.data(), () -> tokens.issue(OPERATOR, "")));
             Thread.ofPlatform().name("metrics").daemon().start(metrics::watchProcess);
         } catch (RuntimeException | Error e) {
@@ -118,7 +118,10 @@ public final class Server implements AutoCloseable {
         return "READY " + ports.all() + " data=" + config.data();
     }
 
-    /** Waits as long as {@link ReadyWait} allows, or until the node stops. Returns what the node still lacks. */
+    /**
+     * Waits until the node is ready, stops, or reaches the {@link ReadyWait} timeout. Returns the unmet readiness
+     * condition, if any.
+     */
     Optional<Readiness.Lack> awaitReady() {
         var wait = new ReadyWait(readiness().orElseThrow()::lacks, replica::reachesMajority);
         Optional<Readiness.Lack> lack = wait.await(stopped()::isDone);
@@ -137,7 +140,7 @@ public final class Server implements AutoCloseable {
         return lack;
     }
 
-    /** Prepares for the first calls. Runs after READY, so that it doesn't delay the start. */
+    /** Warms up the API for the first calls. Runs after READY, so that it doesn't delay startup. */
     private void warmUp() {
         GrpcApi.prepare();
         httpPort.prepare();
@@ -149,7 +152,7 @@ public final class Server implements AutoCloseable {
         return replica.stopped();
     }
 
-    /** Refuses new calls, transfers leadership, finishes running calls, then closes all parts. */
+    /** Refuses new calls, transfers leadership, drains in-flight calls, then closes all components. */
     @Override
     public void close() {
         readiness().ifPresent(Readiness::stopping);

@@ -27,10 +27,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The configuration of a node.
+ * A node's configuration.
  *
- * @param peers peer addresses of the cluster's nodes, including this one; empty in a cluster of one, and if the data
- *     folder already knows the members
+ * @param peers the peer addresses of all nodes, including this node; may be empty in a single-node cluster or if the
+ *     members are already stored in the data folder
  */
 public record ServerConfig(
         NodeId id,
@@ -46,29 +46,29 @@ public record ServerConfig(
         ExternalServices outside) {
 
     /**
-     * Encryption of connections.
+     * The TLS settings.
      *
-     * @param folder folder with the node's keys
-     * @param httpsPort port for browsers
-     * @param allowsPlain whether plain text with other machines is also allowed
+     * @param folder the node's key folder
+     * @param httpsPort the port for browsers
+     * @param allowsPlain whether unencrypted connections with other machines are also allowed
      */
     public record Tls(Path folder, int httpsPort, boolean allowsPlain) {}
 
     /**
-     * Limits of disk and network.
+     * Disk and network limits.
      *
      * @param diskReserveBytes free space to keep on the disk
      * @param logEntriesMax approximate number of entries kept in the log
-     * @param logBytesMax approximate size of the log
+     * @param logBytesMax approximate log size
      * @param snapshotBytesPerSecond rate at which a snapshot is sent to another node
      */
     public record Limits(long diskReserveBytes, int logEntriesMax, long logBytesMax, long snapshotBytesPerSecond) {}
 
     /**
-     * How callers are authenticated and what they may do.
+     * The authentication and authorization settings.
      *
      * @param corsOrigins other sites whose pages may call the API
-     * @param university client settings for signing in with the university's account
+     * @param university client settings for signing in with a university account
      */
     public record Access(
             boolean allowUnauthenticated,
@@ -97,12 +97,12 @@ public record ServerConfig(
     /**
      * Optional external servers and programs.
      *
-     * @param site the public address of the pages, for links in messages
+     * @param site the site's public URL, for links in messages
      * @param mail empty if no emails are sent
-     * @param pushServices the browsers' push services that may be called
+     * @param pushServices the allowed browser push services
      * @param webhooks empty if no webhooks are sent
-     * @param backups folder in which another program writes backups
-     * @param frontCertificate file with the certificate of the web server in front of the node
+     * @param backups the folder to which an external program writes backups
+     * @param frontCertificate the reverse proxy's certificate file
      */
     public record ExternalServices(
             Optional<PostgresUrl> postgres,
@@ -132,9 +132,9 @@ public record ServerConfig(
     }
 
     /**
-     * Returns the host of each node in a text like {@code --peers}.
+     * Parses a string in {@code --peers} format and returns each node's host.
      *
-     * @throws FatalCondition if it has another form
+     * @throws FatalCondition if the string is malformed
      */
     public static SortedMap<String, String> hosts(String peers) {
         SortedMap<String, String> hosts = new TreeMap<>();
@@ -148,7 +148,7 @@ public record ServerConfig(
                 .map(called -> new HostPort(bind.peerHost(called.host()), called.port()));
     }
 
-    /** Returns this node's peer address, or empty in a cluster that has always had one node. */
+    /** Returns this node's peer address, or empty if the cluster has never had more than one node. */
     public Optional<HostPort> peerAddress(Membership members) {
         Optional<HostPort> agreed = members.member(id)
                 .map(Member::address)

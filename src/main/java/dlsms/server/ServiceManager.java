@@ -9,7 +9,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells systemd that the node is ready, if systemd started this process and waits for that. */
+/** Notifies systemd that the node is ready, if systemd started this process and expects a notification. */
 final class ServiceManager {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
-/** Reads the options of a CAS server and of a web server that signs people in. */
+/** Reads the options for signing in through a CAS server or an authenticating reverse proxy. */
 final class SignInServices {
 
     private static final Pattern ADDRESS = Pattern.compile("https?://[^/?#@ ]+(/[^?# ]*)?");
@@ -21,7 +21,7 @@ final class SignInServices {
         this.options = options;
     }
 
-    /** Returns the public address of the pages. */
+    /** Returns the site's public URL. */
     static Optional<URI> site(ConfigReader options) {
         return options.checked(NodeOption.SITE, SignInServices::address);
     }

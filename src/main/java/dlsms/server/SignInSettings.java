@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the sign-in methods and checks their settings, at a node's start and on an operator's request. */
+/** Creates the sign-in methods, and checks their settings at startup or at an operator's request. */
 public final class SignInSettings {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignInSettings.class);
@@ -62,7 +62,7 @@ public final class SignInSettings {
                 config.passwords());
     }
 
-    /** Logs a warning for each problem of a sign-in service. The node starts even if nobody can sign in. */
+    /** Logs a warning for each problem found in a sign-in service. The node starts even if nobody can sign in. */
     static void warn(ServerConfig config) {
         for (SignInCheck check : config.access().signInChecks()) {
             Thread.startVirtualThread(() -> check.run()
@@ -72,9 +72,9 @@ public final class SignInSettings {
     }
 
     /**
-     * Reads the variables in a file such as the package's {@code /etc/dlsms/dlsms.conf}.
+     * Reads environment variables from a file such as the package's {@code /etc/dlsms/dlsms.conf}.
      *
-     * @throws FatalCondition if that isn't possible
+     * @throws FatalCondition if the file can't be read
      */
     public static Map<String, String> variables(Path file) {
         Map<String, String> variables = new TreeMap<>();

@@ -12,7 +12,7 @@ final class StateTimeCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateTimeCheck.class);
 
-    /** The tolerated lead of the state's time, because the clocks of two leaders may differ by this much. */
+    /** How far the state's time may be ahead of the clock. This allows for clock skew between leaders. */
     private static final Duration AHEAD_MAX = Duration.ofMinutes(1);
 
     private final String node;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The pages for monitoring on the HTTP port. */
+/** The monitoring pages on the HTTP port. */
 final class StatusPages {
 
     private StatusPages() {}
@@ -30,7 +30,7 @@ final class StatusPages {
                 .orElseGet(() -> Page.json(200, "{\"service\":\"gateway\",\"status\":\"ready\"}"));
     }
 
-    // None of these texts needs escaping.
+    // Builds the "not ready" page. The arguments never need JSON escaping.
     private static Page notReady(String lacks, String why) {
         return Page.json(
                 503,

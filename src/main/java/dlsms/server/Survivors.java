@@ -18,20 +18,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The surviving nodes of a cluster and the end of each one's log. All of them get the same list, so they all make the
- * same decision: the node with the newest log continues, and the others join it. The newest log contains everything
- * that any of them knows to be committed (§5.4.1).
+ * A cluster's surviving nodes and their last log positions. Every survivor gets the same list and so makes the same
+ * decision: the node with the most up-to-date log continues, and the other nodes join it. That log contains every entry
+ * that any survivor knows to be committed (§5.4.1).
  *
- * @param logs end of each node's log, by name; at least one
+ * @param logs each node's last log position, by node name; never empty
  */
 record Survivors(SortedMap<NodeId, LogPosition> logs) {
 
     private static final Pattern ONE = Pattern.compile("([A-Za-z0-9_-]{1,32})=([0-9]{1,18})\\.([0-9]{1,18})");
 
     /**
-     * Parses a text like {@code n1=7.1234,n2=7.1230}.
+     * Parses a string such as {@code n1=7.1234,n2=7.1230}.
      *
-     * @throws FatalCondition if it has another form
+     * @throws FatalCondition if the string is malformed
      */
     static Survivors parse(String text) {
         SortedMap<NodeId, LogPosition> logs = new TreeMap<>();
@@ -50,7 +50,7 @@ record Survivors(SortedMap<NodeId, LogPosition> logs) {
         return new Survivors(logs);
     }
 
-    /** Returns the node with the newest log. Ties are broken by name. */
+    /** Returns the node with the most up-to-date log. Ties are broken by name. */
     NodeId newest() {
         return logs.entrySet().stream()
                 .max(Map.Entry.<NodeId, LogPosition>comparingByValue()
@@ -60,13 +60,13 @@ record Survivors(SortedMap<NodeId, LogPosition> logs) {
                 .getKey();
     }
 
-    /** Returns the new cluster's id. It is the same on all nodes with the same list, and differs for another list. */
+    /** Returns the new cluster's id, which is derived deterministically from the old id and the survivor list. */
     String clusterAfter(String former) {
         return UUID.nameUUIDFromBytes((former + " " + this).getBytes(StandardCharsets.UTF_8))
                 .toString();
     }
 
-    /** Returns why this list can't be used on the given node, if there is a reason. */
+    /** Returns why this list can't be used on the given node, or empty if it can. */
     Optional<String> objection(StoppedNode here) {
         var self = new NodeId(here.node());
         LogPosition said = logs.get(self);
@@ -101,8 +101,8 @@ record Survivors(SortedMap<NodeId, LogPosition> logs) {
     }
 
     /**
-     * Returns the new members. At first only the node with the newest log votes. The leader makes the others voters
-     * when they have caught up.
+     * Returns the new membership. Initially the only voter is the node with the most up-to-date log; the leader
+     * promotes the other nodes once they have caught up.
      */
     Membership membersAfter(Membership before) {
         var after = new ArrayList<Member>();

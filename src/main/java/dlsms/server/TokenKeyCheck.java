@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs which nodes use other token secrets than this one, whenever that changes. Called by one thread. */
+/** Logs which nodes' token secrets differ from this node's, whenever that set changes. Confined to one thread. */
 final class TokenKeyCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenKeyCheck.class);

@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The configured token secrets. The first one signs, and all of them verify.
+ * The configured token secrets. The first secret signs tokens, and all are accepted for verification.
  *
- * @param given the secrets; an empty array stands for the secret that the cluster generated
+ * @param given the secrets; an empty array stands for the cluster-generated secret
  * @param ignored number of lines in the file that are not valid secrets
  */
 public record TokenSecrets(List<byte[]> given, int ignored) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenSecrets.class);
 
-    /** Uses only the cluster's own secret, because none is configured. */
+    /** The default when no secret is configured: only the cluster-generated secret. */
     static final TokenSecrets OF_CLUSTER = new TokenSecrets(List.of(new byte[0]), 0);
 
     /** The line in the secret file that stands for the cluster's own secret. */
@@ -31,8 +31,8 @@ public record TokenSecrets(List<byte[]> given, int ignored) {
     static final int SECRETS_MAX = 4;
 
     /**
-     * Reads one secret from each line. If a long secret is wrapped, as openssl does it, its last line may be too short
-     * to be a secret. Such lines are ignored.
+     * Reads one secret per line. Ignores lines that are too short to be a secret, such as the last line of a long
+     * secret that openssl has wrapped.
      *
      * @throws FatalCondition if the first line is not a valid secret
      */
@@ -55,7 +55,7 @@ public record TokenSecrets(List<byte[]> given, int ignored) {
     }
 
     /**
-     * Uses the whole text as one secret.
+     * Uses the whole string as a single secret.
      *
      * @throws FatalCondition if it is too short
      */
@@ -84,12 +84,15 @@ public record TokenSecrets(List<byte[]> given, int ignored) {
         return () -> with(store.cluster().map(Cluster::tokenSecret));
     }
 
-    /** Inserts the cluster's own secret. Returns an empty list if that secret would sign but doesn't exist yet. */
+    /**
+     * Returns the secrets with the cluster-generated secret filled in. Returns an empty list if that secret is the
+     * signing secret but doesn't exist yet.
+     */
     List<byte[]> with(Optional<byte[]> ofCluster) {
         if (given.getFirst().length == 0 && ofCluster.isEmpty()) {
             return List.of();
         }
-        // This runs for every call. A stream here took 2 % of the I/O thread's time.
+        // A plain loop, because this runs on every call and a stream took 2% of the I/O thread's time.
         var secrets = new ArrayList<byte[]>(given.size());
         for (byte[] secret : given) {
             if (secret.length > 0) {

@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The settings of a node that are not configurable. */
+/** A node's fixed, non-configurable settings. */
 final class Tuning {
 
     private static final Duration TICK = Duration.ofMillis(25);
@@ -36,7 +36,7 @@ final class Tuning {
 
     private Tuning() {}
 
-    /** Returns the process's limit of open files. Reading it from /proc is much faster than asking the JDK. */
+    /** Returns the process's open file limit. Reading it from /proc is much faster than asking the JDK. */
     static long filesMax() {
         try (Stream<String> limits = Files.lines(Path.of("/proc/self/limits"))) {
             return limits.filter(line -> line.startsWith(OPEN_FILES))
@@ -51,8 +51,8 @@ final class Tuning {
     }
 
     /**
-     * @param disk the id of the data folder
-     * @param members the members in its log
+     * @param disk the data folder's id
+     * @param members the membership stored in the node's log
      */
     static NodeSettings node(ServerConfig config, long disk, Membership members) {
         var raft = new RaftSettings(
@@ -72,7 +72,7 @@ final class Tuning {
     static TransportSettings transport(ServerConfig config, NodeStorage store, TokenKeyFingerprints prints) {
         SortedMap<NodeId, InetSocketAddress> members = new TreeMap<>();
         config.peers().forEach((id, address) -> members.put(id, address.unresolved()));
-        // {@code --peers} may be missing: a single node has no peers, and a node with data knows them from its log.
+        // {@code --peers} may be absent: a single node has no peers, and a restarted node reads them from its log.
         members.putIfAbsent(config.id(), HostPort.NONE.unresolved());
         var limits = TransportSettings.Limits.of(
                         RaftSettings.Limits.DEFAULT.appendBytesMax(), NodeSettings.Limits.DEFAULT.commandBytesMax())

@@ -28,8 +28,8 @@ import dlsms.service.Gateway;
 import java.util.Optional;
 
 /**
- * The use cases of students and staff. Each method's {@code MethodRule} decides who may call it at all. The use cases
- * and the rules check what depends on the owner of a record.
+ * The student and staff use cases. Each method's {@code MethodRule} decides who may call it; ownership checks are left
+ * to the use cases and the rules.
  */
 public record UseCases(
         Gateway gateway,
@@ -55,8 +55,8 @@ public record UseCases(
         Gates gates) {
 
     /**
-     * @param cache the cache for lists of seats
-     * @param notices the caller must close it
+     * @param cache the seat list cache
+     * @param notices must be closed by the caller
      * @param mails empty if email is not configured
      * @param notifications empty if push notifications are not configured
      */

@@ -44,7 +44,7 @@ final class WebPort {
                         new PeriodicChecks(List.of(() -> each.reloadIfChanged(keys -> port.renew(keys.managers())))))
                 .start());
         AutoCloseable refuseNewCalls = port::refuseNewCalls;
-        parts.own(refuseNewCalls); // closed before the parts that answer the calls
+        parts.own(refuseNewCalls); // closed before the components that handle calls
         return port;
     }
 }

@@ -134,8 +134,8 @@ public final class CallGuard {
     }
 
     /**
-     * Returns whether the token belongs to a screen. Screens are read-only, because anybody may set one up, even if
-     * registration is disabled.
+     * Returns whether the token belongs to a display screen. Screens have read-only access, because anybody may set up
+     * a screen even if registration is disabled.
      */
     private static boolean isScreen(TokenStatus.Valid valid, Actor actor) {
         return actor.role() == Role.STUDENT && OwnIds.isScreen(valid.studentId());

@@ -5,7 +5,7 @@ import java.time.Duration;
 /** The time limits of gRPC and HTTP calls. */
 public final class CallTimes {
 
-    /** The timeout of a call whose caller doesn't specify one. */
+    /** The default timeout, used if the caller doesn't specify one. */
     public static final Duration USUAL = Duration.ofSeconds(10);
 
     /** The maximum timeout, which applies even if the caller specifies a longer one. */

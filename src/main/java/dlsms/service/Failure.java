@@ -13,7 +13,7 @@ public sealed interface Failure {
     /**
      * The request is invalid regardless of the state.
      *
-     * @param limit the maximum length, if the field is a text
+     * @param limit the maximum length, for a string field
      */
     record Invalid(Flaw flaw, String field, String text, OptionalLong limit) implements Failure {
 
@@ -24,7 +24,7 @@ public sealed interface Failure {
 
     /** The kind of error in an invalid field. */
     enum Flaw {
-        /** A text that is missing, too long or too short, or that contains control characters. */
+        /** A string that is missing, too long or too short, or that contains control characters. */
         BAD_TEXT,
         BAD_TIME,
         BAD_VALUE
@@ -43,10 +43,13 @@ public sealed interface Failure {
         ID_TOKEN_INVALID
     }
 
-    /** The university knows the person but doesn't allow them to sign in. */
+    /** The university recognizes the person but doesn't allow them to sign in. */
     record UniversityAccount(AccountFault fault) implements Failure {}
 
-    /** The account can't be used with a university sign-in, because it has its own password or belongs to no person. */
+    /**
+     * The account can't be used with a university sign-in, because it has its own password or is not a personal
+     * account.
+     */
     record LibraryAccount() implements Failure {}
 
     /** The library has disabled the requested feature. */

@@ -103,8 +103,8 @@ public final class Gateway implements AutoCloseable {
         if (freshness.stale()) {
             return read(new ReadLevel.AtLeast(freshness.minIndex()), query, deadline);
         }
-        // A linearizable read includes every index that the caller has really seen.
-        // Only an index that is not committed yet needs the second read, which waits for it.
+        // A linearizable read already covers every committed index that the caller has seen. The second read is needed
+        // only to wait for an index that is not committed yet.
         return read(new ReadLevel.Linearizable(), query, deadline)
                 .thenCompose(result -> result.index() >= freshness.minIndex()
                         ? CompletableFuture.completedFuture(result)
@@ -139,8 +139,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Returns the current time on which a majority of the clocks agree, but never a time before the state's latest time
-     * stamp.
+     * Returns the current time according to a majority of the clocks, but never earlier than the state's latest
+     * timestamp.
      */
     public Instant now() {
         Instant wall = node.clock().instant();
@@ -149,7 +149,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Returns how far a wrong clock has moved the state's time into the future, or 0 if the state's time is not ahead.
+     * Returns how far a faulty clock has moved the state's time into the future, or 0 if the state's time is not ahead.
      */
     public long aheadMillis() {
         return Math.max(
@@ -248,7 +248,7 @@ public final class Gateway implements AutoCloseable {
 
     private static <R> Result<R> result(AppliedProposal applied, Function<SeatAnswer, R> wanted) {
         SeatAnswer answer = SeatAnswer.of(applied.answer());
-        // A repeated request gets a new log entry but the answer of the original one, so the indexes differ.
+        // A retried request gets a new log entry but the original request's answer, so the indexes differ.
         var basis = new Result.Basis(applied.index(), answer.index() != applied.index());
         return answer.outcome() instanceof Outcome.Rejected why
                 ? new Result.Failed<>(new Failure.Rejected(why), basis)

@@ -31,12 +31,12 @@ public final class Inputs {
         return Result.ok(new Success());
     }
 
-    /** Validates an optional text. */
+    /** Validates an optional string. */
     public static Optional<Failure> text(TextRule rule, String value) {
         return rule.problem(value).map(problem -> bad(rule, problem));
     }
 
-    /** Validates a text that must not be empty. */
+    /** Validates a required string, which must not be empty. */
     public static Optional<Failure> required(TextRule rule, String value) {
         return rule.problemIfRequired(value).map(problem -> bad(rule, problem));
     }

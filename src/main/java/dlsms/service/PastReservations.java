@@ -21,8 +21,8 @@ public final class PastReservations {
     private PastReservations() {}
 
     /**
-     * Passes to {@code seen} the reservations that may end after {@code start}, and possibly some earlier ones. Ids
-     * follow the order of creation, so the scan stops at reservations that were made too long before {@code start}.
+     * Passes every reservation that may end after {@code start} to {@code seen}, possibly along with some earlier
+     * reservations. Ids are in creation order, so the scan stops at reservations made too long before {@code start}.
      *
      * @param newest the id at which the scan starts
      * @param max the maximum number of reservations to scan

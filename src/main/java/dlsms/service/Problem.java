@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An error as callers see it, independent of the protocol. gRPC and HTTP only map its kind to their own status codes.
- * Every reason is listed in docs/api/api.md.
+ * A protocol-independent error as callers see it. gRPC and HTTP only map its kind to their own status codes. Every
+ * reason is listed in docs/api/api.md.
  *
  * @param reason the machine-readable error code
- * @param text a one-line message for people
+ * @param text a one-line, human-readable message
  * @param details machine-readable details, by name
  * @param retryMillis the delay before a retry, or 0 if unspecified
  */

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 public final class Readiness {
 
-    /** The maximum lag of a ready follower. One or two more Append messages close a gap of this size. */
+    /** The maximum number of entries by which a ready follower may lag. One or two Append messages close such a gap. */
     static final long BEHIND_ENTRIES_MAX = 1_000;
 
     /** The reasons why a node isn't ready. If several apply, the first one is reported. */
@@ -37,12 +37,12 @@ public final class Readiness {
             this.why = why;
         }
 
-        /** Returns the reason as a machine-readable word. */
+        /** Returns the reason as a machine-readable code. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Returns the reason as a human-readable text. */
+        /** Returns the reason as a human-readable message. */
         public String why() {
             return why;
         }

@@ -8,9 +8,9 @@ import java.util.List;
  *
  * @param answering the number of responding voters, including this node if it is a voter
  * @param needed the size of a majority
- * @param away the ids of the voters that don't respond
- * @param majorityLost true if too few voters have responded, with no known leader, for so long that writes are
- *     impossible
+ * @param away the ids of the unresponsive voters
+ * @param majorityLost true if writes are impossible, because no leader is known and too few voters have responded for
+ *     some time
  * @param sentence the three counts as a sentence, so that all messages use the same wording
  */
 public record Voters(int answering, int needed, int all, List<String> away, boolean majorityLost, String sentence) {

@@ -110,7 +110,7 @@ public final class DirectCalls {
         return (Message) marshaller(methods.get(method).getMethodDescriptor()).getMessagePrototype();
     }
 
-    // The marshallers of protobuf messages are PrototypeMarshallers.
+    // The cast is safe, because protobuf marshallers always implement PrototypeMarshaller.
     private static <Q> MethodDescriptor.PrototypeMarshaller<Q> marshaller(MethodDescriptor<Q, ?> method) {
         return (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
     }

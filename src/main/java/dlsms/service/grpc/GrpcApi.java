@@ -115,7 +115,7 @@ public final class GrpcApi implements AutoCloseable {
         return requests.unreadable();
     }
 
-    /** Returns whether the public port accepts calls. False while a limit shared by all callers is reached. */
+    /** Returns whether the public port accepts calls. Returns false while a node-wide limit is reached. */
     public boolean takesCalls() {
         return health.takesCalls();
     }

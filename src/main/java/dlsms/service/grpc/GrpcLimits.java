@@ -1,9 +1,9 @@
 package dlsms.service.grpc;
 
 /**
- * The per-request and per-connection limits of the public port. {@link dlsms.net.gate.Limit} defines the limits across
- * callers, and {@code CallTimes} the time limits. A caller that exceeds a limit gets RESOURCE_EXHAUSTED or is not
- * accepted.
+ * The public port's per-request and per-connection limits. {@link dlsms.net.gate.Limit} defines the limits across
+ * callers, and {@code CallTimes} defines the time limits. A caller that exceeds a limit gets RESOURCE_EXHAUSTED or is
+ * not accepted.
  */
 public final class GrpcLimits {
 
@@ -11,8 +11,8 @@ public final class GrpcLimits {
     public static final int CALLS_PER_CONNECTION_MAX = 1_024;
 
     /**
-     * The maximum size of a request. It exceeds every field's limit, so that the error can name a field that is too
-     * long.
+     * The maximum request size. It is larger than any field's limit, so that an oversized field gets a field-specific
+     * error.
      */
     public static final int REQUEST_BYTES_MAX = 8 << 20;
 

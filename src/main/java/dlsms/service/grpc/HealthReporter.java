@@ -24,7 +24,10 @@ final class HealthReporter implements AutoCloseable {
 
     private static final long CHECK_INTERVAL_MILLIS = 100;
 
-    /** The number of consecutive checks (one second) after which the port counts as full. Shorter peaks are ignored. */
+    /**
+     * The number of consecutive checks (one second in total) at a limit before the port counts as full. Shorter peaks
+     * are ignored.
+     */
     private static final int FULL_CHECKS_MAX = 10;
 
     private final HealthStatusManager manager = new HealthStatusManager();
@@ -60,7 +63,7 @@ final class HealthReporter implements AutoCloseable {
         manager.enterTerminalState();
     }
 
-    /** Returns false if a limit shared by all callers has been reached for at least a second. */
+    /** Returns false if the node has been at a node-wide limit for at least a second. */
     boolean takesCalls() {
         return takesCalls;
     }

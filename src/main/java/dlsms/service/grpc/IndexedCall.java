@@ -18,7 +18,7 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
 
     static final Metadata.Key<String> INDEX = Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** The trailer that marks a response as a replay of the response to an earlier request with the same id. */
+    /** The trailer that marks a replayed response to a duplicate request. */
     static final Metadata.Key<String> REPLAYED = Metadata.Key.of("x-dlsms-replayed", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Gateway gateway;

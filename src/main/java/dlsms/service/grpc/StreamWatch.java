@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Counts each stream of the public port against the limits, from its first byte to its last, and ends streams that take
- * too long. This bounds how long a client that never finishes its request or never reads the response can hold
- * resources. If the caller's own timeout is within the maximum, gRPC enforces it instead.
+ * Counts each public-port stream against the limits, from its first byte to its last, and ends streams that take too
+ * long. This bounds how long a stalled client (one that never finishes its request or never reads the response) can
+ * hold resources. If the caller's own timeout is within the maximum, gRPC enforces that timeout instead.
  */
 final class StreamWatch extends ServerStreamTracer.Factory implements AutoCloseable {
 
@@ -56,7 +56,7 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
         boolean hasInvalidTimeout =
                 timeout != null && !TIMEOUT_FORM.matcher(timeout).matches();
         if (hasInvalidTimeout) {
-            // gRPC would end the stream without an error. CallInterceptor reports the error instead.
+            // Drop the header, or gRPC would end the stream without an error. CallInterceptor reports the error.
             headers.discardAll(TIMEOUT);
         }
         // Long responses are sent in chunks as the caller reads them, so they are never held in memory as a whole.
@@ -93,7 +93,7 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
         return isShort(timeout) ? Optional.empty() : Optional.of(after(CallTimes.MAX));
     }
 
-    /** Returns whether the text is a valid timeout that doesn't exceed the maximum. */
+    /** Returns whether the string is a valid timeout that doesn't exceed the maximum. */
     private static boolean isShort(String timeout) {
         if (!TIMEOUT_FORM.matcher(timeout).matches()) {
             return false;

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 public final class MethodRules {
 
-    /** The rule for methods that have none, so that they are not open to everybody. */
+    /** The default for methods without a rule, so that they are not open to everybody. */
     private static final MethodRule STRICTEST =
             new MethodRule(MethodRule.Effect.WRITES, MethodRule.Callers.STAFF, MethodRule.Time.USUAL);
 
