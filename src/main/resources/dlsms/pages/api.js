@@ -19,7 +19,7 @@ export class Problem extends Error {
     this.field = this.details.field ?? '';
   }
 
-  /** Whether the session has ended. Checks the reason, because a wrong password has the same HTTP status. */
+  /** Whether the session has ended. Checks the reason code, because a wrong password gives the same HTTP status. */
   get isSignedOut() {
     return this.reason.startsWith('TOKEN_');
   }
@@ -37,13 +37,13 @@ export class Problem extends Error {
 
 const attempts = 3;
 
-/** The timeout for the response headers of a read. Users don't wait longer for a page. */
+/** The timeout for a read's response headers. Users won't wait any longer for a page. */
 const readMillisMax = 6_000;
 
 /** The timeout for the response body. Long lists take time on a slow network. */
 const restMillisMax = 60_000;
 
-/** The timeout for a write. Nodes time out after ten seconds and then report the outcome. */
+/** The write timeout. It exceeds the ten seconds after which a node times out and reports the outcome. */
 const writeMillisMax = 12_000;
 
 /** The minimum upload speed that the write timeout allows for, in bytes per millisecond. */
@@ -115,8 +115,7 @@ async function repeat(path, request, millisMax) {
 }
 
 /**
- * Replaces the names of branches and areas in a response with their translations into the user's language. The original
- * name is kept in `usual_name` for forms.
+ * Localises the branch and area names in a response. The original name is kept in `usual_name` for forms.
  * @param {any} answer
  */
 function useLocalNames(answer) {

@@ -1,4 +1,4 @@
-/** Entry point of the student's pages: finding a seat, reserving it, checking in and checking out. */
+/** Entry point of the student pages: finding a seat, reserving it, checking in and checking out. */
 
 import { Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
@@ -22,7 +22,7 @@ const workLater = 2_000;
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
 /**
- * The pages that are loaded. The seat page is loaded up front because most users open it first.
+ * The pages loaded so far. The seat page is loaded up front because most users open it first.
  * @type {Record<string, () => unknown>}
  */
 const pages = { seats: seatsTab };
@@ -89,7 +89,7 @@ function probe() {
 
 const waits = () => html`<main class="reads"><h1>${say('seats.title')}</h1><p role="status">${say('slow')}</p></main>`;
 
-// Returns the button that should get the keyboard focus after the focused button has disappeared.
+// Returns the button to focus after the focused button has disappeared.
 const next = () => ['.undo .again', '.mine .next', '.offer .main', '.main', 'button']
   .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each))).find((each) => each);
 
@@ -120,7 +120,7 @@ const notice = () => (page.notice ? html`
 /** Preloads the other pages and caches them for offline use. */
 async function prepare() {
   if (page.user) {
-    loadLibrary(show); // otherwise the sign-in page has loaded it
+    loadLibrary(show); // else already loaded at sign-in
   }
   page.isSettled = true;
   const missing = Object.keys(others).filter((name) => !pages[name] && name !== 'loans'); // loans are rarely used

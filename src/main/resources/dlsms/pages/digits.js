@@ -1,4 +1,4 @@
-/** The form for entering the six-digit presence code from an area's screen. Used by phones and the kiosk. */
+/** The form for entering the six-digit presence code shown on an area's screen. Used on phones and the kiosk. */
 
 import { html } from './lib/lit-html.js';
 import { say } from './words.js';

@@ -47,7 +47,7 @@ export function links(library = known) {
 }
 
 /**
- * Returns a floor's display name. A plain number gets the word "Floor".
+ * Returns a floor's display name. A plain number is shown as "Floor N".
  * @param {string} [floor]
  */
 export const floorName = (floor = '') => (/^-?\d+$/.test(floor) ? say('seats.floor-number', { floor }) : floor);

@@ -1,6 +1,6 @@
 /**
- * The landing page for links in emails. It describes the link's action and has one button to perform it, without
- * sign-in. Opening the page changes nothing, because email scanners open every link.
+ * The landing page for email links. It describes the link's action and has one button to perform it, without sign-in.
+ * Opening the page changes nothing, because email scanners open every link.
  */
 
 import { ask, Problem } from './api.js';
@@ -15,7 +15,7 @@ import { language, say } from './words.js';
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 const path = `/v1/actionLinks/${location.pathname.split('/').pop()}`;
 
-/** The three texts of each action: the prompt, the button label and the confirmation. */
+/** The text keys for each action: the prompt, the button label and the confirmation. */
 const texts = /** @type {const} */ ({
   TAKE_SEAT: ['link.free', 'link.take', 'link.yours'],
   CHECK_IN: ['link.yours', 'mine.check-in', 'link.there'],
@@ -26,7 +26,7 @@ const texts = /** @type {const} */ ({
   DECLINE_INVITATION: ['link.invited', 'invitation.decline', 'invitation.declined'],
 });
 
-/** The refusals that mean that an offer ended before its link was opened. */
+/** The refusal reasons for an offer that ended before its link was opened. */
 const tooLate = ['SEAT_TAKEN', 'OFFERED', 'WAITLIST_ENTRY_UNKNOWN'];
 
 /** @type {ActionLink | undefined} */

@@ -9,10 +9,10 @@ import { say } from './words.js';
 const lastSeen = 'dlsms.seen';
 const shownFor = 3 * 24 * 3_600_000;
 
-/** The maximum number of notices on the card. The rest are shown only under "My seats". */
+/** The maximum number of notices on the card. Further notices appear only under "My seats". */
 const shownMax = 2;
 
-/** The kinds of notice that have their own card or line for as long as they apply. */
+/** The notice kinds that are shown elsewhere, on their own card or line, for as long as they apply. */
 const shownElsewhere = ['SEAT_FREE', 'PLACE_OFFERED', 'KEY_OVERDUE'];
 
 /** @param {Notice[]} notices the newest first */

@@ -6,7 +6,7 @@ import { date, time } from './times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['PersonalData']} PersonalData */
 
-/** The request timeout. It is long because the server searches its whole history. */
+/** The request timeout. It is long because the server searches the entire history. */
 const millisMax = 60_000;
 
 /** @param {number | 'me'} user @returns {Promise<PersonalData>} */

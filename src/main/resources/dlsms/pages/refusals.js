@@ -21,7 +21,7 @@ import { locale, say } from './words.js';
 const minutesOfAnHour = 60;
 
 /**
- * Maps each limit that has its own sentence to the suffix of that sentence's text key.
+ * Maps each limit with a dedicated message to that message's key suffix.
  * @type {Record<string, string>}
  */
 const cases = {

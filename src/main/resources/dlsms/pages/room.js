@@ -16,13 +16,13 @@ import { say } from './words.js';
 /** @typedef {{kind?: string, x?: number, y?: number, width?: number, height?: number, text?: string}} Shape */
 /** @typedef {{shapes?: Shape[]}} Plan in ten-thousandths of its width and height */
 
-/** The distance in pixels between the centres of the two closest seats, large enough for a finger to hit just one. */
+/** The centre-to-centre distance of the two closest seats in pixels, large enough to tap a single seat. */
 const seatDistance = 50;
 
 /** The number of characters that fit on a seat. The seat's detail sheet shows the full name. */
 const letters = 5;
 
-/** Seats that are laid out in rows are drawn large if there are at most this many. */
+/** The maximum seat count at which a row layout uses large seats. */
 const few = 12;
 
 /** The maximum width of a plan in pixels, so that two almost overlapping seats can't stretch it without limit. */
@@ -73,7 +73,7 @@ const seatButton = (shown, isChosen, isFirst) => html`<li data-seat=${shown.seat
       aria-describedby=${shown.fits ? nothing : 'filtered'}>${short(nameOf(shown.seat))}</button></li>`;
 
 /**
- * Shortening the names here is much faster than letting the browser cut them off.
+ * Truncates a seat name. This is much faster than letting the browser clip it.
  * @param {string} name
  */
 const short = (name) => (name.length > letters ? `${name.slice(0, letters - 1)}…` : name);
@@ -94,7 +94,7 @@ export function room(seats, chosen, plan) {
 }
 
 /**
- * Renders a shape of the plan. A room's name goes at the top, because seats occupy the middle.
+ * Renders a plan shape. A room's name goes at the top, because seats occupy the middle.
  * @param {Shape} shape
  */
 function drawn({ kind, x = 0, y = 0, width = 0, height = 0, text }) {

@@ -1,4 +1,4 @@
-/** Tracks whether a user is signed in in this browser. The session itself is in a cookie that scripts can't read. */
+/** Tracks this browser's sign-in state. The session itself is in a cookie that scripts can't read. */
 
 import { ask } from './api.js';
 import { html } from './lib/lit-html.js';
@@ -21,7 +21,7 @@ export const comeBackTo = (part) => sessionStorage.setItem(wantedPart, part);
 
 export const mayHaveSession = () => localStorage.getItem(key) !== null;
 
-/** Whether the university has authenticated a user who must still prove that they own the account with their ID. */
+/** Whether the user has authenticated at the university but must still prove ownership of the matching account. */
 let isUnlinked = false;
 
 export const needsLink = () => isUnlinked;
@@ -65,7 +65,7 @@ export function leaveUniversity() {
   }
 }
 
-/** The latest sign-in input as JSON while a request is pending, otherwise empty. */
+/** The latest sign-in form input as JSON. Empty unless a request is pending. */
 let typed = '';
 
 /** Sends the sign-in request, and sends it again if the user corrected the input before the response arrived. */
@@ -129,7 +129,7 @@ export function signInWays(known) {
   return ways;
 }
 
-/** The link labels that are used if the university has several sign-in services. */
+/** The link labels for a university with several sign-in services. */
 const services = /** @type {const} */ ({
   '/sign-in': 'enter.university',
   '/sign-in/cas': 'enter.cas',

@@ -77,9 +77,7 @@ export function standing(seat, { from, until, closing }, mine) {
   return { kind, until: kind === 'offered' ? undefined : moment(freeFrom(taken, inTheWay.end)) };
 }
 
-/**
- * A request for "now" starts at the current minute. A reservation that starts within that minute makes the seat taken.
- */
+/** Requests for "now" start at the current minute, so a seat reserved from within that minute counts as taken. */
 const minute = 60_000;
 
 /** The latest possible date. It represents an unknown end and is never shown. */
@@ -97,7 +95,7 @@ const freeFrom = (taken, end) =>
   taken.reduce((last, each) => (each.start <= last && each.end > last ? each.end : last), end);
 
 /**
- * Returns when the area closes next. Adjacent opening periods, as on days that are open all night, count as one.
+ * Returns the area's next closing time. Back-to-back opening periods, such as 24-hour days, are merged.
  * @param {Period[] | undefined} open sorted by time, or undefined if not loaded yet
  * @param {Date} from
  * @returns {Date} `from` itself if the area is closed at that time
@@ -126,7 +124,7 @@ export function overlaps(slot, from, until) {
 }
 
 /**
- * Whether staff have closed the seat. Lent seats are judged by their times instead: no update marks a loan's end.
+ * Whether staff have closed the seat. Excludes lent seats, whose state is not updated when the loan ends.
  * @param {Seat} seat
  */
 export const isClosed = (seat) => seat.state === 'CLOSED' && !seat.lent;

@@ -7,7 +7,7 @@
 /** The minimum time that a user needs to notice a new button and decide to press it. */
 const seeMillis = 400;
 
-/** How long after a tap a change at its position is attributed to that tap. */
+/** The time window in which a change at the tapped position is attributed to the tap. */
 const watchMillis = 5_000;
 
 const controls = 'button, a, summary';
@@ -31,7 +31,7 @@ let seenAt = 0;
 let writing = 0;
 
 /**
- * Returns a fingerprint of a control. It includes the text, because a relabelled control has a different action.
+ * Returns a control's fingerprint. It includes the label, because a relabelled control has a different action.
  * @param {Element | null | undefined} control
  */
 const looks = (control) => (control ? ['aria-label', 'aria-pressed', 'aria-expanded', 'href', 'value']
@@ -113,7 +113,7 @@ function pressed(event) {
   } else if (event.key === 'Enter' && event.repeat && !(target instanceof HTMLTextAreaElement)) {
     event.preventDefault(); // holding a key down counts as one press
   } else if (!isPress && last?.isKey) {
-    last = undefined; // after a different key, the next press is deliberate
+    last = undefined; // after another key, the next press is deliberate
   }
 }
 

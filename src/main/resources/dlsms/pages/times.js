@@ -9,7 +9,7 @@ import { count, locale, say } from './words.js';
 let zone;
 
 /**
- * Caches formatters, because creating one costs as much as using it a thousand times.
+ * Caches formatters, because creating a formatter costs as much as a thousand format calls.
  * @type {Map<string, Intl.DateTimeFormat>}
  */
 const formats = new Map();
@@ -47,13 +47,13 @@ export const clock = (moment) => format(moment, { hour: 'numeric', minute: '2-di
 export const hourOf = (moment) => format(moment, { hour: 'numeric' });
 
 /**
- * Formats a date with the full names of weekday and month.
+ * Formats a date with full weekday and month names.
  * @param {Date} moment
  */
 export const day = (moment) => format(moment, { weekday: 'long', day: 'numeric', month: 'long' });
 
 /**
- * Formats a date with abbreviated names of weekday and month.
+ * Formats a date with abbreviated weekday and month names.
  * @param {Date} moment
  */
 export const shortDay = (moment) => format(moment, { weekday: 'short', day: 'numeric', month: 'short' });
@@ -100,16 +100,16 @@ export function moment(date, time) {
       year: 'numeric', month: '2-digit', day: '2-digit', hour: '2-digit', minute: '2-digit',
     }, 'sv-SE').replace(' ', 'T')}Z`);
   const near = wall - (shows(wall) - wall);
-  return new Date(near - (shows(near) - wall)); // again, in case of a daylight saving change
+  return new Date(near - (shows(near) - wall)); // repeat in case of a DST change
 }
 
-/** Clock offsets up to this value are ignored, because nodes send their time in whole seconds. */
+/** Clock offsets up to this value are ignored, because nodes report the time only to the second. */
 const errorMillisMax = 3_000;
 
 /** The server's clock minus this device's clock, in milliseconds. */
 let ahead = 0;
 
-/** Returns the current server time, which decides deadlines. A phone's own clock may be minutes off. */
+/** Returns the current server time, which is authoritative for deadlines. A phone's clock may be minutes off. */
 export const libraryNow = () => new Date(Date.now() + ahead);
 
 /** @param {string | null} date the `Date` header of a response */

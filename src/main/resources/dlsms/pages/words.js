@@ -1,6 +1,6 @@
 /**
- * Provides the pages' texts in the user's language. The folder texts/ has the files for each language, and the build
- * checks for missing texts.
+ * Provides the UI strings in the user's language. The folder texts/ has the files for each language, and the build
+ * checks for missing strings.
  */
 
 import { texts as booking } from './texts/en-booking.js';
@@ -12,7 +12,7 @@ import { texts as student } from './texts/en-student.js';
 /** @typedef {{texts: Partial<Record<Text, string>>}} Texts */
 
 /**
- * The text loaders by language. Student pages load only their own texts, because phones may be slow.
+ * The UI string loaders by language. Student pages load only their own strings, because phones may be slow.
  * @type {Record<string, () => Promise<Texts>>}
  */
 const files = document.documentElement.dataset.texts === 'all'
@@ -23,7 +23,7 @@ const files = document.documentElement.dataset.texts === 'all'
   }
   : { de: () => import('./texts/de.js'), zh: () => import('./texts/zh.js') };
 
-/** The name of each language in that language. */
+/** The native name of each language. */
 export const languages = { en: 'English', de: 'Deutsch', zh: '中文' };
 
 const chosen = 'dlsms.language';
@@ -70,7 +70,7 @@ export const byName = new Intl.Collator(locale, { numeric: true, sensitivity: 'b
 const letters = { ß: 'ss', ı: 'i', ø: 'o', đ: 'd', ð: 'd', ł: 'l', ħ: 'h', þ: 'th', æ: 'ae', œ: 'oe' };
 
 /**
- * Normalises a text for searching: lower case, without accents.
+ * Normalises a string for searching: lower case, without accents.
  * @param {string} text
  */
 export const plain = (text) => text.normalize('NFKD').toLowerCase().replace(/[\u0300-\u036f]+/g, '')
@@ -79,7 +79,7 @@ export const plain = (text) => text.normalize('NFKD').toLowerCase().replace(/[\u
 const plural = new Intl.PluralRules(locale);
 
 /**
- * Returns the singular or plural text for a number, which fills the `{count}` placeholder.
+ * Returns the singular or plural message for a count, with `{count}` filled in.
  * @param {Text} one
  * @param {Text} many
  * @param {number} count

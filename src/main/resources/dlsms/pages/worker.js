@@ -1,5 +1,5 @@
 /**
- * The service worker that caches the student's pages for offline use and shows push notifications. It never caches API
+ * The service worker that caches the student pages for offline use and shows push notifications. It never caches API
  * responses.
  */
 
@@ -10,7 +10,7 @@
 const worker = self;
 const cache = 'dlsms-pages';
 
-/** The paths of the student's pages. Only these are cached, because the other pages are useless offline. */
+/** Matches the student page paths. Only these pages are cached, because the others are useless offline. */
 const students = /^\/(s\/\d+)?$/;
 
 worker.addEventListener('install', () => worker.skipWaiting());
@@ -42,7 +42,7 @@ async function newest(request, name) {
   if (kept && slowUntil > Date.now()) {
     return kept;
   }
-  const stop = new AbortController(); // frees the connection; browsers limit them per host
+  const stop = new AbortController(); // frees one of the few connections per host
   const timer = setTimeout(() => {
     if (kept) {
       slowUntil = Date.now() + slowMillis;
@@ -90,7 +90,7 @@ worker.addEventListener('notificationclick', (/** @type {any} */ event) => {
 });
 
 /**
- * Opens a page in an existing window of the student's pages, or else in a new window.
+ * Opens a page in an existing student-page window, or else in a new window.
  * @param {URL} page
  */
 async function open(page) {

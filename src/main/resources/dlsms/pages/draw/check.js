@@ -1,4 +1,4 @@
-/** The section of the page in which visitors verify an allocation themselves. */
+/** The page section in which visitors verify an allocation themselves. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { saveFile } from '../save-file.js';

@@ -1,4 +1,4 @@
-/** Parses an allocation's frozen list, and derives the lines that the list should contain from the announcement. */
+/** Parses an allocation's frozen list, and derives the list's expected lines from the announcement. */
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {Schemas['Allocation']} Allocation */
@@ -43,7 +43,7 @@ function readTicket(line) {
 const line = (...values) => values.join(' ').replace(/[\r\n]/g, ' ');
 
 /**
- * Splits a text into lines. A trailing line break does not add an empty line.
+ * Splits a string into lines. A trailing line break does not add an empty line.
  * @param {string} text
  */
 const linesOf = (text) => text.split(/\r\n|[\r\n]/).filter((each, at, all) => each || at < all.length - 1);

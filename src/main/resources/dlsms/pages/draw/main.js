@@ -1,6 +1,6 @@
 /**
- * The public page of an allocation at `/draw/N`, and the list of all allocations at `/draw`. It needs no sign-in and
- * shows no personal names.
+ * An allocation's public page at `/draw/N`, and the list of all allocations at `/draw`. Neither requires sign-in or
+ * shows personal names.
  */
 
 import { ask, Problem } from '../api.js';

@@ -1,5 +1,5 @@
 /**
- * Computes the order of the tickets and their places, as described in docs/using/allocations.md. The computation yields
+ * Computes the ticket order and assigns the places, as described in docs/using/allocations.md. The computation yields
  * often to keep the page responsive.
  */
 
@@ -24,7 +24,7 @@ function pacer(progress) {
   return async (/** @type {number} */ share) => {
     if (performance.now() - since > workMillisMax) {
       progress(share);
-      await new Promise((resolve) => { // not a timer: those take a second each in a hidden tab
+      await new Promise((resolve) => { // avoids timers, which hidden tabs throttle to 1 s
         const { port1, port2 } = new MessageChannel();
         port1.onmessage = () => resolve(port1.close());
         port2.postMessage('');
@@ -35,8 +35,7 @@ function pacer(progress) {
 }
 
 /**
- * Orders the tickets by their hashes. A ticket of weight w has w hashes, and the smallest one counts.
- *
+ * Sorts the tickets by hash. A ticket of weight w has w hashes and is ranked by the smallest.
  * @param {string} number @param {Listed[]} tickets @param {Progress} progress
  */
 export async function orderOf(number, tickets, progress) {
@@ -100,8 +99,8 @@ export async function placesOf(draw, order, places, progress) {
 }
 
 /**
- * Applies withdrawals and reinstatements of places to `out`. Returns every place that was withdrawn, because its holder
- * loses it even if it was reinstated.
+ * Applies place withdrawals and reinstatements to `out`. Returns all withdrawn places, even reinstated ones, because
+ * their holders still lose them.
  * @param {Set<number>} out
  * @param {Draw['changes']} changes
  */
@@ -127,7 +126,7 @@ export function changePlaces(out, changes) {
  */
 async function fill(claims, free, pause) {
   /**
-   * Maps each place to the position of the first ticket that prefers it to its current place.
+   * Maps each place to the index of the first ticket that would rather have it than its current place.
    * @type {Map<number, number>}
    */
   const missedAt = new Map();

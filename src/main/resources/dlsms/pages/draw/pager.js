@@ -1,4 +1,4 @@
-/** Shows a long list in pages, with a search field. */
+/** A paginated list with a search field. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { figure, tell } from './words.js';

@@ -1,4 +1,4 @@
-/** Combines and indexes the parts of an allocation's public record, and searches them. */
+/** Combines, indexes and searches an allocation's public record. */
 
 import { byName, plain } from '../words.js';
 import { readList } from './list.js';
@@ -8,7 +8,7 @@ import { changePlaces } from './method.js';
 /** @typedef {import('./list.js').Schemas['LoanPlace']} Place */
 
 /**
- * A ticket with its wishes and its outcome. The rank is 0 before the draw.
+ * A ticket with its preferences and outcome. The rank is 0 before the draw.
  * @typedef {Draw['tickets'][number] & import('./list.js').Listed & {rank: number}} Ticket
  */
 
@@ -27,7 +27,7 @@ export class DrawRecord {
     this.list = readList(draw.list);
     const listed = new Map(this.list.tickets.map((ticket) => [ticket.code, ticket]));
     /**
-     * The tickets. Their weights and wishes are taken only from the hashed list.
+     * The tickets. Their weights and preferences come only from the hashed list.
      * @type {Ticket[]}
      */
     this.tickets = draw.tickets.map((ticket, at) => ({
@@ -62,7 +62,7 @@ export class DrawRecord {
   }
 
   /**
-   * Finds tickets by part of their code, or by a place that they hold or wish for.
+   * Finds tickets by partial code, or by an assigned or requested place.
    * @param {string} query
    */
   findTickets(query) {

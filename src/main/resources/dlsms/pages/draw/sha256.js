@@ -6,7 +6,7 @@
 const encoder = new TextEncoder();
 
 /**
- * Returns 64 hexadecimal digits in lower case, as `sha256sum` prints them.
+ * Returns the hash as 64 lowercase hex digits, as `sha256sum` prints it.
  * @param {string} text
  */
 export async function sha256(text) {

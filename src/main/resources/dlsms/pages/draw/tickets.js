@@ -9,9 +9,7 @@ import { figure, moment, tell } from './words.js';
 /** @typedef {import('./record.js').Ticket} Ticket */
 /** @typedef {import('./words.js').Text} Text */
 
-/**
- * The reasons for leaving that are staff actions. Cancellation is omitted because it is listed once for all tickets.
- */
+/** The staff-initiated reasons for leaving the draw. Excludes cancellation, which is listed once for all tickets. */
 const byStaff = ['REMOVED', 'ERASED', 'GAVE_BACK_AT_DESK'];
 
 /** @param {Ticket} ticket */
@@ -41,7 +39,7 @@ export class Tickets {
     }
   }
 
-  /** Renders the ticket that is named in the URL, and the tickets that hold the places it wished for. */
+  /** Renders the ticket named in the URL, and the holders of its requested places. */
   chosen() {
     const { record, wanted } = this;
     const ticket = record.ticket(wanted);

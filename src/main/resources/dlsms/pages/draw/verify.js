@@ -64,8 +64,8 @@ function wrongWeights({ list, allocation }) {
 }
 
 /**
- * Returns the number of rounds to replay. If no offer is open and offers can still be made, no ticket should be waiting
- * for a free place, so an extra round must change nothing. Replaying it detects a skipped round.
+ * Returns the number of rounds to replay. If no offer is open and offers can still be made, an extra round is added to
+ * detect a skipped round. It must change nothing, because no ticket should be waiting for a free place.
  * @param {import('./list.js').Draw} draw
  */
 function roundsDue({ allocation: { stage, terms }, tickets, rounds }) {
@@ -97,7 +97,7 @@ function unmatched(listed, shown) {
 }
 
 /**
- * Checks the spelling and source of the public number, which staff must not be able to choose.
+ * Checks the public number's format and source, which staff must not be able to choose.
  * @param {import('./list.js').Allocation} allocation
  */
 function numberDifferences(allocation) {

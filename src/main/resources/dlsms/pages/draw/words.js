@@ -1,4 +1,4 @@
-/** The texts of the public draw page, and its formats for numbers and times. */
+/** UI strings, number formats and time formats for the public draw page. */
 
 import { html } from '../lib/lit-html.js';
 import { calendarDay, time } from '../times.js';

@@ -1,7 +1,7 @@
 /**
- * Manages the account of a hall screen. A screen runs unattended, so it stores a random password and signs in by
- * itself. It never uses the session of a person who signed in on the same device. The account is read-only, so a screen
- * can be set up even if students can't create accounts. Staff see the account in the list of people and can erase it.
+ * Manages a hall screen's account. A screen runs unattended, so it stores a random password and signs in automatically.
+ * It never uses the session of a person who signed in on the same device. The account is read-only, so a screen can be
+ * set up even if students can't create accounts. Staff see the account in the user list and can erase it.
  */
 
 import { ask, Problem } from '../api.js';
@@ -42,7 +42,7 @@ function take(answer) {
   return session.token;
 }
 
-/** Returns a token that does not expire soon. */
+/** Returns a session token that is not about to expire. */
 export async function token() {
   if (session && session.end - Date.now() > renewMillis) {
     return session.token;

@@ -1,6 +1,6 @@
 /**
- * The base URL that is printed on QR codes and slips. They are used for years, so it must be the public URL, which may
- * differ from the one that the printing computer uses.
+ * The base URL for printed QR codes and slips. Printouts are used for years, so this must be the public URL, which may
+ * differ from the URL that the printing computer uses.
  */
 
 import { html, nothing } from '../lib/lit-html.js';
@@ -8,7 +8,7 @@ import { say } from '../words.js';
 
 const kept = 'dlsms.codes-address';
 
-/** The maximum length of the host name. A longer one makes the QR code too dense to scan from a chair. */
+/** The maximum host name length. A longer name makes the QR code too dense to scan from a chair. */
 const hostMax = 150;
 
 const thisComputer = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/;

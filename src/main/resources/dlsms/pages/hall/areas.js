@@ -1,4 +1,4 @@
-/** Shows the areas of a branch as cards, with the number of free seats large enough to read from a distance. */
+/** Shows a branch's areas as cards, with free-seat counts large enough to read from a distance. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { floorName } from '../library.js';

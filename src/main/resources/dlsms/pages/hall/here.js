@@ -1,6 +1,6 @@
 /**
- * The screen that shows the rotating presence code. It measures time only with `performance.now`, because the clock of
- * such a device is often wrong.
+ * The screen that shows the rotating presence code. It measures time only with `performance.now`, because display
+ * devices often have a wrong clock.
  */
 
 import { ask, Problem } from '../api.js';
@@ -15,7 +15,7 @@ import { renew } from './version.js';
 const keptKey = 'dlsms.screen-key';
 const stepMillis = 30_000;
 
-/** The maximum polling interval, which keeps the number of free seats current. */
+/** The maximum polling interval, short enough to keep the free-seat counts current. */
 const askMillisMax = 10_000;
 const againMillis = 3_000;
 const pictureMillisMax = 3_000;
@@ -23,7 +23,7 @@ const pictureMillisMax = 3_000;
 /** How long an outdated code stays on the screen while the next one is loading. */
 const graceMillis = 5_000;
 
-/** The screen warns for two weeks before its key expires. */
+/** The screen starts showing a warning two weeks before its key expires. */
 const warnMillis = 14 * 24 * 3_600_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('here'));
@@ -41,7 +41,7 @@ const state = {
   /** @type {FreePlace[]} */
   branches: [],
   areCountsFresh: false,
-  /** Counts the refreshes, so that responses to earlier ones can be ignored. */
+  /** The refresh counter, used to ignore stale responses. */
   round: 0,
 };
 

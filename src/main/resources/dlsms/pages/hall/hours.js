@@ -1,4 +1,4 @@
-/** The opening hours of a branch and its areas. A week is loaded in advance, so that a night offline does no harm. */
+/** The opening hours of a branch and its areas. A week is prefetched to cover overnight outages. */
 
 import { time, useZone } from '../times.js';
 import { read } from './account.js';
@@ -50,7 +50,7 @@ export class Hours {
   }
 
   /**
-   * Whether a closing time is so far ahead that it only marks the end of the loaded hours.
+   * Whether a closing time is just the end of the loaded date range, judging by how far ahead it is.
    * @param {Date} closes
    * @param {Date} now
    */
@@ -65,7 +65,7 @@ export class Hours {
 }
 
 /**
- * Merges adjacent opening periods, such as those of days that are open all night.
+ * Merges back-to-back opening periods, such as consecutive 24-hour days.
  * @param {OpenDay[]} days
  */
 export function periods(days) {

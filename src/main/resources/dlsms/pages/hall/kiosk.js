@@ -21,9 +21,7 @@ const defaultLanguageKey = 'dlsms.kiosk-language';
 /** Storage key for the kiosk's query string, which is restored after a sign-in at the university. */
 const ownAddress = 'dlsms.kiosk-address';
 
-/**
- * Whether CSS can mask a text field. The kiosk avoids password fields, because browsers offer to save their content.
- */
+/** Whether CSS can mask a text field. The kiosk avoids password fields, because browsers offer to save passwords. */
 const hidesText = CSS.supports('-webkit-text-security', 'disc');
 
 export class Kiosk {
@@ -95,7 +93,7 @@ export class Kiosk {
     }
   }
 
-  /** Resets the kiosk and clears all data of the previous user. */
+  /** Resets the kiosk and clears the previous user's data. */
   startAgain() {
     this.touchedAt = Date.now();
     this.visit = undefined;
@@ -171,7 +169,7 @@ export class Kiosk {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.target);
     const missing = [...form.querySelectorAll('input')].find((each) => !each.value.trim());
-    if (missing) { // scanners send Enter after the number, which submits the form early
+    if (missing) { // a scanner's trailing Enter submits the form too early
       missing.focus();
       return;
     }

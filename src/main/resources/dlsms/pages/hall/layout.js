@@ -1,4 +1,4 @@
-/** Arranges the seats, tables and walls of an area so that they are as large as the screen allows. */
+/** Scales and arranges an area's seats, tables and walls to fill the screen. */
 
 import { nearest, place } from '../room.js';
 
@@ -11,7 +11,7 @@ import { nearest, place } from '../room.js';
 /** The size of a seat including its spacing, in SVG units. It is large because browsers don't render tiny fonts. */
 export const apart = 100;
 
-/** The space around a plan, so that the lines of its walls are not cut off. */
+/** The margin around a plan, so that its walls are not clipped. */
 const margin = 6;
 
 /** The range of seat sizes that the plan editor uses, in API units. */

@@ -14,7 +14,7 @@ const edge = 7;
 /** The approximate width of a character relative to its height. Chinese characters are square. */
 const letterShare = 0.68;
 
-/** The maximum width and the maximum font size of a seat's name. */
+/** The maximum width and font size of a seat name. */
 const nameWidth = 68;
 const letterMax = 36;
 
@@ -63,7 +63,7 @@ function caption({ kind, x, y, width, height, text, isTurned }, letters) {
 }
 
 /**
- * Estimates the width of a text in em units.
+ * Estimates a string's width in em units.
  * @param {string} text
  */
 const ems = (text) => [...text].reduce((sum, letter) => sum + (letter > '\u2e7f' ? 1 : letterShare), 0);

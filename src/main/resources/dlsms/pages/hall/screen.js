@@ -19,7 +19,7 @@ const tickMillis = 1_000;
 const retryMillis = 5_000;
 const lookMillis = 15 * 60_000;
 
-/** After this time without an update, the screen says that the seats may be outdated. */
+/** After this time without an update, the screen warns that the seat data may be stale. */
 const staleMillis = 60_000;
 
 export class Screen {

@@ -7,7 +7,7 @@ import { renew } from './version.js';
 const pauseMillis = 1_000;
 const pauseMillisMax = 30_000;
 
-/** The server sends something every 15 seconds, so a longer silence means that the connection is lost. */
+/** The server sends data every 15 seconds, so a longer silence means that the connection is lost. */
 const silenceMillisMax = 40_000;
 
 // Streams seats with `fetch`, because EventSource can't send a token and would use the signed-in user's session.
@@ -48,8 +48,8 @@ export class ScreenSeats extends LiveSeats {
     stop.addEventListener('abort', end);
     let timer = setTimeout(end, silenceMillisMax);
     try {
-      // Each stream starts with a full list of seats and lasts at most half an hour. That refreshes any state that has
-      // changed only through the passing of time.
+      // Each stream starts with a full seat list and lasts at most half an hour, so time-dependent state is refreshed
+      // regularly.
       const response = await fetch(`/v1/branches/${encodeURIComponent(this.branch)}/live`, {
         headers: { Authorization: `Bearer ${await token()}` }, credentials: 'omit', signal: over.signal,
       });

@@ -5,13 +5,13 @@ const files = [location.pathname, ...performance.getEntriesByType('resource').ma
 
 let loaded = tags().catch(() => '');
 
-/** Returns the ETags of all files of this page. */
+/** Returns the ETags of this page's files. */
 async function tags() {
   const answers = await Promise.all(files.map((path) => fetch(path, { method: 'HEAD', cache: 'no-store' })));
   return answers.every((each) => each.ok) ? answers.map((each) => each.headers.get('ETag')).join() : '';
 }
 
-/** Whether a node is reachable. Reloading without one would leave the screen on an error page. */
+/** Whether a node is reachable. If not, reloading would leave the screen on an error page. */
 export const isServed = () => fetch(location.pathname, { method: 'HEAD' }).then((answer) => answer.ok, () => false);
 
 /**

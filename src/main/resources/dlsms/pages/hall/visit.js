@@ -1,4 +1,4 @@
-/** Shows the actions available to the user who is signed in at the kiosk. The user's name is never shown. */
+/** Shows the actions available to the signed-in kiosk user. The user's name is never shown. */
 
 import { ask, Problem } from '../api.js';
 import { digitsForm } from '../digits.js';
@@ -23,7 +23,7 @@ const minuteMillis = 60_000;
 const lengths = [1, 2, 3];
 
 /**
- * Returns the end time of a stay, rounded to a quarter of an hour if the rules allow that.
+ * Returns a stay's end time, rounded to a quarter hour if the rules allow.
  * @param {number} now
  * @param {number} millis the desired length
  * @param {Partial<import('dlsms/api').components['schemas']['BookingRules']>} rules
@@ -36,7 +36,7 @@ function roundEnd(now, millis, rules) {
   return isAllowed ? round : Math.min(now + millis, latest);
 }
 
-/** The actions that the kiosk offers, and the API method of each. */
+/** Maps each kiosk action to its API method. */
 const methods = /** @type {const} */ ({ CHECK_IN: 'checkIn', END: 'end' });
 
 export class Visit {
@@ -202,7 +202,7 @@ export class Visit {
   }
 
   /**
-   * Sends a write. After a refusal, reloads the state, because the usual cause is a change by another user.
+   * Sends a write. A refusal triggers a reload, because it is usually caused by another user's change.
    * @param {string} path
    * @param {object} body
    */

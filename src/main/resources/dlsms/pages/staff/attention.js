@@ -1,6 +1,6 @@
 /**
- * Tracks the items that need staff attention on every page: pending approvals, offline screens, public numbers that
- * must be entered, and overdue keys.
+ * Tracks the items that need staff attention and are flagged on every page: pending approvals, offline screens, public
+ * numbers awaiting entry, and overdue keys.
  */
 
 import { html, nothing } from '../lib/lit-html.js';
@@ -52,7 +52,7 @@ export async function loadAttention() {
   }
 }
 
-/** Overdue keys are counted only up to this number, because the response includes the whole loan for each. */
+/** The cap on the overdue key count, because the response includes a full loan record per key. */
 const overdueMax = 20;
 
 /** The loan items that need attention. They are loaded separately, because older nodes don't support loans. */

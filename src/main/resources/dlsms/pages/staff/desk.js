@@ -34,7 +34,7 @@ const returnMillis = 150;
 
 export const desk = {
   isKnown: false,
-  /** Whether the server has not responded for a while. */
+  /** Whether the server is slow to respond. */
   isSlow: false,
   /** @type {User | undefined} */
   user: undefined,
@@ -90,7 +90,7 @@ export async function all(path, name) {
 /** @param {string} branch */
 export const path = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
 
-/** The message of the last request that failed in `look`. */
+/** The error message of the last failed request in `look`. */
 let unseen = '';
 
 const againMillis = 3_000;

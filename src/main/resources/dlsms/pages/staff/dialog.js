@@ -33,7 +33,7 @@ export function openDialog(dialog) {
 }
 
 /**
- * Closes a dialog and restores the previous focus.
+ * Closes a dialog and returns the focus to the previously focused element.
  * @param {HTMLDialogElement | null} dialog
  */
 export function closeDialog(dialog) {

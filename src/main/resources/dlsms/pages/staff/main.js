@@ -221,7 +221,7 @@ async function start() {
         signedOut();
         break;
       }
-      desk.user = undefined; // the user's data is incomplete
+      desk.user = undefined; // user data is incomplete
       await new Promise((resolve) => setTimeout(resolve, patienceMillis));
     }
   }

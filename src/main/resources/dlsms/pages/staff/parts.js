@@ -97,13 +97,11 @@ export const areaChoices = () => desk.areas.map((each) => ({ id: each.id ?? '', 
 export const seatChoices = (fits = () => true) => seats().filter(fits).map((seat) => (
   { id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
-/** Renders the checkbox for cancelling reservations, once the API has refused a change because of them. */
+/** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
 export const cancelBox = () => (desk.refusal === 'CLOSING_HITS_RESERVATIONS'
   ? box(say('staff.cancel-those'), 'cancel_reservations') : nothing);
 
-/**
- * Renders the reason field. The hint says whether the affected user sees the reason or it only goes to the audit log.
- */
+/** Renders the reason field. Its hint says whether the reason is shown to the affected user or only audit-logged. */
 export const reason = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });
 
 /**

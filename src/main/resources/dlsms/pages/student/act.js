@@ -1,4 +1,4 @@
-/** The actions of a student. Each calls the API and then updates the page. */
+/** The student actions. Each calls the API and then updates the page. */
 
 import { ask, Problem } from '../api.js';
 import { sentence } from '../refusals.js';
@@ -19,8 +19,8 @@ import { fromNow } from './reservations/wish.js';
 const post = (path, body = {}) => ask(path, { verb: 'POST', body });
 
 /**
- * Runs an action and reloads the user's data. It reloads even after a refusal, because another user may have been
- * faster or staff may have changed the opening hours.
+ * Runs an action and reloads the user's data. It reloads even after a refusal, because another user may have acted
+ * first or staff may have changed the opening hours.
  * @param {() => Promise<string>} work returns the confirmation message
  */
 export const act = (work) => attempt(async () => {
@@ -65,7 +65,7 @@ async function make(all, people) {
 }
 
 /**
- * Creates a batch of reservations. On a refusal, names the seat and day and offers to reserve the other weeks.
+ * Creates a batch of reservations. If one is refused, reports its seat and day and offers to reserve the other weeks.
  * @param {Wanted[]} all
  * @param {People} [people]
  */
@@ -137,7 +137,7 @@ export const moveTo = (old, seat, times) => proven(async (code) => {
 
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */
 export function change(group, what) {
-  const left = [...group]; // a retry with a code skips the finished ones
+  const left = [...group]; // a retry with a code skips completed ones
   return proven(async (code) => {
     for (; left.length; left.shift()) {
       await post(`/v1/reservations/${left[0].id}:${what}`, { code });
@@ -148,7 +148,7 @@ export function change(group, what) {
 }
 
 /**
- * Cancels reservations, or checks out of those that are checked in.
+ * Cancels reservations, or checks out if the user is checked in.
  * @param {Reservation[]} all
  */
 export const giveBack = (all) => act(async () => {
@@ -175,7 +175,7 @@ export const giveBack = (all) => act(async () => {
 });
 
 /**
- * Undoes a cancellation or check-out by reserving again. A user who was checked in is checked in again.
+ * Undoes a cancellation or check-out by reserving again, and restores any check-in.
  * @param {Reservation[]} freed
  */
 async function takeAgain(freed) {

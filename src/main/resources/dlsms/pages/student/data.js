@@ -1,4 +1,4 @@
-/** Loads the data of the student's pages. */
+/** Loads data for the student pages. */
 
 import { ask } from '../api.js';
 import { LiveSeats } from '../live.js';
@@ -73,8 +73,8 @@ export async function refreshMine() {
     ask('/v1/users/me/reservations?upcoming_only=true&statuses=CONFIRMED&statuses=CHECKED_IN'),
     ask('/v1/users/me/waitlist'),
   ]);
-  // Don't wait for the notices, which are slow on a node that has just started. Request them last, because the seats
-  // need the browser's six connections first.
+  // Don't await the notices, which are slow on a freshly started node. Request them last, so that seat requests get the
+  // browser's six connections first.
   refreshNotices().catch(() => {});
   page.mine = mine.reservations;
   page.asOf = undefined;
@@ -196,7 +196,7 @@ export function watch(branch, area = '') {
   refreshAreas();
 }
 
-/** Whether loading the areas failed. If so, it is retried when the connection is back. */
+/** Whether loading the areas failed and must be retried after reconnecting. */
 let lacksAreas = false;
 
 /** Loads the areas with their plans. */
@@ -262,7 +262,7 @@ function changed() {
 
 let asked = '';
 
-/** Counts the requests for rules and opening hours, so that outdated responses can be ignored. */
+/** The request counter for rules and opening hours, used to ignore stale responses. */
 let requests = 0;
 
 /** Reloads the booking rules and opening hours immediately. */

@@ -1,4 +1,4 @@
-/** The state of the student's pages. */
+/** The state of the student pages. */
 
 import { Problem } from '../api.js';
 import { floorName } from '../library.js';
@@ -17,7 +17,7 @@ const usualMinutes = 120;
 
 export const page = {
   isKnown: false,
-  /** Whether the first view has finished loading, so that further requests can't delay it. */
+  /** Whether the initial view has finished loading. Non-essential requests wait until then. */
   isSettled: false,
   /** @type {import('dlsms/api').components['schemas']['User'] | undefined} */
   user: undefined,
@@ -88,7 +88,7 @@ export const page = {
   /** @type {Notice[]} */
   told: [],
   /**
-   * When the saved data was fetched. Set only while the page is offline.
+   * The time at which the cached data was fetched. Set only while the page is offline.
    * @type {Date | undefined}
    */
   asOf: undefined,
@@ -103,7 +103,7 @@ export const page = {
   /** An announcement of a change made by someone else, for screen readers. */
   heard: '',
   /**
-   * An alternative to the action that was refused.
+   * A suggested alternative to the refused action.
    * @type {{text: string, act: () => void} | undefined}
    */
   wayOut: undefined,
@@ -149,7 +149,7 @@ export function whereIs({ branch = '', area = '' }) {
 }
 
 /**
- * Returns a seat's name followed by its area, for texts in which the area is not obvious.
+ * Returns a seat's name followed by its area, for messages in which the area is not obvious.
  * @param {number} [id] the seat's id
  */
 export function seatAndArea(id = 0) {
@@ -165,7 +165,7 @@ export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party
 
 const lastKey = 'dlsms.last-seat';
 
-/** Returns the id of the seat that the user had last. Users tend to return to the same seat. */
+/** Returns the id of the user's most recent seat. Users tend to return to the same seat. */
 export const lastSeat = () => Number(localStorage.getItem(lastKey));
 
 /** @param {number | undefined} seat */
@@ -191,14 +191,14 @@ export function show() {
 }
 
 /**
- * The loaders of modules that the first view doesn't need. Each extra file would delay it on a slow phone.
+ * The loaders for deferred modules. Each extra file would delay the initial view on a slow phone.
  * @type {(() => Promise<void>)[]}
  */
 const parts = [];
 
 /**
- * Returns a getter for a lazily loaded module. The getter returns undefined until the module has loaded, which triggers
- * a render.
+ * Returns a getter for a lazily loaded module. The getter returns undefined until the module has loaded; the page then
+ * renders again.
  * @template T
  * @param {() => Promise<T>} load
  * @returns {() => T | undefined}
@@ -290,7 +290,7 @@ export function go(tab) {
   show();
 }
 
-/** Opens the page that the current URL names. */
+/** Opens the page for the current URL. */
 export function arrive() {
   leave();
   const desk = location.pathname.match(/^\/s\/(\d+)$/);

@@ -123,7 +123,7 @@ export const texts = {
   'said-accepted': '{place} gehört Ihnen.',
   'said-kept': 'Sie behalten {place}.',
 
-  // Choosing wishes.
+  // Choosing places.
   choose: 'Plätze wählen',
   'choose-how': 'Wählen Sie bis zu {max} Plätze, den liebsten zuerst. Wenn Ihnen jeder recht ist, gehen Sie einfach '
     + 'weiter.',

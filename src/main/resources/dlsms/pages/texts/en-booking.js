@@ -1,4 +1,4 @@
-/** Texts for students about rooms, guests, booking rules and changes. */
+/** Student UI strings for rooms, guests, booking rules and changes. */
 export const texts = {
   // Notices about rooms and empty seats.
   'news.invited': '{name} invites you to room {seat}: {when}. Please answer under “My seats”.',

@@ -1,4 +1,4 @@
-/** The texts of the "My data" section, loaded on demand. */
+/** UI strings for the "My data" section, loaded on demand. */
 export const texts = {
   looking: 'Your data are being collected …',
   again: 'Try again',

@@ -1,4 +1,4 @@
-/** The texts about ending accounts. */
+/** UI strings for ending accounts. */
 export const texts = {
   'ends.title': 'End of accounts',
   'ends.how': 'People get a mail before their account ends, and signing in keeps it. Then the account is erased, '

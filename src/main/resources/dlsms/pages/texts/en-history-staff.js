@@ -60,7 +60,7 @@ export const texts = {
   'did.rule-meal_until': 'Mealtime ends at {value}.',
   'did.rule-removed': 'No longer set: {rule}',
 
-  // Each event has a sentence. The one that ends with "-by" is used when somebody acts for another person.
+  // One sentence per event. The "-by" variant is used when someone acts on another person's behalf.
   'did.ReservationImported': '{actor} imported a past reservation of {person} at {seat}, {when}',
   'did.Reserved': '{person} reserved {seat} for {when}',
   'did.Reserved-by': '{actor} reserved {seat} for {person}, {when}',

@@ -1,4 +1,4 @@
-/** The staff's texts about long loans, their places, and allocations. */
+/** Staff UI strings for loans, places and allocations. */
 export const texts = {
   'lending.title': 'Long loans',
   'lending.loans': 'Loans',

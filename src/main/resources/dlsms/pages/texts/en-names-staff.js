@@ -1,4 +1,4 @@
-/** The texts about the retention of names. */
+/** UI strings for name retention. */
 export const texts = {
   'names.title': 'Names go, figures stay',
   'names.for-ever': 'The library keeps for ever who sat where.',

@@ -1,4 +1,4 @@
-/** The texts of the staff's reports. */
+/** UI strings for staff reports. */
 export const texts = {
   'report.weeks': 'Last {count} weeks',
   'report.this-year': 'This year',

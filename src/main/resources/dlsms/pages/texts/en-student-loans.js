@@ -1,4 +1,4 @@
-/** The texts of the student's loans page, loaded on demand. */
+/** UI strings for the student loans page, loaded on demand. */
 export const texts = {
   // Hints on other pages.
   'hint-offer': '{place} is offered to you. Answer by {time}.',
@@ -120,7 +120,7 @@ export const texts = {
   'said-accepted': '{place} is yours.',
   'said-kept': 'You keep {place}.',
 
-  // Choosing wishes.
+  // Choosing places.
   choose: 'Choose places',
   'choose-how': 'Choose up to {max} places, the best one first. If any place will do, just go on.',
   search: 'Search by number',

@@ -118,7 +118,7 @@ export const texts = {
   'said-accepted': '{place}已归您使用。',
   'said-kept': '已为您保留{place}。',
 
-  // Choosing wishes.
+  // Choosing places.
   choose: '选择位置',
   'choose-how': '最多选择 {max} 个位置，先选最想要的。若任意位置均可，请直接进入下一步。',
   search: '按编号搜索',

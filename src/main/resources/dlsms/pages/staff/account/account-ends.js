@@ -1,4 +1,6 @@
-/** Lets staff end accounts that are unused or missing from the university's list, and shows accounts that end soon. */
+/**
+ * Lets staff end accounts that are unused or missing from the university's list, and shows accounts due to end soon.
+ */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';

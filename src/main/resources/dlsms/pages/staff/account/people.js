@@ -1,4 +1,4 @@
-/** Lets staff find users, add them singly or from a spreadsheet, and print their sign-in codes. */
+/** Lets staff find users, add them individually or from a spreadsheet, and print their sign-in codes. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -36,7 +36,7 @@ const refresh = (token = '') => look(async () => {
   const answer = await ask(
     `/v1/users?page_size=${pageSize}&query=${encodeURIComponent(query)}&page_token=${encodeURIComponent(token)}`);
   if (query === state.query) {
-    // Skip erased users, of whom only an id remains.
+    // Skip erased users, who have only an id.
     const users = answer.users.filter((/** @type {User} */ each) => each.name);
     state.users = token ? [...state.users, ...users] : users;
     state.more = answer.next_page_token;
@@ -84,7 +84,7 @@ const standing = (each) => [
   each.end_time ? say('ends.soon') : '',
 ].filter(Boolean).join(', ');
 
-// Opens the form for adding a user as a one-row import. The user gets a code, so that staff never know the password.
+// Opens the form that adds a user via a one-row import. The user gets a sign-in code, so staff never see a password.
 const add = () => open(() => form(say('staff.add-person'), html`
   ${field(say('staff.name'), 'name', '', { isNeeded: true, focus: true })}
   <div class="pair">${field(say('staff.id'), 'student_id', '', { isNeeded: true, max: 64 })}

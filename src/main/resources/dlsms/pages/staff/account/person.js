@@ -92,7 +92,7 @@ export const roles = (role) => select(say('staff.role'), 'role', [
   { id: 'STAFF', text: say('staff.role-staff') }], role);
 
 /**
- * Returns the language options, including the user's current one, since an import may have set an unsupported language.
+ * Returns the language options. They include the user's current language, which may be unsupported if it was imported.
  * @param {string} [known]
  */
 const languageChoices = (known = '') => [{ id: '', text: say('staff.language-unknown') },
@@ -142,7 +142,7 @@ function edit(user) {
 }
 
 /**
- * Downloads a user's personal data, to answer their access request.
+ * Downloads a user's personal data for a subject access request.
  * @param {User} user
  */
 const saveStored = (user) => attempt(async () => {

@@ -26,12 +26,12 @@ export const kinds = {
   LoanPlace: 'out_of_order', Allocation: 'apply_until_at', Loan: 'key_state', Application: 'left_because',
 };
 
-/** The fields whose changes are not listed, because they never change or another field covers them. */
+/** The fields omitted from change lists, because they never change or another field covers them. */
 export const unlisted = [
   'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason',
 ];
 
-/** The events for which the changed fields are listed. */
+/** The events whose changed fields are listed. */
 const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'OpeningHoursSet'];
 
 /** The fields whose values are not human-readable. The page only says that they changed. */
@@ -40,11 +40,11 @@ const opaque = ['plan', 'plan_x', 'messages'];
 /** The sentence placeholders that hold names. */
 const names = ['actor', 'person', 'seat', 'from', 'lent'];
 
-/** The events that are caused by a change to another user's ticket. That change's reason is not shown for them. */
+/** The events caused by a change to another user's ticket. They are shown without that change's reason. */
 const movingUp = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
 
 /**
- * The events that have several sentences, each with a function that picks the variant from the changed record.
+ * Maps each event with several sentence variants to a function that picks the variant from the changed record.
  * @type {Record<string, (after: Row) => string | false>}
  */
 const cases = {
@@ -92,7 +92,7 @@ const timeNear = (moment, near) => (date(time(moment)) === date(time(near)) ? cl
 const period = (start, end, near) => `${timeNear(start, near)} – ${timeNear(end, start)}`;
 
 /**
- * Returns the key of an event's sentence, followed by the fields whose change that sentence already describes.
+ * Returns an event's sentence key, followed by the changed fields that the sentence already covers.
  * @param {string} event
  * @param {Row} before
  * @param {Row} after

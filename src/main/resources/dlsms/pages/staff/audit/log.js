@@ -50,7 +50,7 @@ const state = {
   next: '',
   keptSince: '',
   /**
-   * The areas of each branch that occurs in the loaded entries.
+   * The areas by branch, for the branches in the loaded entries.
    * @type {Map<string, {id?: string, name?: string}[]>}
    */
   areas: new Map(),
@@ -105,7 +105,7 @@ async function peopleCalled(typed) {
 const seatsCalled = (typed) => seats().filter((seat) => plain(seatName(seat)) === plain(typed))
   .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
-/** Runs the search, unless the entered user or seat has no match or several. */
+/** Runs the search, unless the entered user or seat is unknown or ambiguous. */
 async function search() {
   const { typed, chosen } = state;
   Object.assign(state, { choices: undefined, hint: '', search: new URLSearchParams() });

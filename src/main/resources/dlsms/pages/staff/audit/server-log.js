@@ -1,4 +1,4 @@
-/** Shows operators the latest entries of a node's log. Operators may not read the library's audit log. */
+/** Shows operators a node's latest log entries. Operators can't read the audit log. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';

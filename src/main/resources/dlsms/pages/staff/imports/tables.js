@@ -40,7 +40,7 @@ export function importTable(kind, done) {
    * @type {Record<string, string>}
    */
   let said = {};
-  /** Whether to cancel reservations that fall into newly closed times. Otherwise they block the import. */
+  /** Whether to cancel reservations that conflict with new closures. Otherwise they block the import. */
   let cancels = false;
   const send = async (/** @type {boolean} */ isTrial) =>
     ask(`/v1/${kind}:import`, { verb: 'POST', body: {
@@ -105,7 +105,7 @@ const summary = (report) => say('staff.import-sum', {
   added: report.added ?? 0, changed: report.changed ?? 0, unchanged: report.unchanged ?? 0 });
 
 /**
- * Lets staff map the file's columns to known columns, for titles that are not recognised.
+ * Lets staff map unrecognised column titles to known columns.
  * @param {ImportReport} report
  * @param {(title: string, name: string) => void} choose
  */

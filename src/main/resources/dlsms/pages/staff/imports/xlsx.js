@@ -1,4 +1,4 @@
-/** Writes XLSX workbooks. Every cell is stored as text, so that zeros are preserved in every locale. */
+/** Writes XLSX workbooks. Every cell is stored as text, so that leading zeros are preserved in every locale. */
 
 const namespace = 'http://schemas.openxmlformats.org/';
 const sheetTypes = 'application/vnd.openxmlformats-officedocument.spreadsheetml.';

@@ -62,7 +62,8 @@ async function load() {
 }
 
 /**
- * Switches to the allocation's branch after following a link. If staff switched branches themselves, shows the list.
+ * Handles an allocation of another branch: switches to that branch after a link was followed, or shows the allocation
+ * list if staff switched branches themselves.
  */
 async function leaveBranch(/** @type {string} */ branch) {
   if (!state.allocation && desk.branches.some((each) => each.id === branch)) {

@@ -38,7 +38,7 @@ const row = (each) => html`<tr>
     each.terms.title}</span></a></td></tr>`;
 
 /**
- * Returns an allocation's terms as label and value pairs, for the pre-announcement summary and the allocation page.
+ * Returns an allocation's terms as label-value pairs, for the pre-announcement summary and the allocation page.
  * @param {Allocation['terms']} terms
  * @returns {[import('../../words.js').Text, import('../desk.js').Drawn | string][]}
  */

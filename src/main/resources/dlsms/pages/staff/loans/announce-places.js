@@ -18,7 +18,7 @@ const state = {
   /** @type {Group[]} */
   groups: [],
   /**
-   * The periods of loans and of allocations, by id.
+   * The loan periods and the allocation periods, by id.
    * @type {Map<number, Term>}
    */
   loans: new Map(),
@@ -59,7 +59,7 @@ function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
 }
 
 /**
- * Returns the groups, reduced to the places that are selected and available.
+ * Returns the groups, filtered to their selected and available places.
  * @param {Term} term
  * @returns {Group[]}
  */

@@ -21,10 +21,10 @@ import { field, fields, form, select, valuesOf } from '../parts.js';
 
 const hourMillis = 3_600_000;
 
-/** The form's defaults. The substitute number is late enough to leave staff a long weekend to enter the first one. */
+/** The form's defaults. The substitute number's date leaves staff a long weekend to enter the primary number. */
 const usual = { applyDays: 14, beginDays: 28, substituteDays: 4, answerHours: 72 };
 
-/** The limits of the API. */
+/** The API's limits. */
 const groupsMax = 20;
 const weightMax = 10;
 const answerHoursMax = 720;
@@ -39,7 +39,7 @@ const state = {
   values: {},
   weightRows: 0,
   /**
-   * The suggested times. Each follows the deadline until staff edit it.
+   * The suggested times. Each tracks the application deadline until staff edit it.
    * @type {Record<string, Date | undefined>}
    */
   proposed: {},
@@ -91,8 +91,8 @@ function follow() {
 }
 
 /**
- * Suggests the time of a drand round. No time is suggested for a lottery, because one later than the real draw would
- * let people know the number too early.
+ * Suggests a time for a drand round. Lotteries get no suggestion, because a time later than the actual lottery draw
+ * would let people learn the number too early.
  * @param {string} name
  * @param {string} earlier the value of the preceding time field
  * @param {number} days

@@ -20,7 +20,10 @@ export const branchPlaces = async () => (await ask(`${path(desk.branch)}/loanPla
 export const placeState = (place) => (place.out_of_order ? 'broken'
   : place.loan_ids.length ? 'lent' : place.allocation_ids.length ? 'aside' : 'free');
 
-/** Opens the lending form with the free places. Other places can be lent for a later period from the list of places. */
+/**
+ * Opens the lending form with the currently free places. To lend another place for a later period, staff use the place
+ * list.
+ */
 export const lendAny = () => attempt(async () => {
   const free = (await branchPlaces()).filter((place) => placeState(place) === 'free');
   if (free.length) {
@@ -31,7 +34,7 @@ export const lendAny = () => attempt(async () => {
 });
 
 /**
- * Renders either the cancel checkbox or the reason field. Users whose reservations are cancelled would see the reason.
+ * Renders the cancel checkbox or the reason field, never both: users with cancelled reservations would see the reason.
  */
 const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reason());
 

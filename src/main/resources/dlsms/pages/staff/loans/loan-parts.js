@@ -16,7 +16,7 @@ import { box, field, value } from '../parts.js';
 
 export const dayMillis = 86_400_000;
 
-/** The limits of the API. */
+/** The API's limits. */
 const loanDaysMax = 731;
 const extensionDaysMax = 366;
 const pageSizeMax = 2_000;
@@ -95,7 +95,7 @@ export function changed() {
 
 // Forms --------------------------------------------------------------------------------------------------------------
 
-/** Renders the field for a reason that is published on the allocation's public page. Its label warns about that. */
+/** Renders the reason field, with a warning that the reason appears on the allocation's public page. */
 export const publicReason = () => html`
   <label class="field">${say('staff.reason')}
     <span class="warning">${say('lending.reason-public')}</span>
@@ -121,7 +121,7 @@ export const termFields = (first) => html`
 export const termProblem = ({ first_day: first, last_day: last }) =>
   (last < first || last >= daysAfter(first, loanDaysMax) ? say('lending.bad-term', { days: loanDaysMax }) : '');
 
-/** Renders the checkbox for cancelling reservations, once the API has refused a change because of them. */
+/** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
 export const reservationsBox = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS'
   ? box(say('lending.cancel-reservations'), 'cancel_reservations') : nothing);
 
@@ -193,7 +193,7 @@ export class Listing {
     return this.loaded.split('?')[0] === this.address.split('?')[0];
   }
 
-  /** Reloads the items that are shown or, given a page token, loads the next page. */
+  /** Reloads the visible items or, given a page token, loads the next page. */
   refresh(token = '') {
     clearTimeout(this.next);
     const { address } = this;

@@ -15,7 +15,7 @@ import { areaChoices, box, form, select, value } from '../parts.js';
 /** @typedef {import('./loan-parts.js').Group} Group */
 /** @typedef {import('./loan.js').Loan} Loan */
 
-/** The number of places that a group shows until it is expanded. It is limited because each place is a tab stop. */
+/** The number of places that a collapsed group shows. It is capped because each place is a tab stop. */
 const shownMax = 60;
 
 const states = ['free', 'lent', 'aside', 'broken'];

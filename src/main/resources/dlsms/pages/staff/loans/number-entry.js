@@ -41,7 +41,7 @@ export function numberEntry(allocation, entries) {
 }
 
 /**
- * Renders the status of the entries. Two or more entries always differ, because matching ones trigger the draw.
+ * Renders the status of the number entries. Multiple entries always differ, because a match triggers the draw.
  * @param {Entries} entries
  */
 function advice(entries) {

@@ -19,7 +19,7 @@ const drand = {
 };
 
 /**
- * The API's minimum and maximum for how many numbers a lottery draws.
+ * The API's minimum and maximum count of lottery numbers.
  * @type {[number, number]}
  */
 const counts = [5, 20];
@@ -36,7 +36,7 @@ function drandRound(earliest) {
 }
 
 /**
- * Whether the pasted text is a drand response for a different round than the announced one.
+ * Whether the pasted text is a drand response for a round other than the announced round.
  * @param {Source} source
  */
 export function isOtherRound(source, /** @type {string} */ pasted) {

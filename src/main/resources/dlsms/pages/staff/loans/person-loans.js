@@ -1,4 +1,4 @@
-/** Shows one user's loans and drawn applications, limited to the branches that the signed-in staff member works for. */
+/** Shows one user's loans and drawn applications, limited to the signed-in staff member's branches. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -12,7 +12,7 @@ import { placeInArea, placeName, termName } from './loan-parts.js';
 /** @typedef {import('./application.js').Application & {title: string}} Application */
 /** @typedef {{loans: Loan[], applications: Application[]}} Lent */
 
-/** Finished loans are shown only if they are among the first this many in the list. */
+/** Finished loans beyond this position in the list are hidden. */
 const shownMax = 3;
 
 /** @param {string} branch */

@@ -16,7 +16,7 @@ import { weekdayName } from '../weekdays.js';
 /** @typedef {{used: number, no_shows: number}} Due */
 
 /**
- * Returns the key figures, which the page and the annual report picture both show.
+ * Returns the key figures, shared by the page and the annual report image.
  * @param {Report} report
  * @returns {[string, string][]}
  */
@@ -63,8 +63,8 @@ export function howFull(report, before) {
 }
 
 /**
- * Returns a warning if a period has open days without usage. They lower the occupancy, and are common in a new
- * installation.
+ * Returns a warning if a period has open days without usage. Such days are common in a new installation and lower the
+ * occupancy.
  * @param {Report} report
  * @param {'report.gaps' | 'report.gaps-before'} text
  */

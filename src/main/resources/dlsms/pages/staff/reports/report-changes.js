@@ -1,6 +1,4 @@
-/**
- * The report's what-if section: the effect that a shorter check-in deadline or another number of seats would have had.
- */
+/** The report's what-if section: the effect of a shorter check-in deadline or a different seat count. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { count, say } from '../../words.js';
@@ -75,8 +73,8 @@ function otherSeats(areas) {
 }
 
 /**
- * Handles input in the seats field. Invalid input reads as empty, so it is not stored: rendering it would clear the
- * field.
+ * Handles input in the seat count field. Invalid input is not stored: it reads as empty, so rendering it would clear
+ * the field.
  * @param {Event} event
  */
 function trySeats(event) {

@@ -1,4 +1,4 @@
-/** The charts of the reports. Each is a table or comes with one, so that screen readers can read it. */
+/** The report charts. Each chart is a table or comes with a table, for screen readers. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
@@ -76,7 +76,7 @@ export function heatMap(title, week) {
 }
 
 /**
- * Returns the maximum of the y axis and the indexes of the labelled days for the daily chart.
+ * Returns the daily chart's y-axis maximum and the indexes of its labelled days.
  * @param {Days} days
  */
 export function dayScale(days) {

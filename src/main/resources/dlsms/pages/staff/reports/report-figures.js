@@ -33,7 +33,7 @@ export const wasOpen = (minutes) => Number(minutes.past_open_minutes ?? 0) > 0;
 export const fullestFirst = (list) => [...list].sort((one, other) => use(other) - use(one));
 
 /**
- * Sums the figures of all areas of a report.
+ * Sums a report's figures across all areas.
  * @param {Report} report
  */
 export const totals = ({ areas }) => ({
@@ -88,7 +88,7 @@ export function everyDay(report) {
 export const minutesWith = (area, seats) => sum(area.minutes_by_reserved_seats.slice(Math.max(seats - 1, 0)), Number);
 
 /**
- * Returns the reserved seat-minutes that would not have fitted if the area had only `seats` seats.
+ * Returns the reserved seat-minutes that would have exceeded a capacity of `seats` seats.
  * @param {Area} area
  * @param {number} seats
  */

@@ -1,6 +1,4 @@
-/**
- * The report section on loans: how many places are lent, and how much seat time that made unavailable for reservations.
- */
+/** The report section on loans: the number of lent places, and the reservable seat time lost to loans. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';

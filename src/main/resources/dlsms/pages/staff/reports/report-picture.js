@@ -1,4 +1,4 @@
-/** Draws the picture for an annual report, and saves it as a self-contained SVG or PNG file. */
+/** Draws the annual report image, and saves it as a self-contained SVG or PNG file. */
 
 import { html } from '../../lib/lit-html.js';
 import { saveFile } from '../../save-file.js';
@@ -12,7 +12,7 @@ import { weekdayName } from '../weekdays.js';
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('../../library.js').Library} Library */
 
-/** The picture has the proportions of A4 landscape. The PNG fills that sheet at 300 dpi. */
+/** The image has A4 landscape proportions. The PNG fills an A4 sheet at 300 dpi. */
 const [width, height, margin] = [1188, 840, 56];
 const [pngWidth, pngHeight] = [3508, 2480];
 
@@ -23,14 +23,14 @@ const [ink, soft, faint, usualColour] = ['#17202e', '#566072', '#e7eaf0', '#1d4f
 const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
 
 /**
- * Escapes a text for XML, and drops the characters that XML forbids.
+ * Escapes a string for XML, and drops the characters that XML forbids.
  * @param {string} words
  */
 const escaped = (words) => words.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '')
   .replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /**
- * Returns an SVG text element. A text wider than `room` is shrunk, and truncated if it still doesn't fit.
+ * Returns an SVG text element. Text wider than `room` is shrunk, and truncated if it still doesn't fit.
  * @param {string} words
  * @param {number} x
  * @param {number} y
@@ -131,7 +131,7 @@ function areas(report, colour) {
 const names = (library) => [...new Set([library.name, branchName()])].filter(Boolean).join(' · ');
 
 /**
- * Returns the picture's alternative text.
+ * Returns the image's alt text.
  * @param {Report} report
  * @param {Library} library
  */

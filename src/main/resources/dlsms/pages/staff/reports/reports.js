@@ -57,7 +57,7 @@ function turnTo(days) {
 }
 
 /**
- * Loads the reports one at a time, because each reads the history. Stops if the period or the page has changed.
+ * Loads the reports sequentially, because each scans the history. Stops if the period or the page has changed.
  * @param {Loaded} loaded
  */
 async function fill(loaded) {
@@ -166,7 +166,7 @@ const summary = (areas) => html`
 const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one) => sum + one, 0);
 
 /**
- * Shows the counts by method of proof of presence, if there are any.
+ * Shows the counts per proof-of-presence method, if there are any.
  * @param {Schemas['AreaReport'][]} areas
  */
 const proven = (areas) => (areas.some(provenCount) ? html`

@@ -48,7 +48,7 @@ export function bookFor(wish) {
 
 const start = () => (state.isNow ? libraryNow() : moment(state.date, state.from || '00:00'));
 
-/** Returns the end time. It falls on the next day if it would otherwise not be after the start. */
+/** Returns the end time. An end at or before the start time falls on the next day. */
 function end() {
   const same = moment(state.date, state.until || '00:00');
   return same > start() ? same : moment(date(new Date(same.getTime() + 24 * hour)), state.until || '00:00');

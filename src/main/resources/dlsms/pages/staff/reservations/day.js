@@ -18,7 +18,7 @@ const minute = 60_000;
 const hour = 60 * minute;
 const step = 15 * minute;
 
-/** The hours shown for a day on which the branch never closes. They are extended to include all reservations. */
+/** The default hour range for a 24-hour opening day. It is extended to cover all reservations. */
 const usual = { from: 7, until: 23 };
 
 /** A pointer movement of fewer pixels than this counts as a click. */
@@ -33,10 +33,10 @@ const holdMillis = 350;
 /** The period that is shown, in milliseconds. */
 const shown = { from: 0, until: 1, date: '' };
 
-/** The grid is scrolled to show at least this much time before now. */
+/** Auto-scrolling keeps at least this much of the past visible. */
 const lookBack = 30 * minute;
 
-/** The last automatic scroll position of the grid, with the date and hour it was for. */
+/** The grid's last auto-scroll position, and the date and hour that it applied to. */
 let placed = { grid: /** @type {Element | null} */ (null), date: '', hours: 0, left: 0 };
 
 /** @typedef {{reservation: Reservation, seat: number, until: number}} Move */
@@ -236,7 +236,7 @@ function block(each, others, seat) {
 }
 
 /**
- * Opens the reservation form for the free time that was clicked.
+ * Opens the reservation form for the clicked free slot.
  * @param {MouseEvent} event
  */
 function bookAt(event) {

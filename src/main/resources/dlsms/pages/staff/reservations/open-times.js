@@ -20,7 +20,7 @@ const keptMillis = 5 * 60_000;
 let known = {
   of: '',
   at: 0,
-  /** The periods by area, only for areas with their own hours. The empty key is the branch itself. */
+  /** The opening periods of areas that have their own hours. The empty key is the branch itself. */
   periods: /** @type {Map<string, Period[]>} */ (new Map()),
 };
 
@@ -53,7 +53,7 @@ export function useOpenTimes(loaded) {
 }
 
 /**
- * Returns the periods of a day in which an area is open.
+ * Returns an area's opening periods on the given day.
  * @param {Schemas['OpenDay']} day
  * @param {string} [area]
  */

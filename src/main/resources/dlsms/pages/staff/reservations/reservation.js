@@ -61,7 +61,7 @@ export function people(each) {
       ${count('staff.confirm-one', 'staff.confirm-many', needed, { time: dayAndTime(by) })}</p>` : nothing}`;
 }
 
-/** The API's names for the methods of proof of presence. */
+/** The API names of the proof-of-presence methods. */
 export const proofs = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
 
 /** @param {Reservation} each */

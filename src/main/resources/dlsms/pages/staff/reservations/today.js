@@ -19,12 +19,10 @@ import { checkIn, dayAndTime, openReservation } from './reservation.js';
 const minute = 60_000;
 const hour = 60 * minute;
 
-/** Users are listed as due this long before their reservation starts. */
+/** How long before its start a reservation is listed as due. */
 const soon = 15 * minute;
 
-/**
- * The minimum delay that batches reloads. The delay is also at least `restTimes` times the duration of the last load.
- */
+/** The minimum delay for batching reloads. The actual delay is at least `restTimes` times the last load's duration. */
 const restMillis = 250;
 const restTimes = 4;
 const everyMillis = 10_000;
@@ -34,7 +32,7 @@ const state = {
   /** @type {Schemas['OpenDay'] | undefined} */
   day: undefined,
   /**
-   * The reservations of the day that is shown.
+   * The displayed day's reservations.
    * @type {Reservation[]}
    */
   reservations: [],

@@ -68,8 +68,7 @@ export class Draft {
   }
 
   /**
-   * Places the items below all others, in rows with this number of columns.
-   *
+   * Arranges the items in a grid with the given number of columns, below all other items.
    * @param {Item[]} items @param {number} columns
    */
   inRows(items, columns) {
@@ -172,7 +171,7 @@ export class Draft {
   }
 
   /**
-   * Rounds a length to the grid, whose lines are half a seat apart.
+   * Snaps a length to the half-seat grid.
    * @param {number} length
    */
   snapped(length) {
@@ -233,7 +232,7 @@ export class Draft {
   }
 
   /**
-   * Adds new seats below everything else.
+   * Adds rows of new seats below all existing items.
    * @param {number} rows
    * @param {number} columns
    * @param {string} label

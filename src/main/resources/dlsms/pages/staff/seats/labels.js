@@ -1,7 +1,7 @@
 /** Generates consecutive seat labels. */
 
 /**
- * Increments the number at the end of a label by `steps`: A9 becomes A10, and 007 becomes 008.
+ * Increments a label's trailing number by `steps`: A9 becomes A10, and 007 becomes 008.
  * @param {string} label
  * @param {number} steps
  */

@@ -1,4 +1,4 @@
-/** Creates many seats atomically. Their ids are assigned in the order of their labels. */
+/** Creates multiple seats atomically. Ids are assigned in label order. */
 
 import { ask, Problem } from '../../api.js';
 import { say } from '../../words.js';

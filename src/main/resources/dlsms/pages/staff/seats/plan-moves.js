@@ -8,8 +8,7 @@ import { show } from '../desk.js';
 const itemAt = (event) => /** @type {Element} */ (event.target).closest('[data-key]');
 
 /**
- * Moves or resizes the item under the pointer. On the background, selects everything within a rectangle.
- *
+ * Moves or resizes the item under the pointer. Dragging on the background makes a rectangular selection.
  * @param {PointerEvent} event
  * @param {Draft} draft
  */

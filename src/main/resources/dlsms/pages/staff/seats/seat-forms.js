@@ -107,7 +107,7 @@ export function editSeats(those, done) {
     said: say('staff.said-seats-changed'),
     send: async (values) => {
       /**
-       * The changed values only, because the selected seats may differ in the others.
+       * Holds only the changed fields, because the other fields may differ between the selected seats.
        * @type {Record<string, unknown>}
        */
       const body = Object.fromEntries(features.filter((each) => Boolean(values[each]) !== had.includes(each))

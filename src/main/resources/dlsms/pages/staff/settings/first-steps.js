@@ -20,7 +20,7 @@ const dayMillis = 24 * 3_600_000;
 /** The library counts as being in use if it has users and a reservation within this many days of now. */
 const runsDays = 3;
 
-/** The name of the stored list of manually checked steps. It contains `away` once the checklist is dismissed. */
+/** The storage key for the list of manually checked steps. The list contains `away` once the checklist is dismissed. */
 const ticks = 'first-steps';
 
 /**

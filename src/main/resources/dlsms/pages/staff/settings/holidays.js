@@ -1,4 +1,4 @@
-/** Imports closed days from a calendar file. All its days are previewed, with the probable holidays preselected. */
+/** Imports closed days from a calendar file. The preview lists all days, with likely holidays preselected. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';

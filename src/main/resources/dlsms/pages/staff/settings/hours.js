@@ -86,7 +86,7 @@ const ofAll = () => state.all.find((each) => !each.branch && !each.area);
 /** Describes the inherited hours, which apply if the selected branch or area has none of its own. */
 const wider = () => say(state.area ? 'staff.as-library' : hasWeek(ofAll()) ? 'staff.as-all' : 'staff.always-open');
 
-/** Returns the time zone to prefill: the one already set, none if a zone is inherited, or else the browser's. */
+/** Returns the time zone to prefill: the configured zone, an empty string if inherited, or else the browser's zone. */
 const zone = () => own()?.time_zone
   || (state.area || ofAll()?.time_zone ? '' : Intl.DateTimeFormat().resolvedOptions().timeZone);
 

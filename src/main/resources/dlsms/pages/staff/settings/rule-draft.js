@@ -45,15 +45,14 @@ export const scopeOf = (rules) => Object.fromEntries(scopeNames.map((name) => [n
 export const saved = (scope = draft.scope) => draft.all.find((each) => isSameScope(each, scope));
 
 /**
- * Returns the saved rules with the edits. Fields that this page doesn't know keep their values.
- *
+ * Returns the saved rules with the edits applied. Fields unknown to this page keep their values.
  * @returns {Rules & Record<string, unknown>}
  */
 export const edited = () => ({ ...saved(), ...draft.scope, ...draft.edits });
 
 /**
- * Returns a rule's inherited value and its source, or undefined if the scope sets the rule itself. Values from a
- * narrower scope are ignored; the API includes them because it answers for a branch and, by default, the caller's
+ * Returns a rule's inherited value and its source, or undefined if the scope sets the rule itself. Ignores values from
+ * narrower scopes, which the API includes because it resolves the rules for a branch and, by default, the caller's
  * group.
  * @param {string} name
  */

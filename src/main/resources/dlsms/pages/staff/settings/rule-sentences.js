@@ -47,7 +47,7 @@ const flags = ['only_for_now', 'reservation_needed', 'sitting_down_is_free', 'la
   'presence_on_return'];
 
 /**
- * The rules whose values are lists, each with an example.
+ * Maps each list-valued rule to an example value.
  * @type {Record<string, string | undefined>}
  */
 export const lists = {
@@ -138,7 +138,7 @@ function choice(name, choices) {
       <option value=${String(each)} .selected=${own(name) === each}>${inWords(name, each)}</option>`)}</select>`;
 }
 
-/** Renders a checkbox that overrides an inherited list with an empty one. An empty field would inherit the list. */
+/** Renders a checkbox that overrides an inherited list with an empty list. A blank field would mean "inherit". */
 const switchOff = (/** @type {Name} */ name) => html`
   <label class="box"><input type="checkbox" name="${name}-off" .checked=${own(name) === ''}
     @input=${() => edit(name, own(name) === '' ? undefined : '')}>${say('staff.list-not-here')}</label>`;

@@ -25,7 +25,7 @@ const state = {
   branch: '',
   /** @type {Schemas['BookingRulesTrial'] | undefined} */
   trial: undefined,
-  /** The validation error that prevents a trial of the edited rules. */
+  /** The validation error that prevents a dry run of the edited rules. */
   flaw: '',
   isKnown: false,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -99,7 +99,7 @@ function groupChoice() {
     <datalist id="groups">${known.map((each) => html`<option value=${each}></option>`)}</datalist>`;
 }
 
-/** Lists the scopes that have their own rules. The list is omitted if only the branch itself has any. */
+/** Lists the scopes that have their own rules. The list is omitted if the branch is the only such scope. */
 function scopes() {
   const whole = { branch: desk.branch };
   const others = ofBranch().filter((each) => !isSameScope(each, whole)).sort((one, other) =>
@@ -182,7 +182,7 @@ function changed() {
   state.next = setTimeout(() => look(tryOut), debounceMillis);
 }
 
-/** Runs a trial of the edited rules. Rules for a period are merged over the undated ones and applied to all days. */
+/** Dry-runs the edited rules. Date-limited rules are merged over the undated rules and applied to all days. */
 async function tryOut() {
   const { scope } = draft;
   const always = scope.first_day ? saved({ ...scope, ...noDays }) : {};

@@ -31,11 +31,12 @@ export function editWeek(place, set, wider, done) {
   const week = weekdays.map((day) => (set?.week ?? [])
     .filter((each) => each.days?.some((one) => one === day)).map(span));
   /**
-   * Whether an empty week means closed or inherited. Staff must choose, so that they don't close or open by mistake.
+   * Whether an empty week means "closed" or "inherited". Staff must choose explicitly, to prevent accidental closing or
+   * opening.
    */
   let without = set?.closed_all_week ? 'closed' : set?.week?.length ? '' : 'wider';
   const isEmpty = () => week.every((spans) => !spans.length);
-  /** Returns a new period. A day's first period copies the previous day's, and further ones start empty. */
+  /** Returns a new opening period. A day's first period is copied from the previous day; later periods start empty. */
   const next = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
     (spans.length ? { opens: '', closes: '' } : { ...week[Math.max(day - 1, 0)][0] ?? usual });
   const row = (/** @type {Span[]} */ spans, /** @type {number} */ day) => html`

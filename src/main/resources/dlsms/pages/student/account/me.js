@@ -48,7 +48,7 @@ function setPassword(event) {
 }
 
 /**
- * Switches the language of the pages, and tries to store it as the language of the user's emails.
+ * Switches the UI language, and tries to save it as the user's email language.
  * @param {Event} event
  */
 async function choose(event) {

@@ -1,4 +1,4 @@
-/** Describes each booking rule that applies to the user in a sentence, with its start date and its reason. */
+/** Describes each of the user's booking rules in a sentence, with the rule's start date and reason. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { date, span, time } from '../../times.js';
@@ -144,7 +144,7 @@ function origin(source) {
 }
 
 /**
- * Renders the rules as lists. Rules with the same dates and reason share a list, which states these once.
+ * Renders the rules as lists, grouped by dates and reason so that each is stated only once.
  * @param {BookingRules} all
  * @param {string} group the user's group
  */

@@ -1,4 +1,4 @@
-/** The sign-in page: with a password, with a code from the library, or as a new user. */
+/** The sign-in page. Users sign in with a password or a library-issued code, or register. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { brand, links } from '../../library.js';

@@ -1,4 +1,4 @@
-/** The card of an allocation: its terms, the status of the user's ticket and the available actions. */
+/** An allocation's card: its terms, the user's ticket status and the available actions. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { libraryNow } from '../../times.js';
@@ -105,7 +105,7 @@ export const canMoveUp = ({ stage, terms, time_zone: timeZone }, { kept, wishes,
   && libraryNow().toLocaleDateString('sv-SE', { timeZone }) < terms.first_day;
 
 /**
- * Accepts an offer. The request names the place, so that the user can't accept one that they haven't seen.
+ * Accepts an offer. The request names the place, so that the user can't accept a place they haven't seen.
  * @param {Application} own
  */
 const accept = (own, /** @type {boolean} */ keep) =>

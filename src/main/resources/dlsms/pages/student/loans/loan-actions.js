@@ -1,4 +1,4 @@
-/** Sends the user's actions on the loans page, and asks for confirmation of irreversible ones. */
+/** Sends the user's actions on the loans page, and asks for confirmation before irreversible actions. */
 
 import { ask } from '../../api.js';
 import { html } from '../../lib/lit-html.js';
@@ -7,7 +7,7 @@ import { tell } from './loan-words.js';
 import { attempt, page, show } from '../page.js';
 
 /**
- * Renders the page and focuses the element of the first selector that matches.
+ * Renders the page and focuses the first element found, trying the selectors in order.
  * @param {string[]} selectors
  */
 export function showAndFocus(...selectors) {
@@ -24,7 +24,9 @@ export function showTop() {
 
 let lastDone = '';
 
-/** Returns the confirmation of the last change. Messages about choosing wishes are for screen readers only. */
+/**
+ * Returns the last change's confirmation message. Place selection messages are excluded: they are for screen readers.
+ */
 export const outcome = () => (page.said === lastDone ? lastDone : '');
 
 /** The action that is waiting for confirmation. Navigating to another page cancels it. */

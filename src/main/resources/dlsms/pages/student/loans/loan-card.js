@@ -1,4 +1,4 @@
-/** The card of one of the user's loans: the key's status, and buttons to extend or return the loan. */
+/** A loan's card: the key status, and buttons to extend the loan or give the place back. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { calendarDay, libraryNow, time, zoneNow } from '../../times.js';

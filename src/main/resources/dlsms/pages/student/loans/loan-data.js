@@ -1,6 +1,6 @@
 /**
- * Loads the allocations and the user's applications and loans. The code and the texts that show them are loaded only if
- * there are any.
+ * Loads the allocations and the user's applications and loans. The rendering code and UI strings are loaded only if
+ * there is something to show.
  */
 
 import { ask, Problem } from '../../api.js';
@@ -13,7 +13,7 @@ import { page, show } from '../page.js';
 /** @typedef {import('dlsms/api').components['schemas']['LoanPlace']} Place */
 /** @typedef {{allocations: Allocation[], applications: Application[], loans: Loan[], lacksMail: boolean}} Overview */
 
-/** The refresh interval of the loan hints on other pages. It is long because most users never open the loans page. */
+/** The refresh interval for loan hints on other pages. It is long because most users never open the loans page. */
 const hintMillis = 300_000;
 
 /** The page's state at the time of the latest request, used to decide when to reload. */
@@ -54,7 +54,7 @@ async function getsNoMail() {
   return settings.sends_mail && (!settings.email || Boolean(settings.email_bounce_time));
 }
 
-/** Whether the loans need reloading. Follows `page.mine`, which is replaced every minute and when the tab reappears. */
+/** Whether the loans need reloading. Tracks `page.mine`, which is replaced every minute and when the tab reappears. */
 function isOld() {
   const isRenewed = asked.mine !== page.mine;
   return asked.user !== page.user?.id || asked.notice !== (page.told[0]?.id ?? '')

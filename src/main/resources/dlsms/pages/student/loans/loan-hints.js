@@ -9,11 +9,11 @@ import { go, page, show } from '../page.js';
 /** @typedef {import('./loan-data.js').Overview} Overview */
 /** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'held', allocation?: number}} Line */
 
-/** Returns the storage key for the id of the newest allocation whose hint the user has dismissed. */
+/** Returns the storage key that holds the newest dismissed allocation hint's id. */
 const putAwayKey = () => `dlsms.allocation-seen.${page.user?.id}`;
 
 /**
- * Whether the user has a key to return. A lock code is not returned; staff change it.
+ * Whether the user has a key to return. Lock codes don't count, because staff simply change them.
  * @param {import('./loan-data.js').Loan} loan
  */
 export const hasKey = (loan) => loan.key_state === 'OUT' && !loan.is_code;

@@ -1,6 +1,6 @@
 /**
  * The two-step application form: the user chooses places and then ranks them. The steps are separate so that a growing
- * list of wishes never shifts the place buttons under the user's finger.
+ * preference list never shifts the place buttons under the user's finger.
  */
 
 import { ask } from '../../api.js';
@@ -15,7 +15,7 @@ import { attempt, page, show } from '../page.js';
 
 const wishesMax = 20;
 
-/** The page shows at most this number of places at a time. */
+/** The maximum number of places shown at a time. */
 const shownMax = 50;
 
 const draft = {
@@ -60,7 +60,7 @@ function close() {
 }
 
 /**
- * Renders the application form, or returns undefined if the user is not choosing wishes.
+ * Renders the application form, or returns undefined if the form is not open.
  * @param {import('./loan-data.js').Overview} all
  */
 export function wishesPage({ allocations, applications }) {
@@ -203,7 +203,7 @@ const nextStep = () => html`
 // The second step: ranking the places ---------------------------------------------------------------------------------
 
 /**
- * Moves a wish up or down the list, and keeps the focus on it.
+ * Moves a preferred place up or down the ranking, and keeps the focus on it.
  * @param {number} at
  * @param {'up' | 'down'} way
  */

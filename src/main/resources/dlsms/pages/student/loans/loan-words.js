@@ -1,4 +1,4 @@
-/** Loads the texts and the stylesheet for loans and allocations, and formats their places, dates and times. */
+/** Loads the UI strings and stylesheet for loans and allocations, and formats places, dates and times. */
 
 import { calendarDay, zoneNow } from '../../times.js';
 import { fillIn, language, locale } from '../../words.js';

@@ -18,7 +18,7 @@ const phone = {
    * @type {number | undefined}
    */
   user: undefined,
-  /** The library's public key for push notifications. Empty if it sends none, or if the key is not loaded yet. */
+  /** The library's public key for push notifications. Empty if push is disabled or the key is not loaded yet. */
   key: '',
   /** Whether this browser shows notifications for the user. */
   isOn: false,
@@ -28,9 +28,7 @@ const phone = {
 
 const canShow = () => 'PushManager' in window && 'serviceWorker' in navigator;
 
-/**
- * Whether the page must be installed to get notifications. That applies to Safari on iOS, which alone has `standalone`.
- */
+/** Whether the page must be installed to get notifications. True only in iOS Safari, detected by `standalone`. */
 const mustInstall = () => /** @type {any} */ (navigator).standalone === false;
 
 /** Checks and renews the push subscription once per user, because the browser or the server may have dropped it. */

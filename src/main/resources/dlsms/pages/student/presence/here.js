@@ -1,4 +1,4 @@
-/** The page that opens after scanning a presence screen, and the page that asks for the screen's digits. */
+/** The pages for checking in at a presence screen, by scanning it or by entering its digits. */
 
 import { ask, Problem } from '../../api.js';
 import { digitsForm } from '../../digits.js';

@@ -17,7 +17,7 @@ import { page, show } from '../page.js';
  * @property {import('../page.js').Reservation[]} [arrived] the reservations that are checked in
  */
 
-/** Storage key for the ticket until check-in is done. It must survive a redirect to an external sign-in site. */
+/** Storage key for the scan ticket during check-in. The ticket must survive a redirect to an external sign-in site. */
 const pending = 'dlsms.arriving';
 
 /** Storage key for the latest ticket. It is shared by all tabs, because a camera app opens desk codes in a new tab. */
@@ -68,7 +68,7 @@ export async function exchange(code) {
 
 export const endArrival = () => sessionStorage.removeItem(pending);
 
-/** Renders the result of a scan for a user who must still sign in. */
+/** Renders the scan result for a user who has not signed in yet. */
 export function scanNote() {
   const scan = page.tab === 'here' ? proof.scan : undefined;
   return scan?.problem ? html`<p class="alert" role="alert">${scan.problem.message}</p>`
@@ -76,7 +76,7 @@ export function scanNote() {
 }
 
 /**
- * Returns the ticket of the latest scan while it is valid.
+ * Returns the latest scan ticket if it is still valid.
  * @returns {string | undefined}
  */
 export function ticket() {
@@ -88,9 +88,9 @@ export function ticket() {
 export const asksDigits = () => proof.asked?.visit === page.visit;
 
 /**
- * Runs an action that may need a presence code. It is tried first without a code, then with the saved ticket, and
- * finally the user is asked for the digits. The first attempt has no code because a ticket from another area would make
- * the request fail even if it needs none.
+ * Runs an action that may need a presence code. It tries without a code, then with the saved ticket, and finally asks
+ * the user for the digits. The first attempt omits the code because a ticket from another area would fail even a
+ * request that needs no code.
  * @param {(code?: string) => Promise<string>} work returns the confirmation message
  * @param {string | undefined} digits the digits that the user entered
  * @param {(digits: string) => unknown} send retries the action

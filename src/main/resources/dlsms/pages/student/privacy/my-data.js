@@ -1,4 +1,4 @@
-/** Shows users the data that the library stores about them. This module and its texts are loaded on demand. */
+/** Shows users the data that the library stores about them. This module and its UI strings are loaded on demand. */
 
 import { Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -26,7 +26,7 @@ const state = {
   /** @type {PersonalData | undefined} */
   data: undefined,
   problem: '',
-  /** Counts the requests, so that only the latest response is shown. */
+  /** The request counter, used to ignore stale responses. */
   asked: 0,
 };
 

@@ -1,7 +1,4 @@
-/**
- * The card of one of the user's reservations. The most likely action is a large button, and the others are under
- * "Options".
- */
+/** A reservation's card. The most likely action is a large button, and the other actions are under "Options". */
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -73,13 +70,13 @@ function timesOf(reservation) {
 }
 
 /**
- * Returns the user's reservations that were created in the same batch as this one.
+ * Returns the user's reservations from the same batch as the given reservation.
  * @param {Reservation} reservation
  */
 const madeWith = (reservation) => page.mine.filter((each) => each.create_time === reservation.create_time);
 
 /**
- * Returns the reservations that share a card with this one: same batch, times and status.
+ * Returns the reservations that share this reservation's card: those with the same batch, times and status.
  * @param {Reservation} reservation
  */
 const groupOf = (reservation) => madeWith(reservation).filter((each) => /** @type {const} */ (

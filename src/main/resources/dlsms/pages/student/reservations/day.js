@@ -1,6 +1,4 @@
-/**
- * Renders a day as a bar that shows when the seat is taken and the requested period. Dragging on it sets the period.
- */
+/** Renders a day as a bar that shows the seat's taken times and the requested period. Dragging sets the period. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { closes, takenOf } from '../../standing.js';
@@ -14,7 +12,7 @@ import { canStartNow, fromNow, possibleStarts } from './wish.js';
 const minute = 60_000;
 const hour = 60 * minute;
 
-/** The maximum number of hours on the bar, so that a finger can still hit a quarter of an hour. */
+/** The maximum number of hours on the bar, so that a quarter hour is still wide enough to tap. */
 const hoursMax = 16;
 const ticksMax = 5;
 
@@ -39,7 +37,7 @@ function dayOf(/** @type {Date} */ from) {
 }
 
 /**
- * The drag in progress. It fixes the bar's period, so that the scale doesn't shift under the finger.
+ * The drag in progress. It freezes the bar's time range, so that the scale doesn't shift under the finger.
  * @type {{day: Day, x: number, starts: Date[], hasMoved: boolean} | undefined}
  */
 let held;

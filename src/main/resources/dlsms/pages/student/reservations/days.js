@@ -1,4 +1,4 @@
-/** The booking rules of the coming days. They differ from today's if staff have set rules for a date range. */
+/** The booking rules for upcoming days. They differ from today's if staff have set rules for a date range. */
 
 import { ask } from '../../api.js';
 import { date, libraryNow } from '../../times.js';
@@ -10,7 +10,7 @@ import { daysMax } from './starts.js';
 
 const known = {
   /**
-   * Today's rules at the time of the last load. When they are replaced, the other days are reloaded.
+   * Today's rules as of the last load. A change triggers a reload of the other days' rules.
    * @type {BookingRules | undefined}
    */
   beside: undefined,
@@ -22,7 +22,7 @@ const known = {
 const placeNow = () => String([page.branch, page.area]);
 
 /**
- * Returns the area's rules for a day, or today's rules until they are loaded.
+ * Returns the area's rules for a day, falling back to today's rules while loading.
  * @param {string} day
  */
 export const rulesOn = (day) => (known.place === placeNow() && known.byDay.get(day)) || page.rules;
@@ -47,7 +47,7 @@ async function load() {
   const days = Array.from({ length: daysMax }, (_, at) => daysAfter(today, at + 1))
     .filter((day) => periodOf(day) !== periodOf(today));
   /**
-   * The rules by period. All days of a period share one request.
+   * The rules by date range, so that each range needs only one request.
    * @type {Map<string, BookingRules>}
    */
   const byPeriod = new Map();

@@ -12,7 +12,7 @@ import { page, show, whereIs } from '../page.js';
 
 const loaded = {
   /**
-   * The value of `page.mine` at the last load. When it is replaced, the invitations are reloaded.
+   * The value of `page.mine` as of the last load. A change triggers a reload of the invitations.
    * @type {Reservation[] | undefined}
    */
   beside: undefined,

@@ -17,7 +17,7 @@ const become = /** @type {const} */ ({
   COMPLETED: 'mine.was-completed', CANCELLED: 'mine.was-cancelled', NO_SHOW: 'mine.was-no-show',
 });
 
-/** The ids of the open reservations when the past ones were last loaded. A change triggers a reload. */
+/** The open reservation ids as of the last history load. A change triggers a reload of the history. */
 let known = '';
 
 function askForPast() {
@@ -54,7 +54,7 @@ export function mineTab() {
 }
 
 /**
- * Renders the reservation's number, by which desk staff can find it.
+ * Renders the reservation number, which desk staff can use to look it up.
  * @param {Reservation} reservation
  */
 const code = ({ id }) => html`<p class="code">${say('mine.code')} <b>${id}</b></p>`;

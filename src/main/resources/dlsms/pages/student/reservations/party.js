@@ -1,4 +1,4 @@
-/** The guests of a group room: the form in which the host adds them, and their replies on the host's card. */
+/** Group room guests: the form in which the host adds them, and their replies on the host's card. */
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -87,7 +87,7 @@ const save = (reservation, people) => act(async () => {
 });
 
 /**
- * Returns sentences about the confirmations and the approval that a reservation is waiting for.
+ * Describes the confirmations and approval that a reservation is still waiting for.
  * @param {Reservation} reservation
  */
 function waitsFor({ party }) {

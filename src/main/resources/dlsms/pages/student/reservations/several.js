@@ -12,7 +12,7 @@ import { rulesThen } from './wish.js';
 
 const togetherMax = 4;
 
-/** The numbers of weeks offered for a weekly reservation. The largest covers a whole term. */
+/** The week counts offered for a weekly reservation. The largest covers a whole term. */
 const weekChoices = [2, 3, 4, 6, 8, 10, 12, 15];
 
 /**
@@ -45,7 +45,7 @@ export function togetherFilter(seats) {
     </select>` : nothing;
 }
 
-/** Returns the numbers of weeks that the rules allow, counting from the chosen start. */
+/** Returns the week counts that the rules allow for the chosen start. */
 function possibleWeeks() {
   const { ahead_days_max: days = 366, ahead_hours_max: hours = Infinity, open_reservations_max: open } = rulesThen();
   const { start } = page;

@@ -22,8 +22,7 @@ export const daysAfter = (day, days) =>
   new Date(Date.parse(day) + days * dayMinutes * minute).toISOString().slice(0, 10);
 
 /**
- * Returns the slots that begin on a day, in order. An end that is not later than its start is on the next day.
- *
+ * Returns the slots that begin on a day, in order. An end at or before its start time falls on the next day.
  * @param {BookingRules} rules @param {string} day
  */
 export const slotsOn = (rules, day) => items(rules.slots).map((each) => {
@@ -32,7 +31,7 @@ export const slotsOn = (rules, day) => items(rules.slots).map((each) => {
 });
 
 /**
- * Returns the end of the slot that contains `from`, and the ends of the slots that follow it without a gap.
+ * Returns the end times of the slot that contains `from` and of all slots that follow it back to back.
  * @param {BookingRules} rules
  * @param {Date} from
  */

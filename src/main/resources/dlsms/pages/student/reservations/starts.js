@@ -1,4 +1,4 @@
-/** Computes the allowed start times of a reservation. The rules set their interval, counted from local midnight. */
+/** Computes a reservation's allowed start times. The rules set the interval, counted from local midnight. */
 
 import { date, moment, time, timeOfDay } from '../../times.js';
 import { daysAfter, slotsOn } from './slots.js';
@@ -14,10 +14,10 @@ const leastMinutes = 15;
 /** Starts are offered up to this many days ahead. */
 export const daysMax = 13;
 
-/** A start time is offered only if closing time is more than one interval, or more than this many minutes, away. */
+/** A start time is offered only if it is more than one interval, or more than this many minutes, before closing. */
 const enoughMinutes = 60;
 
-/** Rounds a rule's interval up to its first multiple of at least `leastMinutes`. */
+/** Returns the smallest multiple of a rule's interval that is at least `leastMinutes`. */
 export const stepOf = (step = leastMinutes) => Math.ceil(leastMinutes / step) * step;
 
 /**

@@ -1,4 +1,4 @@
-/** Cards for the user's entries on the waitlist. */
+/** Cards for the user's waitlist entries. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { clock, left, libraryNow, period, time, when } from '../../times.js';

@@ -22,7 +22,7 @@ function choose({ seat }) {
 }
 
 /**
- * Offers the free seat nearest to a taken one.
+ * Suggests the free seat nearest to a taken seat.
  * @param {Shown} taken
  * @param {Wish} wish
  * @param {Shown[]} area
@@ -56,7 +56,7 @@ function later(from) {
 }
 
 /**
- * Offers a shorter reservation, or says when the first seat becomes free.
+ * Suggests a shorter reservation, or says when the first seat becomes free.
  * @param {Wish} wish
  * @param {Shown[]} fitting
  */
@@ -74,7 +74,7 @@ function inThisArea(wish, fitting) {
 }
 
 /**
- * Offers the area that has the most free seats.
+ * Suggests the area with the most free seats.
  * @param {Wish} wish
  */
 function inAnotherArea(wish) {
@@ -91,7 +91,7 @@ function inAnotherArea(wish) {
 }
 
 /**
- * Offers another time, another area or the waitlist.
+ * Suggests another time, another area or the waitlist.
  * @param {Wish} wish
  * @param {Shown[]} seats of the area
  */

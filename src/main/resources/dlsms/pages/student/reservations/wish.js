@@ -1,4 +1,4 @@
-/** Computes the period for which the user requests a seat, and the durations that are available. */
+/** Computes the user's requested period and the available durations. */
 
 import { closes } from '../../standing.js';
 import { clock, date, libraryNow, moment, span, time } from '../../times.js';
@@ -36,7 +36,7 @@ function ends(from, rules = rulesThen()) {
 }
 
 /**
- * Returns the end times to offer, in order. They are round times if the rules allow that.
+ * Returns the end times to offer, in order. They are rounded if the rules allow.
  * @param {Date} from
  */
 function offeredEnds(from) {
@@ -55,7 +55,7 @@ function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
 }
 
 /**
- * Returns the offered end time closest to `desired`. If none is allowed, the server's refusal will explain why.
+ * Returns the offered end time closest to `desired`. If the rules allow no end time, the server's refusal explains why.
  * @param {Date} from
  * @param {number} desired
  * @param {Date} limit
@@ -99,10 +99,10 @@ export const canStartNow = () =>
  */
 let proposed;
 
-/** Whether a reservation that is being changed still has its original start, which is kept even if it isn't round. */
+/** Whether the reservation being changed still has its original start time, which is never rounded. */
 const keepsStart = () => page.changing && page.start?.getTime() === time(page.changing.start_time).getTime();
 
-/** Moves the requested start to the next allowed time, and back to now once that is allowed again. */
+/** Moves the requested start to the next allowed time, or back to "now" once an immediate start is allowed again. */
 export function fitStart() {
   if (keepsStart()) {
     return;
@@ -116,7 +116,9 @@ export function fitStart() {
   }
 }
 
-/** The possible error of the estimated server time. It is subtracted so that "now" is never in the server's future. */
+/**
+ * The error margin of the estimated server time. It is subtracted so that "now" is never ahead of the server's clock.
+ */
 const clockErrorMillis = 3_000;
 
 /**
@@ -130,8 +132,8 @@ export function fromNow(start) {
 }
 
 /**
- * Returns the end of the window that is open for reservations. If tomorrow can't be reserved yet, that is midnight, or
- * closing time if it is later.
+ * Returns the end of the reservable window. If tomorrow is not reservable yet, that is the later of midnight and
+ * closing time.
  * @param {Date} from
  */
 function reservableUntil(from) {
@@ -177,7 +179,7 @@ export function latest({ from, closing }, now) {
 }
 
 /**
- * Returns the end time for reserving this seat: the requested end, or the latest possible one if that is earlier.
+ * Returns the end time for reserving this seat: the requested end, capped at the latest possible end.
  * @param {Wish} wish
  * @param {Standing} now
  */
@@ -202,7 +204,7 @@ export function someLengths({ from, closing }, count) {
 }
 
 /**
- * Returns the duration up to `end`. An end that was rounded to a quarter of an hour still counts as whole hours.
+ * Returns the duration up to `end`. Rounding the end to a quarter hour still counts as a whole number of hours.
  * @returns {Length}
  */
 function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {

@@ -8,8 +8,8 @@ import { lastSeat, page } from '../page.js';
 /** @typedef {import('../page.js').Seat} Seat */
 
 /**
- * Two seats are adjacent if their distance is at most this multiple of the area's typical seat distance. No seat fits
- * in between.
+ * Two seats are adjacent if their distance is at most this multiple of the area's typical seat spacing, which leaves no
+ * room for a seat in between.
  */
 const reach = 1.95;
 const samples = 15;
@@ -25,7 +25,7 @@ export function best(free) {
 }
 
 /**
- * Filters out accessible desks and group rooms, to leave them for those who need them, unless nothing else is free.
+ * Filters out accessible desks and group rooms unless nothing else is free, to keep them for users who need them.
  * @param {Shown[]} free
  */
 function ordinary(free) {
@@ -61,7 +61,7 @@ function usualDistance(seats) {
 }
 
 /**
- * Returns a predicate for whether two seats of an area are adjacent. Without a plan, list order decides.
+ * Returns a predicate that tests whether two seats are adjacent. Areas without a plan use list order.
  * @param {Shown[]} area all seats of the area
  * @returns {(one: Seat, other: Seat) => boolean}
  */

@@ -1,6 +1,4 @@
-/**
- * Shows the seats of an area as a list. It has the same content as the plan, for people who prefer text to pictures.
- */
+/** Shows an area's seats as a list, as a text alternative to the plan. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
@@ -10,7 +8,7 @@ import { featureName } from './header.js';
 import { page, show } from '../page.js';
 import { featuresOf } from './rooms.js';
 
-/** The number of rows shown at first, and added each time the user asks for more. */
+/** The number of rows shown initially, and added each time the user asks for more. */
 const rowsMore = 60;
 let rows = rowsMore;
 

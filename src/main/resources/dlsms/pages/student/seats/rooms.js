@@ -1,4 +1,4 @@
-/** The titles of group rooms, and the filter by room size. */
+/** Group room titles and the room size filter. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, nameOf } from '../../standing.js';
@@ -28,7 +28,7 @@ const sizesOf = (seats) =>
   [...new Set(seats.filter(isRoom).map((each) => each.people ?? 1))].sort((one, other) => one - other);
 
 /**
- * Returns the selected minimum room size, or 0 if this area has no room of that size and so the filter can't show it.
+ * Returns the selected minimum room size, or 0 if this area's filter doesn't offer that size.
  * @param {Seat[]} seats of the area
  */
 export const sizeWanted = (seats) => (page.people && sizesOf(seats).includes(page.people) ? page.people : 0);

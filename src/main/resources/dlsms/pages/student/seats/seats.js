@@ -23,12 +23,12 @@ const listed = lazily(() => import('./list.js'));
 const waiting = lazily(() => import('../reservations/waits.js'));
 const loans = lazily(() => import('../loans/loan-data.js'));
 
-/** Returns the user's reservations, except the one that is being changed. */
+/** Returns the user's reservations, excluding the reservation being changed. */
 const kept = () => page.mine.filter((each) => each !== page.changing);
 
 /**
- * Returns the seat without the reservation that is being changed, so that it can't conflict with itself, even if it
- * lies beyond the seat's listed times.
+ * Returns the seat with the reservation being changed removed, so that the reservation can't conflict with itself, even
+ * if it lies beyond the seat's listed times.
  * @param {import('../page.js').Seat} seat
  */
 const vacated = (seat) => (seat.id !== page.changing?.seat_id ? seat : {
@@ -212,7 +212,7 @@ export function settle() {
 }
 
 /**
- * Lays out the seats again if one was added, removed or moved. Returns whether it did.
+ * Redoes the layout if a seat was added, removed or moved. Returns true if the layout was redone.
  * @param {HTMLElement} hall
  */
 function layOutIfChanged(hall) {
