@@ -27,7 +27,7 @@ class DueMailsTest {
     }
 
     @Test
-    void anEmailMayBeRepeatedAndAnOutdatedOneMayBeDropped() {
+    void duplicateEmailsAndDroppedOutdatedEmailsAreAllowed() {
         var received = List.of(MOVED, OFFER, MOVED);
 
         assertThat(due.haveArrived(received)).isTrue();

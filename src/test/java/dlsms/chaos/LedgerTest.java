@@ -50,14 +50,14 @@ class LedgerTest {
     }
 
     @Test
-    void aFailedClientFailsTheRun() {
+    void failedClientFailsTheRun() {
         ledger.fail("both have won");
 
         assertThat(checkSecondNode(MOVED, WAITING, LENT)).containsExactly("both have won");
     }
 
     @Test
-    void aRunWithoutStepsFails() {
+    void runWithoutStepsFails() {
         assertThat(new Ledger().check(new TreeMap<>())).hasSize(Step.values().length);
     }
 

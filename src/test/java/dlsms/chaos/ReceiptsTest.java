@@ -64,14 +64,14 @@ class ReceiptsTest {
     }
 
     @Test
-    void repeatedGatePassageWithAnEffectIsDetected() {
+    void duplicateGateEventThatTakesEffectIsDetected() {
         receipts.repeated(Effect.CHECKED_IN);
 
         assertThat(checkSecondNode(DESK, ROOM)).containsExactly("a repeated passage was answered CHECKED_IN");
     }
 
     @Test
-    void aRunInWhichNothingWasAcknowledgedFails() {
+    void runWithoutAcknowledgedWritesFails() {
         assertThat(new Receipts().check(new TreeMap<>()))
                 .contains("nothing of the kind APPROVED was acknowledged", "no repeated passage was answered OUTDATED")
                 .hasSize(Fact.values().length + 1);

@@ -232,7 +232,7 @@ class SearchTest {
     }
 
     @Test
-    void historyThatNoUnansweredReservationExplainsIsRejected() {
+    void historyIsRejectedIfUnansweredReservationsCannotExplainIt() {
         for (int i = 0; i < 12; i++) {
             lost(i, reserve(new Span(3000 + 10 * i, 3010 + 10 * i)));
         }
@@ -248,7 +248,7 @@ class SearchTest {
     }
 
     @Test
-    void tooEarlyAnswerForACancelledReservationIsRejected() {
+    void refusingACancelledReservationAsTooEarlyIsRejected() {
         call(0, 1, reserve(TEN), reserved(1))
                 .call(2, 3, new Ask.Cancel(1), new Told.Done())
                 .call(4, 5, new Ask.CheckIn(1), new Told.TooEarly());

@@ -63,7 +63,7 @@ class WrongClockIT {
     }
 
     @Test
-    void leaderWithAWrongClockReleasesNoReservationEarly() {
+    void leaderWithAWrongClockDoesNotReleaseReservationsEarly() {
         RealNode wrong = cluster().node(2);
         Instant now = Instant.now();
         int kept = reserve(1, now.plus(Duration.ofMinutes(30)));

@@ -45,7 +45,7 @@ class EveryCommandTest {
     }
 
     @Test
-    void theSummaryListsCommandsThatWereNeverAccepted() {
+    void summaryListsCommandsThatWereNeverAccepted() {
         accepted.add(new SeatCommand.Tick());
 
         assertThat(accepted.missing()).contains("LeaveWaitlist", "Remind").doesNotContain("Tick", "OfLoan");

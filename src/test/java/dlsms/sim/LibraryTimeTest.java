@@ -21,7 +21,7 @@ class LibraryTimeTest {
     private final LibraryTime time = new LibraryTime();
 
     @Test
-    void entryKeepsItsStampOnANodeThatAppliesItAfterATimeSkip() {
+    void entryKeepsItsTimestampWhenAppliedAfterATimeSkip() {
         time.skip(HOUR);
         List<LogEntry> first = apply(1, new SeatCommand.Tick());
         time.skip(HOUR);
@@ -32,7 +32,7 @@ class LibraryTimeTest {
     }
 
     @Test
-    void timeMayGoBackOnlyAtACommandThatSetsItBack() {
+    void timeGoesBackOnlyOnAnExplicitCommand() {
         Instant now = Instant.EPOCH.plus(HOUR);
         time.skip(HOUR);
         apply(1, new SeatCommand.Tick());

@@ -73,7 +73,7 @@ class LogsThatGrewApartTest {
 
     // Fails with STATE_MACHINE_SAFETY if Following.learnCommit trusts a match with another leader's log.
     @Test
-    void readIndexAnswerDoesNotCommitEntriesOfAPreviousLeader() {
+    void readIndexAnswerDoesNotCommitEntriesFromAPreviousLeader() {
         scene.mend();
         scene.world().network().cut(new Link(next.id(), follower.id()));
         scene.cutOff(old);

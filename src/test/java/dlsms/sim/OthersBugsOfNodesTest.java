@@ -17,7 +17,7 @@ class OthersBugsOfNodesTest {
 
     // Fails with COMMITTED_ON_MAJORITY if SimulatedDisk.write defers the log batch until the next sync.
     @Test
-    void bug3AcknowledgedWritesSurviveAPowerCutOfAllNodes() {
+    void bug3AcknowledgedWritesSurviveAClusterWidePowerFailure() {
         Scene scene = Scene.of(5, 3, Fault.POWER_CUT);
         for (int number = 1; number <= 20; number++) {
             scene.write(scene.leader(), Scene.register("r" + number, "S" + number));
@@ -169,7 +169,7 @@ class OthersBugsOfNodesTest {
 
     // Fails if SimulatedNode.begin gives the starting node its previous disk.
     @Test
-    void nodeThatLostItsDiskCatchesUpWhileTheOthersServe() {
+    void nodeThatLostItsDiskCatchesUpWhileTheClusterStaysAvailable() {
         Scene scene = Scene.of(3, 1, Fault.SHORT_LOGS);
         SimulatedNode leader = scene.leader();
         SimulatedNode lost = scene.allBut(leader).getFirst();

@@ -52,7 +52,7 @@ class ReturningNodeTest {
      */
     @ParameterizedTest
     @MethodSource("scenes")
-    void aLeaderStaysWhileItsFollowersRestartInTurn(Scene scene) {
+    void leaderKeepsLeadershipDuringARollingRestartOfFollowers(Scene scene) {
         SimulatedNode leader = scene.leader();
         long term = scene.term(leader);
         SimulatedNode dead = scene.allBut(leader).getFirst();

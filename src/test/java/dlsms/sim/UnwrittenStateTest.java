@@ -36,7 +36,7 @@ class UnwrittenStateTest {
 
     /** Regression test: a read that reported index 29 had seen the effect of entry 30. */
     @Test
-    void readReportsTheIndexOfTheStateItSawEvenIfThatIsUnwritten() {
+    void readReportsTheIndexItSawEvenIfTheStateIsNotYetPersisted() {
         machine.apply(List.of(register(1)));
         trouble.failUntil(1_000);
 
@@ -47,7 +47,7 @@ class UnwrittenStateTest {
     }
 
     @Test
-    void unwrittenStateIsDiscardedOnReload() {
+    void unpersistedStateIsDiscardedOnReload() {
         machine.apply(List.of(register(1)));
         trouble.failUntil(1_000);
         assertThatThrownBy(() -> machine.apply(List.of(register(2)))).isInstanceOf(DiskException.class);

@@ -27,7 +27,7 @@ class HistoryCodecTest {
     }
 
     @Test
-    void standingWrittenByEarlierReleasesIsDecoded() {
+    void accountHistoryFromEarlierReleasesIsDecoded() {
         var released = Standing.newBuilder()
                 .setWeek(WeekUse.newBuilder()
                         .setMonday(MONDAY.toEpochDay())

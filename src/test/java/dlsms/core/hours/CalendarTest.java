@@ -86,7 +86,7 @@ class CalendarTest {
     }
 
     @Test
-    void specialDayOverridesWeeklyHoursAndNarrowerScopeOverridesWider() {
+    void specialDaysAndNarrowerScopesTakePrecedence() {
         Hours usual = week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME)));
         LocalDate friday = LocalDate.parse("2026-12-25");
         assertThat(new Calendar(BERLIN, List.of(usual, special("2026-12-25"))).open(friday))
@@ -100,7 +100,7 @@ class CalendarTest {
     }
 
     @Test
-    void aDayHas23To25Hours() {
+    void dayHas23To25Hours() {
         var calendar = new Calendar(BERLIN, List.of());
         LocalDate spring = LocalDate.parse("2026-03-29");
         LocalDate autumn = LocalDate.parse("2026-10-25");

@@ -94,7 +94,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void dailyAccountUseIsRecordedOnlyOnceAMonth() {
+    void accountUseIsRecordedAtMostOnceAMonth() {
         library.does(new AccountCommand.SetUnusedMonths(3));
         int events = library.events.size();
         for (int day = 0; day < 300; day++) {
@@ -115,7 +115,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void staffDevicesAndUsersWithReservationsDoNotExpire() {
+    void expirySkipsStaffAndDevicesAndUsersWithReservations() {
         library.does(new SeatCommand.Register("L1", "Lea", "hash", Role.STAFF));
         register("api:gate");
         register("SCREEN-0123456789");
@@ -133,7 +133,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void reimportingAUserCancelsTheEndOfTheAccount() {
+    void reimportingAUserCancelsTheScheduledAccountExpiry() {
         library.does(new AccountCommand.EndAccounts(all(), 30));
         library.does(new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow("S2", UserChange.NONE, "")), 3));
         reviewAfter(30);
@@ -141,13 +141,13 @@ class AccountEndsTest {
     }
 
     @Test
-    void onlyStaffCanEndAccounts() {
+    void onlyStaffCanScheduleAccountExpiry() {
         assertThat(library.does(student(1), new AccountCommand.EndAccounts(List.of(BEN), 1)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
     @Test
-    void endedAccountsFreeCapacityForNewStudents() {
+    void expiredAccountsFreeCapacityForNewStudents() {
         library = open(Limits.users(100));
         IntStream.rangeClosed(3, 100).forEach(number -> register("S" + number));
         assertThat(register("N0")).isEqualTo(Refusal.limitReached("usersMax", 100));

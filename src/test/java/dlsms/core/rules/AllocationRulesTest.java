@@ -148,7 +148,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void anErasedApplicantStaysInTheListAndGetsNoPlace() {
+    void erasedApplicantStaysInTheListAndGetsNoPlace() {
         term.announce(1);
         Stream.of(1, 2, 3).forEach(term::apply);
         library.does(new SeatCommand.EraseUser(new UserId(1)));
@@ -183,7 +183,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void staffCanAcceptAnOfferForAUserButCannotOptThemOutOfBetterPlaces() {
+    void staffCanAcceptAUsersOfferButCannotWaiveBetterPlaces() {
         drawFourForThree();
         assertThat(said(library.does(new Accept(1, new UserId(2), 0, true)))).isEqualTo("NOT_ALLOWED");
         assertThat(said(library.does(new Accept(1, new UserId(2), 0, false)))).isEqualTo("done");
@@ -273,7 +273,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void branchStaffManageOnlyAllocationsOfTheirBranch() {
+    void branchStaffManageAllocationsOnlyInTheirOwnBranch() {
         library.does(new SeatCommand.AddSeat("Annex", "Hall", false, false, false));
         term.announce(1);
         Stream.of("Annex", "Main").forEach(branch -> {
@@ -284,7 +284,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void namesAreDeletedFirstAndTicketsAfter400Days() {
+    void namesAreDeletedFirstAndTicketsAreDeletedAfter400Days() {
         library.does(new NamesCommand.KeepNames(30));
         drawFourForThree();
         term.accept(1, false);

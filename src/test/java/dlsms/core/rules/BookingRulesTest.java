@@ -43,7 +43,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void ruleOfTheNarrowestScopeApplies() {
+    void mostSpecificRuleApplies() {
         set("", "", Map.of(BookingRule.MINUTES_MAX, 60, BookingRule.MINUTES_MIN, 10));
         set("Main", "", Map.of(BookingRule.MINUTES_MAX, 120));
         set("Main", "Silent", Map.of(BookingRule.MINUTES_MAX, 180));
@@ -62,7 +62,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void settingRulesReplacesAllRulesOfTheScope() {
+    void settingRulesReplacesAllRulesInThatScope() {
         set("Main", "", Map.of(BookingRule.MINUTES_MIN, 30));
         set("main ", "", Map.of(BookingRule.MINUTES_MAX, 60));
         assertThat(library.state.rules().all())
@@ -101,7 +101,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void seatsAtATimeLimitRefusesOverlappingReservations() {
+    void simultaneousSeatLimitRefusesOverlappingReservations() {
         set(BookingRule.SEATS_AT_A_TIME_MAX, 1);
         reserve(1, slot(0, 60));
         assertThat(reserve(2, slot(30, 90))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(slot(0, 60)));

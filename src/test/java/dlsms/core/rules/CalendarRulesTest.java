@@ -40,7 +40,7 @@ class CalendarRulesTest {
     }
 
     @Test
-    void aSlotCanEndOnTheNextDay() {
+    void slotCanEndOnTheNextDay() {
         campus.sets("{slots: '06:00-12:00, 18:00-22:00, 22:00-06:00'}");
         refused(Refusal.NOT_A_SLOT, ann.reserves(DESK, campus.from("22:00", "00:00")));
         accepted(ann.reserves(DESK, campus.from("22:00", "06:00")));
@@ -73,7 +73,7 @@ class CalendarRulesTest {
     }
 
     @Test
-    void stepsOfTwoHoursCountFromLocalMidnight() {
+    void twoHourStepsCountFromLocalMidnight() {
         useBerlinTime();
         campus.sets("{start_step_minutes: 120}");
         accepted(ann.reserves(DESK, campus.from("2026-03-28 07:00", "09:00")));
@@ -94,7 +94,7 @@ class CalendarRulesTest {
     }
 
     @Test
-    void termSpansTheEndOfTheYear() {
+    void termCanSpanTwoCalendarYears() {
         campus.sets("{term_minutes_max: 180, term_starts: '10-01, 04-01'}");
         campus.uses(ann, DESK, campus.from("2026-09-30 09:00", "12:00"));
         campus.uses(ann, DESK, campus.from("2026-12-30 09:00", "11:00"));

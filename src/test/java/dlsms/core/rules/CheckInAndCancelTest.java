@@ -138,7 +138,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void checkedInReservationCountsAsCompletedAtItsEndEvenBeforeTheTick() {
+    void checkedInReservationIsCompleteAtItsEndTimeEvenBeforeTheTick() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
         library.waitUntil(hour(3));
@@ -163,7 +163,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void rulesWithoutHistoryRefuseAnUnknownReservation() {
+    void unknownReservationIsRefusedWhenNoHistoryIsAvailable() {
         var state = new SeatState(Policy.DEFAULT);
         Decision decision = new SeatRules(Policy.DEFAULT)
                 .decide(state, Library.STAFF, hour(0), new SeatCommand.Cancel(new ReservationId(1)));

@@ -39,7 +39,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void datedRulesApplyOnlyOnTheirDaysAndKeepOtherRules() {
+    void datedRulesApplyOnlyOnTheirDatesAndLeaveOtherRulesInEffect() {
         campus.sets("[{minutes_max: 240, minutes_min: 30}, {" + WEEK + ", minutes_max: 60}]");
         accepted(ann.reserves(DESK, campus.from("2026-03-08 09:00", "13:00")));
         refused(Refusal.LONGER_THAN_ALLOWED, ann.reserves(DESK, campus.from("2026-03-09 00:00", "02:00")));
@@ -49,7 +49,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void aReservationFollowsTheRulesOfTheDayOnWhichItStarts() {
+    void reservationFollowsTheRulesForItsStartDate() {
         campus.sets("{" + WEEK + ", minutes_max: 60}");
         Reservation night = accepted(ann.reserves(DESK, campus.from("2026-03-08 23:00", "01:00")));
         campus.waitsUntil("2026-03-08 23:00");
@@ -59,7 +59,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void laterPeriodOverridesEarlierAndShorterPeriodBreaksTies() {
+    void laterPeriodWinsAndTiesGoToTheShorterPeriod() {
         campus.sets("{first_day: '2026-03-09', last_day: '2026-03-10', minutes_max: 30}");
         campus.sets("{" + WEEK + ", minutes_max: 60}");
         campus.sets("{first_day: '2026-03-01', last_day: '2026-03-31', minutes_max: 120}");
@@ -89,7 +89,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void datedRulesCanDisableListAndFlagRules() {
+    void datedRulesCanDisableListValuedAndBooleanRules() {
         campus.sets("{groups_excluded: 'guest', reservation_needed: true}");
         campus.sets("{" + WEEK + ", groups_excluded: '', reservation_needed: false}");
         ann.joins("guest");
@@ -133,7 +133,7 @@ class DatedRulesTest {
 
     @ParameterizedTest
     @EnumSource(BookingRule.class)
-    void rulesNewerThanHoldMinutesNeedLevelTwo(BookingRule rule) {
+    void rulesAddedAfterTheHoldMinutesRuleNeedLevelTwo(BookingRule rule) {
         String value = switch (rule.kind()) {
             case NUMBER -> Integer.toString(rule.min());
             case TIME_OF_DAY -> "'08:00'";

@@ -18,7 +18,7 @@ class DetoursTest {
     private final Student ann = campus.ann;
 
     @Test
-    void extensionUsesTheLimitsOfTheDayOfTheReservation() {
+    void extensionUsesTheLimitsForTheReservationDate() {
         campus.sets("{first_day: '2026-03-09', last_day: '2026-03-15', day_minutes_max: 120}");
         Reservation made = accepted(ann.reserves(DESK, campus.from("2026-03-09 09:00", "11:00")));
         refused(Refusal.DAY_TOO_LONG, ann.changesEnd(made, campus.at("2026-03-09 18:00")));
@@ -28,7 +28,7 @@ class DetoursTest {
     }
 
     @Test
-    void userOfAnExcludedGroupCanCheckInButNotExtend() {
+    void userInAnExcludedGroupCanCheckInButNotExtend() {
         Reservation made = accepted(ann.reserves(DESK, campus.from("08:00", "09:00")));
         campus.sets("{groups_only: 'doctoral'}");
         accepted(ann.checksIn(made));
@@ -36,7 +36,7 @@ class DetoursTest {
     }
 
     @Test
-    void shorteningAReservationDoesNotUnlockExtraTimeEarlier() {
+    void shorteningAReservationDoesNotAllowAnEarlyExtension() {
         campus.sets("{minutes_max: 120, extra_minutes: 60, extend_within_minutes: 15}");
         Reservation there = accepted(ann.sitsDown(DESK, campus.at("10:00")));
         accepted(ann.changesEnd(there, campus.at("08:10")));

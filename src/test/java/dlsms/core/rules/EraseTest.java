@@ -66,7 +66,7 @@ class EraseTest {
     }
 
     @Test
-    void erasingAUserRemovesPersonalDataOfAllFeatures() {
+    void erasingAUserRemovesPersonalDataFromAllFeatures() {
         library.raiseLevel();
         var ann = new UserId(1);
         Reservation hosted = room(1, 2, hours(1, 2));

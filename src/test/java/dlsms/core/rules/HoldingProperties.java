@@ -32,7 +32,7 @@ class HoldingProperties {
     private static final int SECONDS = 20;
 
     @Property(tries = 100)
-    void unchangedIntervalIsCorrectAndMaximal(@ForAll @Size(max = 12) List<@IntRange(max = SECONDS) Integer> bounds) {
+    void holderValidityIntervalIsExact(@ForAll @Size(max = 12) List<@IntRange(max = SECONDS) Integer> bounds) {
         SeatState state = with(new ArrayList<>(new TreeSet<>(bounds)));
         SeatSchedule schedule = state.schedule(SEAT).orElseThrow();
         for (int second = -1; second <= SECONDS + 1; second++) {

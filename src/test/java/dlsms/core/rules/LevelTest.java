@@ -47,7 +47,7 @@ class LevelTest {
 
     /** A node stops on a command that its release doesn't know, so each new command must require a higher level. */
     @Test
-    void eachCommandNeedsTheLevelOfTheReleaseThatIntroducedIt() {
+    void eachCommandRequiresTheLevelThatIntroducedIt() {
         // The leader proposes RaiseLevel once all members know the level.
         Set<String> firstRelease = Set.of(
                 "Register",
@@ -89,7 +89,7 @@ class LevelTest {
     }
 
     @Test
-    void eachRuleNeedsTheLevelOfTheReleaseThatIntroducedIt() {
+    void eachRuleRequiresTheLevelThatIntroducedIt() {
         for (BookingRule rule : BookingRule.values()) {
             var values = new TreeMap<BookingRule, Integer>();
             var texts = new TreeMap<BookingRule, String>();

@@ -77,7 +77,7 @@ class LimitsOfPlacesTest {
                 "WEEK_RESERVATIONS_MAX",
                 "OPEN_RESERVATIONS_MAX"
             })
-    void limitForTheRoomsAreaCountsOnlyRooms(BookingRule limit) {
+    void roomAreaLimitCountsOnlyRooms(BookingRule limit) {
         library.raiseLevel();
         boolean isNumber = limit.name().contains("RESERVATIONS");
         rule("Main", "Rooms", limit, isNumber ? 1 : 120);
@@ -98,7 +98,7 @@ class LimitsOfPlacesTest {
     }
 
     @Test
-    void aLimitForABranchCountsItsAreasAndNoOtherBranch() {
+    void branchLimitCountsOnlyAreasInThatBranch() {
         library.raiseLevel();
         rule("Main", "", BookingRule.DAY_RESERVATIONS_MAX, 2);
         assertReserves(ELSEWHERE, hours(1, 2));
@@ -122,7 +122,7 @@ class LimitsOfPlacesTest {
     }
 
     @Test
-    void seatsAtATimeLimitAppliesRegardlessOfReservationOrder() {
+    void simultaneousSeatLimitAppliesRegardlessOfReservationOrder() {
         library.raiseLevel();
         rule("Main", "Rooms", BookingRule.SEATS_AT_A_TIME_MAX, 1);
         assertReserves(DESK, hours(1, 3));

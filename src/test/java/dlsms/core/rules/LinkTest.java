@@ -68,7 +68,7 @@ class LinkTest {
     }
 
     @Test
-    void anErasedPersonWhoComesBackGetsANewAccount() {
+    void erasedUserGetsANewAccountOnReturning() {
         User account = linked(ANN, "s1");
         library.does(new SeatCommand.EraseUser(account.id()));
         assertThat(library.state.userByIdentity(ANN)).isEmpty();

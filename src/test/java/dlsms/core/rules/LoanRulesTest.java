@@ -44,7 +44,7 @@ class LoanRulesTest {
     }
 
     @Test
-    void aPlaceHasOneHolderAtATime() {
+    void placeHasOneHolderAtATime() {
         assertThat(lend(1, 1, 0, 90)).isEqualTo("done");
         assertThat(lend(1, 2, 90, 100)).isEqualTo("PLACE_PROMISED");
         assertThat(lend(1, 2, 91, 100)).isEqualTo("done");
@@ -60,7 +60,7 @@ class LoanRulesTest {
     }
 
     @Test
-    void aLentSeatIsNotReservableUntilItIsGivenBack() {
+    void seatOnLoanCannotBeReservedUntilItIsReturned() {
         assertThat(reserves(5)).isEqualTo("done");
         assertThat(lend(SEAT_PLACE, 1, 2, 90)).isEqualTo("SEAT_HAS_RESERVATIONS");
         library.does(new Lend(SEAT_PLACE, new UserId(1), term.days(2, 90), 20, true));
@@ -80,7 +80,7 @@ class LoanRulesTest {
     }
 
     @Test
-    void aLoanIsExtendedOnceNearItsEnd() {
+    void loanCanBeExtendedOnlyOnceAndOnlyNearItsEnd() {
         lend(1, 1, 0, 90);
         var extend = new ExtendLoan(1, Optional.empty());
         assertThat(said(term.by(1, extend))).isEqualTo("EXTENSION_TOO_EARLY");
@@ -117,7 +117,7 @@ class LoanRulesTest {
     }
 
     @Test
-    void holderOfACodeLockGetsNoKeyReminders() {
+    void placeWithACombinationLockTriggersNoKeyReminders() {
         lend(1, 1, 0, 90);
         library.does(new HandOver(1, "", true));
         assertThat(said(library.does(new EndLoan(1, true)))).isEqualTo("done");
@@ -127,7 +127,7 @@ class LoanRulesTest {
     }
 
     @Test
-    void anAccountWithALoanDoesNotEnd() {
+    void accountWithALoanDoesNotExpire() {
         lend(1, 1, 0, 90);
         List<UserId> holder = List.of(new UserId(1));
         library.does(new AccountCommand.EndAccounts(holder, 1));

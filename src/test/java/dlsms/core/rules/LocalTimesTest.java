@@ -84,7 +84,7 @@ class LocalTimesTest {
     }
 
     @Test
-    void startStepsFollowLocalTimeInAHalfHourTimeZone() {
+    void startTimeGridFollowsLocalTimeInAHalfHourTimeZone() {
         library.raiseLevel();
         setZone("Asia/Kolkata");
         rule(BookingRule.START_STEP_MINUTES, 60);
@@ -95,7 +95,7 @@ class LocalTimesTest {
     }
 
     @Test
-    void startStepsFollowUtcBelowLevelTwo() {
+    void startTimeGridFollowsUtcBelowLevelTwo() {
         library.raiseLevel(Level.ONE);
         setZone("Asia/Kolkata");
         rule(BookingRule.START_STEP_MINUTES, 60);
@@ -106,7 +106,7 @@ class LocalTimesTest {
 
     /** A day is not a multiple of 50 minutes, so the steps must restart at midnight. */
     @Test
-    void startStepsRestartAtMidnight() {
+    void startTimeGridRestartsAtMidnight() {
         library.raiseLevel();
         setZone("Europe/Berlin");
         for (int step : new int[] {40, 45, 50}) {
@@ -120,7 +120,7 @@ class LocalTimesTest {
     }
 
     @Test
-    void startStepsAreUnchangedOnDaylightSavingDays() {
+    void startTimeGridIsUnaffectedByDaylightSavingChanges() {
         library.raiseLevel();
         setZone("Europe/Berlin");
         rule(BookingRule.START_STEP_MINUTES, 40);
@@ -135,7 +135,7 @@ class LocalTimesTest {
     }
 
     @Test
-    void reservationCannotReachIntoADayThatIsNotYetReservable() {
+    void reservationCannotExtendIntoADayThatIsNotYetReservable() {
         library.raiseLevel();
         setZone("UTC");
         rule(BookingRule.AHEAD_DAYS_MAX, 0);
@@ -160,7 +160,7 @@ class LocalTimesTest {
     }
 
     @Test
-    void overnightHoursBelongToTheDayOnWhichTheyBegan() {
+    void overnightHoursBelongToTheirStartDate() {
         library.raiseLevel();
         setZone("Europe/Berlin", OpenSpan.of(480, 120));
         rule(BookingRule.AHEAD_DAYS_MAX, 0);

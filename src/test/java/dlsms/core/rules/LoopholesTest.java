@@ -53,7 +53,7 @@ class LoopholesTest {
     }
 
     @Test
-    void extensionCannotBypassTheSeatsAtATimeLimit() {
+    void extensionCannotBypassTheSimultaneousSeatLimit() {
         rules(Map.of(BookingRule.SEATS_AT_A_TIME_MAX, 1));
         Reservation first = reserved(1, hours(1, 2));
         reserved(2, hours(2, 4));
@@ -103,7 +103,7 @@ class LoopholesTest {
     }
 
     @Test
-    void cancellingAfterCheckInGivesStatusCancelledIfNoLimitApplies() {
+    void reservationCancelledAfterCheckInIsMarkedCancelledIfNoLimitApplies() {
         Reservation there = reserved(1, hours(0, 2));
         library.checkIn(there);
         library.later(Duration.ofMinutes(90));

@@ -131,7 +131,7 @@ class MessageRulesTest {
     }
 
     @Test
-    void consecutiveChangesAreMergedAndSingleChangesDoNotEvictThem() {
+    void consecutiveChangesMergeIntoAnAnnouncementThatSingleChangesCannotEvict() {
         List<Announcement.Part> parts = new ArrayList<>();
         for (int i = 1; i < 100; i++) {
             Instant time = Library.MORNING.plusSeconds(i <= 3 ? i : 60L * i);

@@ -77,7 +77,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void anExtensionStaysWithinTheOpeningHours() {
+    void extensionStaysWithinTheOpeningHours() {
         open("Main", new OpenSpan(8 * 60, 18 * 60));
         var reservation = ((Outcome.Reserved) reserve(hours(8, 9))).reservation();
         assertThat(library.does(student(1), new SeatCommand.ChangeEnd(reservation.id(), hour(11))))
@@ -87,7 +87,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void closingADayWithReservationsRequiresConsentToCancelThem() {
+    void closingADayRequiresConsentToCancelItsReservations() {
         var hit = library.reserved(1, 1, hours(1, 2));
         var other = library.reserved(2, 1, hours(25, 26));
         assertThat(special(TODAY, false)).isEqualTo(Refusal.CLOSING_HITS_RESERVATIONS.rejected(1));

@@ -93,7 +93,7 @@ class ReserveTest {
     }
 
     @Test
-    void aUserMayHoldTwoSeatsAtOnce() {
+    void userMayHoldTwoSeatsAtOnce() {
         library.reserved(1, 1, hours(2, 4));
 
         assertThat(library.reserve(1, 2, hours(2, 4))).isInstanceOf(Outcome.Reserved.class);
@@ -164,7 +164,7 @@ class ReserveTest {
     }
 
     @Test
-    void aSeatInMaintenanceIsRefused() {
+    void seatInMaintenanceIsRefused() {
         library.does(new SeatCommand.AddSeat("Main", "Silent", true, true, true));
 
         assertThat(library.reserve(1, 3, hours(1, 2))).isEqualTo(Refusal.SEAT_IN_MAINTENANCE.rejected());
@@ -205,7 +205,7 @@ class ReserveTest {
     }
 
     @Test
-    void reservingIsRefusedWhenIdsAreExhausted() {
+    void reservationIsRefusedWhenIdsAreExhausted() {
         library.state.restore(new LastIds(2, 2, Integer.MAX_VALUE, 0));
 
         assertThat(library.reserve(1, 1, hours(1, 2)))

@@ -74,7 +74,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void anAnswerAtTheDeadlineIsTooLateEvenBeforeTheTick() {
+    void answerAtTheDeadlineIsTooLateEvenBeforeTheTick() {
         roomsHave("confirmations_min: 1, confirm_minutes: 60");
         Reservation made = accepted(ann.reserves(ROOM, afternoon, ben));
         library.waitUntil(campus.at("09:00"));
@@ -83,7 +83,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void aGuestWhoDeclinesLaterStartsANewDeadline() {
+    void lateDeclineByAGuestSetsANewDeadline() {
         roomsHave(CONFIRMING);
         Reservation made = confirmed();
         campus.waitsUntil("11:00");

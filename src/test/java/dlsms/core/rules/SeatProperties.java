@@ -56,7 +56,7 @@ class SeatProperties {
     }
 
     @Property(tries = 100)
-    void aRestartChangesNothing(@ForAll("steps") List<Step> steps) {
+    void restartChangesNothing(@ForAll("steps") List<Step> steps) {
         SeatChecks.aRestartChangesNothing(steps, running -> running.restarted(Limits.forProperties()));
     }
 

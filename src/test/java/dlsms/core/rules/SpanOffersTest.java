@@ -89,7 +89,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void timeThatOneUserDoesNotNeedIsOfferedToTheNext() {
+    void leftoverTimeIsOfferedToTheNextUser() {
         Reservation long1 = library.reserved(1, 1, hours(1, 9));
         waits(2, Optional.of(FIRST), hours(2, 4));
         waits(3, Optional.of(FIRST), hours(3, 5));
@@ -129,7 +129,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void restOfAStartedSpanIsOfferedWhenTheSeatBecomesFree() {
+    void remainingTimeIsOfferedWhenTheSeatBecomesFreeMidSlot() {
         library.does(new SeatCommand.SitDown(new UserId(1), FIRST, hour(1)));
         waits(2, Optional.of(FIRST), hours(0, 3));
         library.later(Duration.ofMinutes(61));
@@ -198,7 +198,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void blockingAUserPassesTheirOfferToTheNext() {
+    void blockingAUserPassesTheirOfferToTheNextUser() {
         waits(2, Optional.of(FIRST), hours(2, 4));
         waits(3, Optional.of(FIRST), hours(2, 4));
         library.does(new SeatCommand.ChangeUser(new UserId(2), blocked()));
@@ -210,7 +210,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void waitingForATimeThatCannotBeReservedIsRefused() {
+    void joiningTheWaitlistForAnUnreservableTimeIsRefused() {
         var day = hour(0).atZone(ZoneOffset.UTC).toLocalDate();
         library.does(new SeatCommand.SetOpeningHours(
                 Scope.ALL,

@@ -45,7 +45,7 @@ class StartedTooLongAgoTest {
     }
 
     @Test
-    void startPastTheCheckInDeadlineIsRefusedWithTheEarliestPossibleStart() {
+    void refusalAfterTheCheckInDeadlineNamesTheEarliestPossibleStart() {
         library.raiseLevel();
         assertThat(reserve(minutes(-15, 60))).isEqualTo(refused);
         assertThat(library.reserve(1, 1, minutes(-20, 60)))
@@ -70,7 +70,7 @@ class StartedTooLongAgoTest {
     }
 
     @Test
-    void refusalOfSeveralReservationsNamesTheLateItem() {
+    void refusalOfAMultiReservationRequestNamesTheLateItem() {
         library.raiseLevel();
         var wanted = List.of(
                 new SeatCommand.SeatTime(SEAT, minutes(0, 60)),

@@ -52,7 +52,7 @@ class StayTest {
     }
 
     @Test
-    void sittingDownReservesAndChecksInAtOnce() {
+    void sittingDownReservesAndChecksInWithOneCommand() {
         Reservation there = sitDown(1, 1);
         assertThat(there.status()).isEqualTo(Status.CHECKED_IN);
         assertThat(there.slot()).isEqualTo(hours(0, 2));
@@ -65,7 +65,7 @@ class StayTest {
 
     /** The web pages round the requested start down to a full minute. */
     @Test
-    void reservationOfAJustReleasedSeatStartsAtTheRelease() {
+    void reservationForAJustReleasedSeatStartsAtTheReleaseTime() {
         library.raiseLevel(Level.TWO);
         Reservation there = sitDown(1, 1);
         library.later(Duration.ofMinutes(60).plusSeconds(20));

@@ -31,7 +31,7 @@ class WaitlistTest {
     private final Library library = Library.open();
 
     @Test
-    void entryForASeatUsesTheBranchOfThatSeat() {
+    void seatEntryInheritsTheSeatsBranch() {
         var expected = new WaitlistEntry(
                 new WaitlistId(1),
                 new UserId(1),
@@ -135,7 +135,7 @@ class WaitlistTest {
     }
 
     @Test
-    void staffNotifyEntriesForTheSeatBeforeEntriesForItsBranch() {
+    void notificationByStaffPrefersSeatEntriesToBranchEntries() {
         WaitlistEntry ofBranch = library.waits(1, "Main");
         WaitlistEntry younger = library.waits(2, 1);
         WaitlistEntry ofOtherSeat = library.waits(2, 2);
@@ -150,7 +150,7 @@ class WaitlistTest {
     }
 
     @Test
-    void notificationByStaffIgnoresDesiredTimes() {
+    void notificationByStaffIgnoresRequestedTimes() {
         WaitlistEntry entry = library.waits(1, 1, hour(-5));
 
         assertThat(library.does(new SeatCommand.Notify(new SeatId(1), "Come")))
@@ -165,7 +165,7 @@ class WaitlistTest {
     }
 
     @Test
-    void cancellingImmediatelyNotifiesTheLongestWaitingUser() {
+    void cancellationNotifiesTheLongestWaitingUserImmediately() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         WaitlistEntry older = library.waits(2, 1);
         library.waits(1, 1);
@@ -182,7 +182,7 @@ class WaitlistTest {
     }
 
     @Test
-    void desiredTimeMustBeWithinTheFreedSlot() {
+    void requestedTimeMustBeWithinTheFreedSlot() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         library.waits(2, 1, hour(3));
         library.waits(2, 1, minutes(59, 0).start());
@@ -208,7 +208,7 @@ class WaitlistTest {
     }
 
     @Test
-    void entriesForASeatHavePriorityOverEntriesForItsBranch() {
+    void seatEntriesHavePriorityOverBranchEntries() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         WaitlistEntry ofBranch = library.waits(2, "Main");
         library.waits(2, "Elsewhere");
@@ -237,7 +237,7 @@ class WaitlistTest {
     }
 
     @Test
-    void noShowAfterTheEndOfTheSlotNotifiesNobody() {
+    void noShowAfterTheSlotHasEndedNotifiesNobody() {
         library.reserved(1, 1, minutes(0, 10));
         library.waits(2, 1);
         library.waitUntil(minutes(15, 0).start());

@@ -22,7 +22,7 @@ class MessageChoicesTest {
     }
 
     @Test
-    void defaultChannelsApplyWithoutAChoice() {
+    void defaultChannelsApplyIfNoPreferenceIsSet() {
         assertThat(MessageChoices.of(who(""), PersonalNotice.Kind.SEAT_FREE)).containsExactlyInAnyOrder(MAIL, PHONE);
         assertThat(MessageChoices.of(who("reminders:mail"), PersonalNotice.Kind.CANCELLED))
                 .containsExactlyInAnyOrder(MAIL, PHONE);
@@ -32,7 +32,7 @@ class MessageChoicesTest {
     }
 
     @Test
-    void choiceAppliesOnlyToItsNoticeGroup() {
+    void preferenceAppliesOnlyToItsNoticeGroup() {
         User user = who("offers:none changes:mail account:phone");
         assertThat(MessageChoices.of(user, PersonalNotice.Kind.SEAT_FREE)).isEmpty();
         assertThat(MessageChoices.of(user, PersonalNotice.Kind.MOVED)).containsExactly(MAIL);
@@ -40,7 +40,7 @@ class MessageChoicesTest {
     }
 
     @Test
-    void longestListOfChoicesIsValid() {
+    void longestPossiblePreferenceListIsValid() {
         String all = Stream.of("offers", "reminders", "changes", "reservations", "account")
                 .map(group -> group + ":mail+phone")
                 .reduce((one, other) -> one + " " + other)
@@ -61,7 +61,7 @@ class MessageChoicesTest {
                 "seats:mail",
                 "offers:mail offers:none"
             })
-    void malformedChoicesAreRefused(String text) {
+    void malformedPreferencesAreRefused(String text) {
         assertThat(ProfileField.MESSAGES.problem(text)).isPresent();
     }
 }

@@ -62,7 +62,7 @@ class ProfileTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFlagIsKeptUntilItIsCleared(AccountFlag flag) {
+    void flagIsKeptUntilItIsCleared(AccountFlag flag) {
         library.raiseLevel();
         long without = library.state.hash();
         library.does(new SeatCommand.ChangeUser(ANN, UserChange.NONE.with(flag, Optional.of(true))));

@@ -13,7 +13,7 @@ class RefusalTest {
 
     /** Clients of the original system match on these texts. */
     @Test
-    void refusalTextsMatchTheOriginalSystem() {
+    void refusalMessagesMatchTheOriginalSystem() {
         var texts = new TreeMap<String, Outcome.Rejected>();
         texts.put("Student ID already exists", Refusal.STUDENT_ID_TAKEN.rejected());
         texts.put("Seat not found", Refusal.SEAT_UNKNOWN.rejected());
@@ -32,7 +32,7 @@ class RefusalTest {
     }
 
     @Test
-    void refusalTextsIncludeTheLimit() {
+    void refusalMessagesIncludeTheLimit() {
         assertThat(Refusal.TOO_LONG.rejected(24).text()).contains("24 hours");
         assertThat(Refusal.TOO_FAR_AHEAD.rejected(366).text()).contains("366 days");
         assertThat(Refusal.limitReached("usersMax", 7).text()).contains("usersMax", "7");
@@ -40,7 +40,7 @@ class RefusalTest {
     }
 
     @Test
-    void refusalTextsAreUniqueAndFullyFormatted() {
+    void refusalMessagesAreUniqueAndFullyFormatted() {
         assertThat(Refusals.ALL.stream().map(Outcome.Rejected::text))
                 .doesNotHaveDuplicates()
                 .noneMatch(String::isBlank)

@@ -130,7 +130,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void aDescriptionIsOneLineWithoutSecrets() {
+    void commandDescriptionIsOneLineWithoutSecrets() {
         var log = new CommittedLog();
         for (SeatCommand command : COMMANDS) {
             String text = CommandCodec.describe(log.add(new Request("", ACTOR, command)));
@@ -150,7 +150,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void fieldsAndCommandsOfALaterReleaseAreReportedAsUnknown() {
+    void fieldsAndCommandsFromALaterReleaseAreReportedAsUnknown() {
         for (SeatCommand command : COMMANDS) {
             byte[] encoded = CommandCodec.encode(new Request("r", ACTOR, command));
             assertThat(CommandCodec.knows(encoded)).as(command.toString()).isTrue();

@@ -39,7 +39,7 @@ class DisagreementTest {
     }
 
     @Test
-    void onlyHashesOfTheSameEntryAreCompared() {
+    void hashesAreComparedOnlyAtTheSameLogIndex() {
         assertThat(of(GOOD, at(8, BAD), at(8, BAD), at(8, BAD), at(6, BAD))).isEmpty();
         assertThat(of(GOOD, StateReport.NONE, StateReport.NONE, StateReport.NONE))
                 .isEmpty();

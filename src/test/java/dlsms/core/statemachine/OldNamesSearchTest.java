@@ -109,7 +109,7 @@ class OldNamesSearchTest {
     }
 
     @Test
-    void aCommandThatIsRepeatedInOneBatchCountsOnce() {
+    void duplicateCommandInABatchCountsOnce() {
         apply(new NamesCommand.KeepNames(1));
         ReservationId id = cancelled(Duration.ZERO);
         var drop = new NamesCommand.DropNames(Instant.EPOCH, List.of(id, id), List.of(), List.of(), List.of());
@@ -118,7 +118,7 @@ class OldNamesSearchTest {
     }
 
     @Test
-    void eachWaitlistWaitIsCountedOnceInTheTotals() {
+    void eachWaitlistEntryIsCountedOnceInTheTotals() {
         apply(new NamesCommand.KeepNames(1));
         List<NamesCommand.Wait> waits = IntStream.range(0, 1_234)
                 .mapToObj(

@@ -52,7 +52,7 @@ class TimeSetBackTest {
     }
 
     @Test
-    void settingTimeBackAllowsReservingAgainButKeepsNoShows() {
+    void settingTimeBackAllowsNewReservationsButDoesNotUndoNoShows() {
         movedAhead();
         assertThat(apply(log.add(new SeatCommand.SetTimeBack(NOW)))).isEqualTo(new Outcome.Done());
 
@@ -77,7 +77,7 @@ class TimeSetBackTest {
      * On every node, these request ids expire a day after the corrected time, not a day after their wrong timestamps.
      */
     @Test
-    void requestIdsFromTheWrongTimeExpireADayAfterTheCorrection() {
+    void requestIdsWithWrongTimestampsExpireADayAfterTheCorrection() {
         movedAhead();
         apply(log.add("back", new SeatCommand.SetTimeBack(NOW)));
         assertThat(index(machine, log.add("tick", new SeatCommand.Tick())))

@@ -26,7 +26,7 @@ class UserRolesTest {
     private final UserRoles roles = new UserRoles();
 
     @Test
-    void roleFollowsTheLatestChangeOfTheUser() {
+    void roleReflectsTheLatestUserUpdate() {
         roles.happens(Changed.added(Cause.USER_REGISTERED, AS_STAFF));
         assertThat(roles.of(DESK)).isEqualTo(Role.STAFF);
         assertThat(roles.of(new UserId(8))).isEqualTo(Role.STUDENT);

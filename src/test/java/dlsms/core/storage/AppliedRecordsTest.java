@@ -34,7 +34,7 @@ class AppliedRecordsTest {
     }
 
     @Test
-    void levelZeroRecordUsesOnlyFieldsOfTheFirstRelease() {
+    void levelZeroRecordUsesOnlyFirstReleaseFields() {
         AppliedRecord record = AppliedRecords.encode(at(Level.ZERO, UpgradeHold.NONE));
         assertThat(record.getAllFields().keySet())
                 .hasSize(FIRST_RELEASES_LAST_FIELD)

@@ -109,7 +109,7 @@ class DamageTest {
     }
 
     @Test
-    void aMissingTableStopsTheNode() throws IOException {
+    void missingTableStopsTheNode() throws IOException {
         flush();
         for (Path table : Folders.files(folder, ".sst")) {
             Path copy = Folders.copy(folder, temporary.resolve("without-" + table.getFileName()));
@@ -119,7 +119,7 @@ class DamageTest {
     }
 
     @Test
-    void aMissingEntryStopsTheNode() {
+    void missingEntryStopsTheNode() {
         change((database, batch) -> batch.delete(ColumnFamily.LOG, BigEndianKeys.ofIndex(150)));
         assertThatThrownBy(() -> read(folder))
                 .isInstanceOf(CorruptDataException.class)
@@ -138,7 +138,7 @@ class DamageTest {
     }
 
     @Test
-    void aMissingFirstEntryStopsTheNode() {
+    void missingFirstEntryStopsTheNode() {
         change((database, batch) -> batch.delete(ColumnFamily.LOG, BigEndianKeys.ofIndex(1)));
         assertThatThrownBy(() -> read(folder)).isInstanceOf(CorruptDataException.class);
     }
@@ -167,7 +167,7 @@ class DamageTest {
     }
 
     @Test
-    void aMissingTermStopsTheNode() {
+    void missingTermStopsTheNode() {
         change((database, batch) -> batch.delete(ColumnFamily.META, MetaKey.term(1)));
         assertThatThrownBy(() -> read(folder)).isInstanceOf(CorruptDataException.class);
     }

@@ -122,7 +122,7 @@ class EventCodecTest {
     }
 
     @Test
-    void theEventsOfAnEntryKeepTheirOrder() throws Exception {
+    void eventsOfAnEntryKeepTheirOrder() throws Exception {
         byte[] encoded = EventCodec.encode(POSITION, 0, Actor.SYSTEM, events()).toByteArray();
         assertThat(EventCodec.decode(EventsRecord.parseFrom(encoded)).events()).isEqualTo(events());
     }

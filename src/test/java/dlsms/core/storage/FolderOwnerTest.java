@@ -73,7 +73,7 @@ class FolderOwnerTest {
     }
 
     @Test
-    void newFolderGetsTheOwnerOfItsParent() throws IOException {
+    void newFolderInheritsItsParentsOwner() throws IOException {
         Path made = data.resolve("a/b");
 
         FolderOwner.makeAlike(made, () -> Files.createDirectories(made));

@@ -68,7 +68,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void healthyFolderIsCountedAndLeftUnchanged() throws IOException {
+    void verifyingAHealthyFolderReportsCountsAndChangesNothing() throws IOException {
         var before = files(folder);
         var report = report();
         assertThat(report.problems()).isEmpty();
@@ -270,7 +270,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void allProblemsAreCountedButOnlyTheFirstAreListed() {
+    void allProblemsAreCountedButTheListIsTruncated() {
         try (var filled = FilledDatabase.made(temporary.resolve("many"), "n1")) {
             filled.fill(FolderVerification.PROBLEMS_MAX + 20, 1);
         }

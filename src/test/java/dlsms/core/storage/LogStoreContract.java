@@ -35,7 +35,7 @@ interface LogStoreContract {
     void applied(long index);
 
     @Test
-    default void aFreshStoreIsEmpty() {
+    default void freshStoreIsEmpty() {
         assertThat(store().restore(0, ALL, ALL)).isEqualTo(RecoveredState.EMPTY);
     }
 
@@ -62,7 +62,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void appendTruncatesEntriesFromItsIndexOn() {
+    default void appendOverwritesTheLogFromItsStartIndex() {
         var old = Entries.ofTerm(1, 5);
         store().append(Optional.of(new HardState(2, Optional.empty())), old);
         var replacement = Entries.after(old.get(1), 2, 1);
@@ -106,7 +106,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void restoredSuffixHasAllUnappliedEntriesPlusAByteLimitedMargin() {
+    default void restoredSuffixHasAllUnappliedEntriesAndOlderOnesUpToAByteLimit() {
         var entries = Entries.ofTerm(1, 20);
         store().append(Optional.of(new HardState(1, Optional.empty())), entries);
         assertThat(store().restore(12, 0, ALL).suffix()).isEqualTo(entries.subList(12, 20));
@@ -127,7 +127,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void aStateThatIsAheadOfTheLogIsRefused() {
+    default void stateAheadOfTheLogIsRefused() {
         store().append(Optional.of(new HardState(1, Optional.empty())), Entries.ofTerm(1, 2));
         assertThatThrownBy(() -> reopened().restore(3, ALL, ALL)).isInstanceOf(CorruptDataException.class);
     }

@@ -118,7 +118,7 @@ class OutboxTest {
     }
 
     @Test
-    void readBeyondTheAppliedIndexReportsHowFarTheNodeIs() {
+    void readBeyondTheAppliedIndexReportsTheNodesProgress() {
         applyWithEvent(1, 1);
         assertThat(all(9)).isEqualTo(new Outbox.Batch(List.of(), 9, 1));
     }

@@ -22,7 +22,7 @@ class RocksDatabaseTest {
     Path folder;
 
     @Test
-    void aFolderThatIsInUseIsRefused() {
+    void folderAlreadyInUseIsRefused() {
         try (var first = new RocksDatabase(folder, SELF)) {
             assertThatThrownBy(() -> new RocksDatabase(folder, SELF))
                     .isInstanceOf(DataFolderLockedException.class)
@@ -60,7 +60,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void folderOfAnotherNodeIsRefusedAndLeftUnchanged() {
+    void anotherNodesFolderIsRefusedAndLeftUnchanged() {
         new RocksDatabase(folder, SELF).close();
         assertThatThrownBy(() -> new RocksDatabase(folder, new NodeId("n2")))
                 .isInstanceOf(WrongDataFolderException.class)
@@ -84,7 +84,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void folderWithoutADiskNumberIsAssignedOne() {
+    void missingDiskNumberIsGenerated() {
         try (var database = new RocksDatabase(folder, SELF)) {
             Batch batch = database.batch();
             batch.delete(ColumnFamily.META, MetaKey.DISK);
@@ -100,7 +100,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void aFolderOfAnotherClusterIsRefused() {
+    void folderFromAnotherClusterIsRefused() {
         try (var database = new RocksDatabase(folder, SELF)) {
             database.requireCluster("any, for it has none yet");
             List<SeatEvent> events = List.of(new SeatEvent.ClusterInitialized(new Cluster("c1", new byte[] {1})));

@@ -62,12 +62,12 @@ class SearchedOutboxTest {
     }
 
     @Test
-    void aSearchInThePastDoesNotReadLaterEntries() {
+    void searchFromAnOlderPositionDoesNotReadLaterEntries() {
         assertThat(bytesToFind(2 * SMALL_ENTRIES, 50)).isLessThan(bytesToFind(2 * ENTRIES, ENTRIES) / 20);
     }
 
     @Test
-    void aSearchForFewRowsReadsFewEntries() {
+    void searchWithASmallLimitReadsFewEntries() {
         assertThat(bytesToFind(2 * ENTRIES, 1)).isLessThan(bytesToFind(2 * ENTRIES, ENTRIES) / 20);
     }
 

@@ -149,7 +149,7 @@ interface SeatRecordsContract {
     }
 
     @Test
-    default void aNewAnnouncementReplacesTheOldest() {
+    default void newAnnouncementReplacesTheOldest() {
         var part = new Announcement.Part(7, NOON, "No heating", List.of(ALICE.id(), new UserId(5_000)));
         List<Announcement> all = IntStream.rangeClosed(0, Announcement.ANNOUNCEMENTS_MAX)
                 .mapToObj(number -> Announcement.of(number, part))

@@ -57,7 +57,7 @@ class SeatStoreTest implements SeatRecordsContract {
     }
 
     @Test
-    void theOutboxHoldsEventsWithoutSecrets() {
+    void outboxHoldsEventsWithoutSecrets() {
         List<SeatEvent> events =
                 List.of(new SeatEvent.ClusterInitialized(CLUSTER), ChangeCodec.only(Cause.USER_REGISTERED, ALICE));
         records.write(SeatRecordsContract.change(5, events));
@@ -93,7 +93,7 @@ class SeatStoreTest implements SeatRecordsContract {
     }
 
     @Test
-    void aDamagedRecordStopsTheNode() {
+    void damagedRecordStopsTheNode() {
         records.write(SeatRecordsContract.change(1, List.of(ChangeCodec.only(Cause.SEAT_ADDED, SEAT))));
         byte[] key = BigEndianKeys.ofNumber(1);
         byte[] record = database.get(ColumnFamily.SEATS, key).orElseThrow();
@@ -105,7 +105,7 @@ class SeatStoreTest implements SeatRecordsContract {
     }
 
     @Test
-    void aRecordOfAnotherFormatStopsTheNode() {
+    void recordInAnUnknownFormatStopsTheNode() {
         records.write(SeatRecordsContract.change(1, List.of(ChangeCodec.only(Cause.SEAT_ADDED, SEAT))));
         byte[] key = BigEndianKeys.ofNumber(1);
         byte[] record = database.get(ColumnFamily.SEATS, key).orElseThrow();
@@ -117,7 +117,7 @@ class SeatStoreTest implements SeatRecordsContract {
     }
 
     @Test
-    void recordsThatContradictEachOtherStopTheNode() {
+    void contradictoryRecordsStopTheNode() {
         var first = SeatRecordsContract.reservation(1);
         byte[] key = BigEndianKeys.ofNumber(2);
         records.write(SeatRecordsContract.change(1, List.of(ChangeCodec.only(Cause.RESERVED, first))));

@@ -107,7 +107,7 @@ class SnapshotTest {
 
     /** A log with a higher term than the node's own would be refused at the next start. */
     @Test
-    void installRaisesTheTermToThatOfTheSnapshot() {
+    void installingASnapshotAdoptsItsHigherTerm() {
         var later = Entries.after(source.last(), 5, 1);
         source.log.append(Optional.of(new HardState(5, Optional.empty())), later);
         var state = SeatRecordsContract.change(later.getFirst().index(), List.of());
@@ -337,7 +337,7 @@ class SnapshotTest {
     }
 
     @Test
-    void chunksMustFirstBeReadInOrder() {
+    void firstPassOverTheChunksMustBeSequential() {
         try (SnapshotReader reader = source.snapshots.open()) {
             assertThatThrownBy(() -> reader.chunk(1)).isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> reader.chunk(-1)).isInstanceOf(IllegalArgumentException.class);

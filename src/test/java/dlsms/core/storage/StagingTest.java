@@ -59,7 +59,7 @@ class StagingTest {
     }
 
     @Test
-    void stagingResumesAfterAFullDiskIsFreed() throws Exception {
+    void stagingResumesAfterDiskSpaceIsFreed() throws Exception {
         source.fill(100, 100_000);
         try (SnapshotReader reader = source.snapshots.open()) {
             staging().begin(reader.meta());

@@ -80,7 +80,7 @@ class AdmissionTest {
     }
 
     @Test
-    void doubleOverloadKeepsLatencyLowAndThroughputFull() {
+    void latencyStaysLowAndThroughputHighAtTwiceTheCapacity() {
         run(1_000, () -> {
             ask(1);
             answer(1);
@@ -125,7 +125,7 @@ class AdmissionTest {
     }
 
     @Test
-    void burstIsAdmittedCompletely() {
+    void entireBurstIsAdmitted() {
         run(1, () -> ask(FIRST - 1));
         run(2_000, () -> answer(10));
 
@@ -231,7 +231,7 @@ class AdmissionTest {
     }
 
     @Test
-    void followerRefusesLocallyMostRequestsThatTheLeaderWouldRefuse() {
+    void followerShedsMostExcessLoadBeforeItReachesTheLeader() {
         int[] there = new int[1];
         Runnable overload = () -> {
             int before = waiting.size();

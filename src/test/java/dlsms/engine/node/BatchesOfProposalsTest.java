@@ -47,7 +47,7 @@ class BatchesOfProposalsTest {
     }
 
     @Test
-    void slowBatchDelaysTheNextOnlyUntilATimeout() {
+    void slowBatchDelaysTheNextBatchOnlyUntilATimeout() {
         rig.propose("a", LONG);
         rig.node.advance();
         rig.propose("b", LONG);
@@ -97,7 +97,7 @@ class BatchesOfProposalsTest {
     }
 
     @Test
-    void afterALargeBatchTheLeaderWaitsForAsManyNewProposals() {
+    void leaderWaitsToFillAnEquallyLargeBatchAfterALargeBatch() {
         proposals(8);
         rig.node.advance();
         rig.clock.pass(Duration.ofMillis(1));

@@ -92,7 +92,7 @@ class ClusterClockTest {
     }
 
     @Test
-    void leaderWithoutClockAgreementTransfersToANodeThatHasIt() {
+    void leaderWithoutClockAgreementHandsOverToANodeWithAgreement() {
         othersAreAhead(HOUR, HOUR.negated());
         rig.elected();
         leadFor(60);

@@ -104,14 +104,14 @@ class CompactionTest {
     }
 
     @Test
-    void exceedingTheEntryLimitCompactsToAQuarterOfIt() {
+    void oversizedLogIsCompactedToAQuarterOfTheEntryLimit() {
         assertThat(advance(compaction(1_000, MEBIBYTE), status(0, 1_001), 1_001))
                 .isEqualTo(751);
         assertThat(counters.snapshot(0, 0).upkeep().entriesCompacted()).isEqualTo(751);
     }
 
     @Test
-    void exceedingTheByteLimitCompactsToAQuarterOfIt() {
+    void oversizedLogIsCompactedToAQuarterOfTheByteLimit() {
         var compaction = compaction(1_000_000, MEBIBYTE);
         log.bytes = 2 * MEBIBYTE;
         assertThat(advance(compaction, status(0, 2_048), 2_048)).isEqualTo(2_048 - 256);
@@ -134,7 +134,7 @@ class CompactionTest {
     }
 
     @Test
-    void noEntriesAreKeptForASilentFollowerOrOneThatNeedsASnapshot() {
+    void noEntriesAreKeptForFollowersThatAreSilentOrNeedASnapshot() {
         assertThat(advance(compaction(1_000, MEBIBYTE), status(0, 1_500, peer("n3", 300, false)), 1_500))
                 .isEqualTo(1_250);
         assertThat(advance(compaction(1_000, MEBIBYTE), status(400, 1_500, peer("n3", 300, true)), 1_500))
@@ -142,7 +142,7 @@ class CompactionTest {
     }
 
     @Test
-    void entriesAfterASnapshotInTransferAreKept() {
+    void entriesAfterAnInFlightSnapshotAreKept() {
         var compaction = compaction(1_000, MEBIBYTE);
         compaction.snapshotAsked(N3, 400);
         compaction.snapshotAsked(N3, 900);
@@ -187,7 +187,7 @@ class CompactionTest {
     }
 
     @Test
-    void tooSmallLimitsAreRefused() {
+    void limitsBelowTheMinimumAreRefused() {
         assertThatThrownBy(() -> new NodeSettings.Upkeep(3, MEBIBYTE, SECOND)).hasMessageContaining("logEntriesMax");
         assertThatThrownBy(() -> new NodeSettings.Upkeep(4, 1_023, SECOND)).hasMessageContaining("logBytesMax");
         assertThatThrownBy(() -> new NodeSettings.Upkeep(4, 1_024, Duration.ZERO))

@@ -26,7 +26,7 @@ class HandOverTest {
     private final HeldIo io = new HeldIo();
 
     @Test
-    void answersOfATurnAreDeliveredInOneIoTask() {
+    void answersFromOneTurnAreDeliveredInOneIoTask() {
         var rig = leader();
         var first = rig.propose("a", LONG);
         var second = rig.propose("b", LONG);

@@ -140,7 +140,7 @@ class NodeTest {
     }
 
     @Test
-    void aNodeThatNeverStartedCanBeClosed() {
+    void nodeThatNeverStartedCanBeClosed() {
         var waiting = propose("a");
         node.close();
         assertThat(waiting.join()).isInstanceOf(ProposalOutcome.Refused.class);

@@ -44,7 +44,7 @@ class ProposalBatcherTest {
     }
 
     @Test
-    void slowBatchIsWaitedForOnlyUntilATimeout() {
+    void waitForASlowBatchTimesOut() {
         begin();
         arrive(3);
         now += SETTINGS.underWayMax().toNanos() - 1;
@@ -58,7 +58,7 @@ class ProposalBatcherTest {
 
     /** Twelve callers were answered and three are already waiting, so the batcher expects 15 proposals. */
     @Test
-    void afterALargeBatchTheBatcherWaitsForOneProposalPerCaller() {
+    void batcherWaitsForOneProposalPerCallerAfterALargeBatch() {
         begin();
         arrive(3);
         now += BATCH_NANOS;
@@ -105,7 +105,7 @@ class ProposalBatcherTest {
     }
 
     @Test
-    void smallBatchDoesNotDelayTheNext() {
+    void smallBatchDoesNotDelayTheNextBatch() {
         begin();
         now += BATCH_NANOS;
         batcher.batchEnded(SETTINGS.answeredMin() - 1, now);

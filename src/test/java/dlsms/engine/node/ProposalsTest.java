@@ -248,7 +248,7 @@ class ProposalsTest {
 
     /** The old leader may hang, so its callers must not be kept waiting until their deadlines. */
     @Test
-    void proposalSentToAFormerLeaderSoonGetsAnUnknownOutcome() {
+    void proposalSentToAFormerLeaderFailsFastWithAnUnknownOutcome() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         var answer = rig.propose("a", LONG);
@@ -303,7 +303,7 @@ class ProposalsTest {
     }
 
     @Test
-    void fullInboxAnswersBusy() {
+    void proposalIsRefusedAsBusyWhenTheInboxIsFull() {
         var limits = new NodeSettings.Limits(2, 1_000, 3, 100, 500, 3, 200);
         var rig = new Rig(limits, N1).elected();
         rig.propose("a", LONG);

@@ -22,7 +22,7 @@ class ReadsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     @Test
-    void aLinearizableReadWaitsForTheStateToReachTheLeadersIndex() {
+    void linearizableReadWaitsForTheStateToReachTheLeadersIndex() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         var read = read(rig, new ReadLevel.Linearizable(), LONG);
@@ -36,7 +36,7 @@ class ReadsTest {
     }
 
     @Test
-    void readsOfOneTurnShareOneReadRequest() {
+    void readsInTheSameTurnShareOneReadRequest() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         rig.forget();
@@ -53,7 +53,7 @@ class ReadsTest {
     }
 
     @Test
-    void aReadWithAnIndexWaitsForThatIndexOnly() {
+    void readWithAMinimumIndexWaitsOnlyForThatIndex() {
         var rig = new Rig(N1, N2, N3);
         var atOnce = read(rig, new ReadLevel.AtLeast(0), LONG);
         var later = read(rig, new ReadLevel.AtLeast(1), LONG);
@@ -135,7 +135,7 @@ class ReadsTest {
     }
 
     @Test
-    void readOverTheLimitIsBusyAndClosingFailsWaitingReads() {
+    void excessReadIsRefusedAsBusyAndClosingFailsPendingReads() {
         var rig = new Rig(N1, N2, N3);
         var waiting = List.of(
                 read(rig, new ReadLevel.Linearizable(), LONG),

@@ -105,7 +105,7 @@ class SickDiskTest {
     }
 
     @Test
-    void brokenDiskRefusesProposalsButServesStaleReads() {
+    void nodeWithABrokenDiskRefusesProposalsButServesStaleReads() {
         lead();
         var before = rig.propose("before", LONG);
         rig.node.advance();
@@ -204,7 +204,7 @@ class SickDiskTest {
     }
 
     @Test
-    void fullDiskAnswersProposalsAsBusyAndServesReads() {
+    void nodeWithAFullDiskRefusesProposalsAsBusyButServesReads() {
         lead();
         rig.node.diskHealth(DiskHealth.FULL);
         var refused = rig.propose("a", LONG);
@@ -217,7 +217,7 @@ class SickDiskTest {
     }
 
     @Test
-    void fullDiskAnswersBusyEvenWithoutALeader() {
+    void nodeWithAFullDiskReportsBusyEvenWithoutALeader() {
         rig.node.diskHealth(DiskHealth.FULL);
         assertThat(rig.propose("a", LONG).join()).isEqualTo(new ProposalOutcome.Busy("disk-reserve", 1_000));
         rig.node.diskHealth(DiskHealth.GOOD);

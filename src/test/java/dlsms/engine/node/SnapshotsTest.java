@@ -94,7 +94,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void laggingFollowerIsSentASnapshotThatIsCountedOnArrival() {
+    void snapshotForALaggingFollowerCountsAsSentOnlyOnSuccess() {
         compactedBeyondN3();
         rejectedByN3();
         assertThat(rig.snapshots).containsExactly(N3);

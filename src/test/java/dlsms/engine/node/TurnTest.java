@@ -43,7 +43,7 @@ class TurnTest {
     }
 
     @Test
-    void aBusyFollowerAppliesOncePerTick() {
+    void busyFollowerAppliesOncePerTick() {
         Rig rig = followerWithDelayedEntries();
         rig.forget();
 
@@ -53,7 +53,7 @@ class TurnTest {
     }
 
     @Test
-    void aFollowerAppliesAtOnceWhenTheLeaderHasNothingNew() {
+    void followerAppliesAtOnceWhenTheLeaderHasNothingNew() {
         Rig rig = followerWithDelayedEntries();
 
         rig.appendFromN2(1, new LogPosition(1, 3), List.of(), 3);
@@ -62,7 +62,7 @@ class TurnTest {
     }
 
     @Test
-    void aFollowerAppliesAtOnceWhenAReadWaits() {
+    void followerAppliesAtOnceWhenAReadWaits() {
         Rig rig = followerWithDelayedEntries();
 
         var read = rig.node.read(new ReadLevel.AtLeast(2), () -> "seen", Deadline.in(LONG, rig.clock));
@@ -102,7 +102,7 @@ class TurnTest {
     }
 
     @Test
-    void aCandidatesOwnVoteCountsOnlyInTheTurnAfterItIsDurable() {
+    void candidatesOwnVoteCountsOnlyInTheTurnAfterItIsDurable() {
         var rig = new Rig(N1);
         while (rig.node.status().role() != RaftStatus.RoleName.CANDIDATE) {
             rig.tick();

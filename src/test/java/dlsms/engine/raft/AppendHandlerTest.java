@@ -68,7 +68,7 @@ class AppendHandlerTest {
     }
 
     @Test
-    void anEntryIsAppliedOnce() {
+    void entryIsAppliedOnce() {
         wired.run("b receive a Append term=2 prev=2.4 entries=2.5:x commit=5");
 
         assertThat(wired.run("b receive a Append term=2 prev=2.4 entries=2.5:x commit=5"))

@@ -10,7 +10,7 @@ class CommitTest {
     private final Wired wired = Wired.of("a", "b", "c", "d", "e");
 
     @Test
-    void anEntryIsCommittedOnceAMajorityHasIt() {
+    void entryIsCommittedOnceAMajorityHasIt() {
         wired.run("elect a", "a propose x", "drop");
 
         assertThat(wired.run("a receive b Appended term=1 match=2")).isEmpty();
@@ -29,7 +29,7 @@ class CommitTest {
     }
 
     @Test
-    void aMajorityWithoutTheLeaderCommitsToo() {
+    void majorityCanCommitWithoutTheLeader() {
         wired.run("elect a");
 
         assertThat(wired.run("a crash-writing propose x & receive b Appended term=1 match=2 "
@@ -48,7 +48,7 @@ class CommitTest {
 
     /** Committing such entries earlier is known bug 10. */
     @Test
-    void earlierTermEntriesCommitOnlyWithAnEntryOfTheCurrentTerm() {
+    void earlierTermEntriesCommitOnlyWithACurrentTermEntry() {
         wired.run("node a of a,b,c term=2 log=1,2,2", "node b of a,b,c term=2 log=1", "a tick 10");
         wired.run("a receive b Vote term=3 pre granted");
         wired.run("a receive b Vote term=3 granted");

@@ -32,7 +32,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void aLearnerIsNotAskedToTakeOver() {
+    void learnerIsNotAskedToTakeOver() {
         wired.run("node a of a,+b,+c", "a tick", "settle 2");
 
         assertThat(wired.run("a disk SICK")).containsExactly("a is FOLLOWER in 1");
@@ -87,7 +87,7 @@ class DiskHealthTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SICK", "FULL"})
-    void candidateWithAnUnhealthyDiskGivesUpAtItsTimeout(String health) {
+    void candidateWithAnUnhealthyDiskGivesUpOnTimeout(String health) {
         wired.run("a tick 10", "a disk " + health);
 
         assertThat(wired.run("a tick 10")).containsExactly("a is FOLLOWER in 0");
@@ -153,7 +153,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void rejectionByAFullFollowerConfirmsReadsAndLeadership() {
+    void diskFullRejectionConfirmsReadsAndLeadership() {
         wired.run("elect a", "b disk FULL", "cut a c", "a propose x", "settle", "a read 1");
 
         assertThat(wired.run("settle")).contains("a read 1 at 1");
@@ -161,7 +161,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void leaderRetriesAFullFollowerOnlyOncePerHeartbeat() {
+    void leaderRetriesAFollowerWithAFullDiskOncePerHeartbeat() {
         wired.run("limits append=100 messages=4", "nodes a b c", "elect a", "b disk FULL", "a propose x", "settle");
 
         long appends = 0;

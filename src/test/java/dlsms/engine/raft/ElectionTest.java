@@ -17,7 +17,7 @@ class ElectionTest {
     private final Wired wired = Wired.of("a", "b", "c");
 
     @Test
-    void aFollowerThatHearsFromALeaderNeverCampaigns() {
+    void followerThatHearsFromALeaderNeverCampaigns() {
         wired.run("elect a");
 
         for (int i = 0; i < 30; i++) {
@@ -66,7 +66,7 @@ class ElectionTest {
     }
 
     @Test
-    void aNodeVotesOnceATermFirstComeFirstServed() {
+    void nodeVotesOnlyForTheFirstCandidateInATerm() {
         assertThat(wired.run("a receive b RequestVote term=1 last=0.0 ELECTION"))
                 .contains("a writes term=1 vote=b", "a => b Vote term=1 granted");
         assertThat(wired.run("a receive c RequestVote term=1 last=0.0 ELECTION"))
@@ -82,7 +82,7 @@ class ElectionTest {
     }
 
     @Test
-    void aCandidateDoesNotVoteForAnother() {
+    void candidateDoesNotVoteForARival() {
         wired.run("a tick 10", "a receive b Vote term=1 pre granted");
 
         assertThat(wired.run("a receive c RequestVote term=1 last=9.9 ELECTION"))
@@ -90,7 +90,7 @@ class ElectionTest {
     }
 
     @Test
-    void aCandidateFollowsTheLeaderOfItsTerm() {
+    void candidateFollowsALeaderInTheSameTerm() {
         wired.run("a tick 10", "a receive b Vote term=1 pre granted");
 
         wired.run("a receive c Append term=1 prev=0.0 entries=1.1");
@@ -99,7 +99,7 @@ class ElectionTest {
     }
 
     @Test
-    void candidateIgnoresALeaderOfAnEarlierTerm() {
+    void candidateIgnoresALeaderFromAnEarlierTerm() {
         wired.run("a tick 10", "a receive b Vote term=1 pre granted");
 
         wired.run("a receive c Append term=0 prev=0.0");
@@ -108,7 +108,7 @@ class ElectionTest {
     }
 
     @Test
-    void aSplitVoteIsFollowedByAnotherTerm() {
+    void splitVoteLeadsToANewElection() {
         wired.run("a tick 10", "a receive b Vote term=1 pre granted", "drop");
         wired.run("a receive b Vote term=1 refused", "a receive c Vote term=1 refused");
 
@@ -117,7 +117,7 @@ class ElectionTest {
     }
 
     @Test
-    void aVoteOfAnEarlierTermDoesNotElect() {
+    void voteFromAnEarlierTermDoesNotCount() {
         wired.run("a tick 10", "a receive b Vote term=1 pre granted", "a tick 10");
         wired.run("a receive b Vote term=2 pre granted", "a receive c Vote term=1 granted");
 

@@ -166,7 +166,7 @@ class LostDiskTest {
     }
 
     @Test
-    void lostDiskConfirmationRequestIsRepeatedWithTheNextHeartbeat() {
+    void droppedDiskConfirmationRequestIsResentWithTheNextHeartbeat() {
         wired.run("elect a", "a receive c AppendRejected term=1 rejected=1 hint=0.0 disk=33", "drop a c");
 
         assertThat(wired.run("a tick 2"))
@@ -238,7 +238,7 @@ class LostDiskTest {
     }
 
     @Test
-    void answerWithoutADiskNumberDoesNotCountForAMemberWithADisk() {
+    void answerWithoutADiskNumberDoesNotCountOnceADiskIsRecorded() {
         wired.run("elect a", "cut a b", "a propose x");
 
         assertThat(wired.run("a receive c Appended term=1 match=2")).noneMatch(line -> line.contains("applies"));

@@ -16,7 +16,7 @@ class LoyaltyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ELECTION", "PRE_VOTE"})
-    void followerWithALiveLeaderIgnoresACandidateOfALaterTerm(String reason) {
+    void followerWithALiveLeaderIgnoresAHigherTermCandidate(String reason) {
         wired.run("elect a", "b tick 9");
 
         assertThat(wired.run("b receive c RequestVote term=2 last=1.1 " + reason))
@@ -34,7 +34,7 @@ class LoyaltyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ELECTION", "PRE_VOTE"})
-    void aLeaderIgnoresACandidateOfALaterTerm(String reason) {
+    void leaderIgnoresAHigherTermCandidate(String reason) {
         wired.run("elect a");
 
         assertThat(wired.run("a receive c RequestVote term=2 last=1.1 " + reason))
@@ -84,7 +84,7 @@ class LoyaltyTest {
     }
 
     @Test
-    void aNewLeaderThatNobodyAnswersStepsDownAfterTwoTimeouts() {
+    void newLeaderStepsDownAfterTwoTimeoutsWithoutAnAnswer() {
         wired.run("a tick 10", "deliver a b", "deliver b a", "deliver a b", "deliver b a");
         wired.run("drop", "cut a b", "cut a c");
 

@@ -117,7 +117,7 @@ class MembersTest {
     }
 
     @Test
-    void aLearnerThatDoesNotAnswerIsNotPromoted() {
+    void unresponsiveLearnerIsNotPromoted() {
         wired.run("elect a", "a add d", "settle");
 
         assertThat(wired.run("a promote d")).containsExactly("a proposal 2 refused: d does not answer");
@@ -175,7 +175,7 @@ class MembersTest {
     }
 
     @Test
-    void aLearnerIsNotAskedForItsVoteAndItsVoteDoesNotCount() {
+    void learnerIsNotAskedForItsVoteAndItsVoteDoesNotCount() {
         wired.run("node a of a,b,c,+d,+e");
 
         assertThat(wired.run("a tick 10")).noneMatch(line -> line.contains("-> d") || line.contains("-> e"));
@@ -211,7 +211,7 @@ class MembersTest {
     }
 
     @Test
-    void learnerDoesNotCampaignIfItsLogBlocksNoElection() {
+    void learnerDoesNotCampaignUnlessItsLogBlocksAnElection() {
         addUpToDateLearner();
         wired.run("d tick 40", "d receive b RequestVote term=1 last=1.2 PRE_VOTE");
 
@@ -219,7 +219,7 @@ class MembersTest {
     }
 
     @Test
-    void learnerDoesNotCampaignOnceItHearsALeader() {
+    void learnerDoesNotCampaignOnceItHearsFromALeader() {
         addUpToDateLearner();
         wired.run("d tick 40", "d receive b RequestVote term=2 last=1.1 PRE_VOTE", "settle 4");
 
@@ -238,7 +238,7 @@ class MembersTest {
     }
 
     @Test
-    void learnerThatHasLedDoesNotCampaignAgain() {
+    void learnerThatWasLeaderDoesNotCampaignAgain() {
         addUpToDateLearner();
         wired.run("cut a b", "cut a c", "cut a d", "b tick 20", "c tick 20", "d tick 20", "drop");
         wired.run("d receive b RequestVote term=2 last=1.1 PRE_VOTE", "d tick 20", "deliver", "deliver", "deliver");
@@ -338,7 +338,7 @@ class MembersTest {
     }
 
     @Test
-    void membersHaveACompactTextForm() {
+    void membershipHasACompactStringForm() {
         var member = new Member(new NodeId("n1"), "10.0.0.1:9191", Member.Role.VOTER, 255);
 
         assertThat(member).hasToString("n1@10.0.0.1:9191 voter ff");

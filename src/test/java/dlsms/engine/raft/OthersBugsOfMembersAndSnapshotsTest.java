@@ -16,7 +16,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
 
     // Verified to fail (red) if AppendHandler.onSnapshot installs every snapshot that it receives.
     @Test
-    void bug18ASnapshotOlderThanTheLogDeletesNothing() {
+    void bug18SnapshotOlderThanTheLogDeletesNothing() {
         wired.run("elect a", "a propose x", "settle");
         var old = wired.machine("a").snapshot();
         wired.run("a propose y", "settle", "cut a c", "a propose z", "settle");

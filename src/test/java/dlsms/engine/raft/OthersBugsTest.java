@@ -18,7 +18,7 @@ class OthersBugsTest {
 
     // Verified to fail (red) if Election.answer sends the vote before writing it.
     @Test
-    void bug1AVoteIsNotGivenWhenItsWriteFails() {
+    void bug1VoteIsNotGrantedIfItCannotBePersisted() {
         assertThat(wired.run("a crash-writing receive b RequestVote term=1 last=0.0 ELECTION"))
                 .isEmpty();
 
@@ -39,7 +39,7 @@ class OthersBugsTest {
 
     // Verified to fail (red) if RaftState.becomeCandidate counts the candidate's own vote immediately.
     @Test
-    void bug2ACandidatesOwnVoteCountsOnlyWhenItIsWritten() {
+    void bug2CandidatesOwnVoteCountsOnlyOnceDurable() {
         wired.run("a tick 10");
 
         // b's vote and a's own would be two of three, but a's is not written yet in this turn. If a became leader, it
@@ -73,7 +73,7 @@ class OthersBugsTest {
     // Verified to fail (red) if the RaftState constructor resumes as a candidate when the stored vote is the node's
     // own.
     @Test
-    void bug6ALeaderThatLostEntriesOfItsTermDoesNotLeadInThatTermAgain() {
+    void bug6LeaderThatLostEntriesCannotLeadAgainInTheSameTerm() {
         wired.run("elect a", "a crash-writing propose x", "deliver a b", "drop");
 
         // b has the entry that a lost in the crash. Now delayed votes of term 1 arrive at a.
@@ -118,7 +118,7 @@ class OthersBugsTest {
 
     // Verified to fail (red) if Replication.commit commits every entry that a majority has.
     @Test
-    void bug10EntryOfAnEarlierTermIsNotCommittedByCountingReplicas() {
+    void bug10EntryFromAnEarlierTermIsNotCommittedByCountingReplicas() {
         wired.run("node a of a,b,c term=3 log=1,2", "a tick 10", "a receive b Vote term=4 pre granted");
         wired.run("a receive b Vote term=4 granted");
 
@@ -131,7 +131,7 @@ class OthersBugsTest {
 
     // Verified to fail (red) if ReadIndex.beginRound starts a round before the first commit.
     @Test
-    void bug11ANewLeaderAnswersNoReadBeforeItsFirstCommit() {
+    void bug11NewLeaderAnswersNoReadBeforeItsFirstCommit() {
         wired.run("node a of a,b,c term=1 log=1,1", "a tick 10");
         wired.run("a receive b Vote term=2 pre granted", "a receive b Vote term=2 granted", "a read 1");
 
@@ -141,7 +141,7 @@ class OthersBugsTest {
 
     // Verified to fail (red) if ReadIndex.confirm does not compare round numbers.
     @Test
-    void bug12AnAnswerToAnOldRoundDoesNotConfirmANewRead() {
+    void bug12AnswerToAnOldRoundDoesNotConfirmANewRead() {
         wired.run("elect a", "a read 1", "settle", "a read 2", "drop");
 
         assertThat(wired.run("a receive b Appended term=1 match=1 round=1")).noneMatch(line -> line.contains("read 2"));
@@ -195,7 +195,7 @@ class OthersBugsTest {
     // Verified to fail (red) if Election.onVote counts a granted PreVote, and also if a PreVote request is given a real
     // vote.
     @Test
-    void bug17GrantedPreVoteNeitherCountsAsAVoteNorReplacesOne() {
+    void bug17GrantedPreVoteNeitherCountsAsNorReplacesARealVote() {
         wired.run("a receive b RequestVote term=1 last=0.0 ELECTION");
         wired.run("a tick 10", "a receive c RequestVote term=2 last=0.0 PRE_VOTE");
         assertThat(wired.machine("a").hardState().vote()).contains(new NodeId("b"));
@@ -241,7 +241,7 @@ class OthersBugsTest {
     }
 
     @Test
-    void aCommittedEntryThatALeaderContradictsStopsTheNode() {
+    void conflictWithACommittedEntryStopsTheNode() {
         wired.run("b receive a Append term=1 prev=0.0 entries=1.1,1.2:x commit=2");
 
         assertThatThrownBy(() -> wired.run("b receive c Append term=2 prev=1.1 entries=2.2"))

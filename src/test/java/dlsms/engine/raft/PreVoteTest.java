@@ -68,7 +68,7 @@ class PreVoteTest {
     }
 
     @Test
-    void preCandidateAdoptsTheHigherTermOfARefusal() {
+    void preCandidateAdoptsAHigherTermFromARefusal() {
         wired.run("a tick 10");
 
         assertThat(wired.run("a receive b Vote term=8 pre refused"))
@@ -84,7 +84,7 @@ class PreVoteTest {
     }
 
     @Test
-    void preCandidateFollowsALeaderOfItsTerm() {
+    void preCandidateFollowsALeaderInTheSameTerm() {
         wired.run("node a of a,b,c term=1 log=1", "a tick 10");
 
         wired.run("a receive b Append term=1 prev=1.1");

@@ -11,14 +11,14 @@ class QuorumTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4"})
-    void aMajorityIsMoreThanHalf(int members, int majority) {
+    void majorityIsMoreThanHalf(int members, int majority) {
         assertThat(Quorum.reached(majority, members)).isTrue();
         assertThat(Quorum.reached(majority - 1, members)).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"7, 7", "7 3, 3", "7 3 5, 5", "9 7 5 3, 5", "1 9 9 9, 9", "1 1 1 9 9, 1", "3 1 4 1 5, 3"})
-    void theAgreedIndexIsTheGreatestThatAMajorityHas(String indexes, long agreed) {
+    void agreedIndexIsTheHighestIndexReplicatedOnAMajority(String indexes, long agreed) {
         long[] values =
                 Arrays.stream(indexes.split(" ")).mapToLong(Long::parseLong).toArray();
 

@@ -10,7 +10,7 @@ class ReadIndexTest {
     private final Wired wired = Wired.of("a", "b", "c");
 
     @Test
-    void aReadIsAnsweredOnceAMajorityConfirmsThatTheLeaderLeads() {
+    void readIsAnsweredOnceAMajorityConfirmsLeadership() {
         wired.run("elect a");
 
         assertThat(wired.run("a read 1"))
@@ -53,7 +53,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void readGrantDoesNotCommitEntriesOfALaterLeader() {
+    void readGrantDoesNotCommitEntriesFromALaterLeader() {
         wired.run("elect a", "b read 1", "drop", "b receive a ReadGranted term=1 round=1 index=3");
         wired.run("b receive c Append term=2 prev=1.1 entries=2.2,2.3 commit=1");
 
@@ -85,7 +85,7 @@ class ReadIndexTest {
 
     /** Covers known bug 11, starting from the election. */
     @Test
-    void aNewLeaderAnswersNoReadBeforeAnEntryOfItsTermIsCommitted() {
+    void newLeaderServesNoReadsUntilItCommitsInItsOwnTerm() {
         wired.run("node a of a,b,c term=1 log=1,1", "node b of a,b,c term=1 log=1,1", "a tick 10");
         wired.run("a receive b Vote term=2 pre granted", "a receive b Vote term=2 granted");
 
@@ -96,7 +96,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void allReadsOfARoundFailWhenTheLeaderStepsDown() {
+    void allReadsInARoundFailWhenTheLeaderStepsDown() {
         wired.run("elect a", "cut a b", "cut a c", "a read 1", "a tick 9");
 
         assertThat(wired.run("a tick 1")).containsExactly("a is FOLLOWER in 1", "a read 1 failed");
@@ -157,14 +157,14 @@ class ReadIndexTest {
     }
 
     @Test
-    void aFollowersReadsFailWhenItsLeaderChanges() {
+    void followerReadsFailWhenTheLeaderChanges() {
         wired.run("elect a", "b read 1", "drop");
 
         assertThat(wired.run("b receive c Append term=2 prev=1.1 entries=2.2")).contains("b read 1 failed");
     }
 
     @Test
-    void readGrantCommitsOnlyEntriesKnownToMatchTheLeaders() {
+    void readGrantCommitsOnlyEntriesKnownToMatchTheLeadersLog() {
         wired.run("elect a", "a propose x", "deliver a b", "deliver b a", "drop");
         assertThat(wired.machine("b").status().commitIndex()).isEqualTo(1);
         wired.run("b read 1");
@@ -174,7 +174,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void readRequestOfAnotherTermIsIgnored() {
+    void readRequestFromAnotherTermIsIgnored() {
         wired.run("elect a");
 
         assertThat(wired.run("a receive b ReadRequest term=0 round=1")).isEmpty();

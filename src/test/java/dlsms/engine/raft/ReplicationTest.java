@@ -15,7 +15,7 @@ class ReplicationTest {
     }
 
     @Test
-    void theFirstEntryOfATermIsANoop() {
+    void firstEntryOfATermIsANoop() {
         leader("");
 
         assertThat(wired.machine("a").disk().getFirst().kind()).isEqualTo(LogEntry.Kind.NOOP);
@@ -23,7 +23,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aFollowerDoesNotAppendAProposalAndNamesTheLeader() {
+    void followerRefusesAProposalAndNamesTheLeader() {
         leader("");
 
         assertThat(wired.run("b propose x")).containsExactly("b proposal 1 not led here, but by a");
@@ -43,7 +43,7 @@ class ReplicationTest {
     }
 
     @Test
-    void proposalsOfATurnGoInOneAppend() {
+    void proposalsInTheSameTurnShareOneAppend() {
         leader("");
 
         assertThat(wired.run("a propose x & propose y & propose z"))
@@ -204,7 +204,7 @@ class ReplicationTest {
     }
 
     @Test
-    void anAcknowledgementBeyondTheLeadersLogIsIgnored() {
+    void acknowledgementBeyondTheLeadersLogIsIgnored() {
         leader("");
 
         assertThat(wired.run("a receive b Appended term=1 match=99")).isEmpty();

@@ -213,7 +213,7 @@ class SnapshotTest {
     }
 
     @Test
-    void nodeAdoptsTheHigherTermOfASnapshot() {
+    void nodeAdoptsAHigherTermFromASnapshot() {
         wired.run("node a of a,b,c log=1,4 applied=2");
 
         assertThat(wired.run("snapshot a c"))
@@ -237,7 +237,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aSnapshotThatContradictsTheLogStopsTheNode() {
+    void snapshotThatContradictsTheLogStopsTheNode() {
         wired.run("node a of a,b,c log=1,1,1 applied=2", "node c of a,b,c log=1");
         wired.run("c receive a Append term=1 prev=1.1 entries=1.2:other");
 

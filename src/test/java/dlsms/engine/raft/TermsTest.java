@@ -14,7 +14,7 @@ class TermsTest {
     private final Wired wired = Wired.of("a", "b", "c");
 
     @Test
-    void aNodeStartsAsAFollower() {
+    void nodeStartsAsAFollower() {
         assertThat(wired.machine("a").role()).isEqualTo("FOLLOWER in 0");
     }
 
@@ -49,7 +49,7 @@ class TermsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RequestVote term=3 last=9.9 ELECTION", "RequestVote term=3 last=9.9 PRE_VOTE"})
-    void aRequestWithAnEarlierTermIsRefusedAndItsSenderLearnsTheLaterTerm(String request) {
+    void staleVoteRequestIsRefusedWithTheCurrentTerm(String request) {
         wired.run("node a of a,b,c term=5 log=1");
 
         List<String> lines = wired.run("a receive b " + request);
@@ -58,7 +58,7 @@ class TermsTest {
     }
 
     @Test
-    void anAppendWithAnEarlierTermIsRefusedAndItsSenderLearnsTheLaterTerm() {
+    void staleAppendIsRefusedWithTheCurrentTerm() {
         wired.run("node a of a,b,c term=5 log=1");
 
         assertThat(wired.run("a receive b Append term=4 prev=1.1 entries=4.2 commit=2"))
@@ -66,7 +66,7 @@ class TermsTest {
     }
 
     @Test
-    void anAnswerOfAnEarlierTermIsIgnored() {
+    void answerFromAnEarlierTermIsIgnored() {
         wired.run("elect a", "cut a b", "cut a c", "a propose x");
 
         assertThat(wired.run("a receive b Appended term=0 match=2")).isEmpty();

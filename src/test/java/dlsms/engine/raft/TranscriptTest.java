@@ -28,7 +28,7 @@ class TranscriptTest {
 
     @ParameterizedTest
     @MethodSource("scenes")
-    void nodesBehaveAsTheTranscriptRecords(String scene) throws IOException {
+    void nodeBehaviourMatchesTheRecordedTranscript(String scene) throws IOException {
         List<String> expected = Files.readAllLines(FOLDER.resolve(scene));
         List<String> actual = play(expected);
         if (Boolean.getBoolean("transcripts.write")) {

@@ -19,7 +19,7 @@ class TransferTest {
     }
 
     @Test
-    void aTargetThatLacksEntriesGetsThemFirst() {
+    void laggingTargetCatchesUpBeforeTheTransfer() {
         wired.run("elect a", "a propose x");
 
         assertThat(wired.run("a transfer b")).isEmpty();
@@ -71,14 +71,14 @@ class TransferTest {
     }
 
     @Test
-    void transferAtAFollowerIsIgnored() {
+    void followerIgnoresATransferRequest() {
         wired.run("elect a");
 
         assertThat(wired.run("b transfer c")).isEmpty();
     }
 
     @Test
-    void timeoutNowOfAnEarlierTermIsIgnored() {
+    void timeoutNowFromAnEarlierTermIsIgnored() {
         wired.run("node b of a,b,c term=4 log=1");
 
         assertThat(wired.run("b receive a TimeoutNow term=3")).isEmpty();

@@ -63,7 +63,7 @@ class ClockAgreementTest {
     }
 
     @Test
-    void majorityOfReadingsDoesNotRequireAgreement() {
+    void readingsCountTowardsAMajorityEvenIfTheyDisagree() {
         assertThat(clocks(0, 3, HOUR).isMajority()).isFalse();
         assertThat(clocks(0, 3, HOUR, 0).isMajority()).isTrue();
         assertThat(clocks(1, 3, HOUR).isMajority()).isTrue();

@@ -44,7 +44,7 @@ class FiveNodesTest {
     }
 
     @Test
-    void aFollowerReadsWhatAnotherNodeHasJustWritten() {
+    void followerReadsWhatAnotherNodeHasJustWritten() {
         Member leader = cluster.leader();
         for (int i = 0; i < 20; i++) {
             String command = "a" + i;
@@ -66,7 +66,7 @@ class FiveNodesTest {
     }
 
     @Test
-    void aProposalMadeWhileNobodyLeadsWaitsForTheNextLeader() {
+    void proposalWaitsForTheNextLeaderIfTheClusterIsLeaderless() {
         List<Member> killed = new ArrayList<>();
         while (killed.size() < 3) {
             killed.add(cluster.follower());

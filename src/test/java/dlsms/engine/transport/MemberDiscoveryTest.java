@@ -73,7 +73,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void aClusterOfOneIsFoundedAtOnce() throws Exception {
+    void singleNodeClusterIsFoundedImmediately() throws Exception {
         found(1, 101, addresses.headMap(id(2)));
         assertThat(known(1).membership().members()).extracting(Member::disk).containsExactly(101L);
     }
@@ -108,7 +108,7 @@ class MemberDiscoveryTest {
 
     /** {@code bin/dlsms rebuild} runs such a survey. If the rebuild is refused, the node restarts with its old disk. */
     @Test
-    void surveyForAStoppedNodeIsNotMistakenForADuplicateNode() throws Exception {
+    void surveyOnBehalfOfAStoppedNodeIsNotMistakenForADuplicateNode() throws Exception {
         SortedMap<NodeId, InetSocketAddress> three = addresses.headMap(id(4));
         found(1, 101, three);
         found(3, 103, three);
@@ -153,7 +153,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void differingPeerListsAreRefusedWithBothLists() throws Exception {
+    void peerListMismatchIsRefusedAndBothListsAreReported() throws Exception {
         found(1, 101, addresses.headMap(id(4)));
         found(2, 102, addresses.headMap(id(4)));
         found(3, 103, addresses);
@@ -196,7 +196,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void duplicateNodeNameIsRefusedWithBothDiskNumbers() throws Exception {
+    void duplicateNodeNameIsRefusedAndBothDiskNumbersAreReported() throws Exception {
         found(1, 101, addresses.headMap(id(4)));
         found(2, 102, addresses.headMap(id(4)));
         var elsewhere = new TreeMap<>(addresses.headMap(id(4)));

@@ -92,7 +92,7 @@ class MembersTest {
     }
 
     @Test
-    void aMemberThatMovedIsFoundAtItsNewAddress() {
+    void memberThatMovedIsFoundAtItsNewAddress() {
         int before = valve.connections();
         links.members(membership(N1, N2, N3).with(at(N3, valve.address())));
         assertThat(links.isConnected(N3)).isFalse();

@@ -90,7 +90,7 @@ class PeerLostTest {
 
     /** The election timeout fires first. The connection is reported lost only after a ping goes unanswered. */
     @Test
-    void aSilentConnectionIsLostOnlyWhenItsPingStaysUnanswered() {
+    void idleConnectionCountsAsLostOnlyAfterAPingTimesOut() {
         Member third = cluster.members.get(2);
         NodeId leader = cluster.leader().id;
         valve.shut();

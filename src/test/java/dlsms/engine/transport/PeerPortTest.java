@@ -64,18 +64,18 @@ class PeerPortTest {
     }
 
     @Test
-    void aMemberOfTheSameClusterIsServed() {
+    void memberOfTheSameClusterIsServed() {
         assertThat(stub("n2", "n1", "c1").requestVote(VOTE).getPreVote()).isTrue();
     }
 
     @Test
-    void aMemberThatHasNoClusterYetIsServed() {
+    void memberWithoutAClusterIdIsServed() {
         var request = VOTE.toBuilder().setTerm(2).build();
         assertThat(stub(headers("n2", "n1")).requestVote(request).getPreVote()).isTrue();
     }
 
     @Test
-    void aMemberOfAnotherClusterIsRefused() {
+    void memberOfAnotherClusterIsRefused() {
         refused(Status.Code.FAILED_PRECONDITION, () -> stub("n2", "n1", "c2").requestVote(VOTE));
     }
 
@@ -117,7 +117,7 @@ class PeerPortTest {
 
     /** A node that starts with an empty folder learns the membership from any member. */
     @Test
-    void aHelloIsAnsweredWithTheMembers() {
+    void helloResponseListsTheMembers() {
         var hello = HelloRequest.newBuilder().setNodeId("n7").setDisk(7).build();
         Hello answer = Hello.of(stub(headers("n7", "n1")).hello(hello));
 

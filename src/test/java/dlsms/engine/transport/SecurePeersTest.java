@@ -77,7 +77,7 @@ class SecurePeersTest {
      * Each node first enables TLS alongside plain text, then disables plain text. At most one node is down at a time.
      */
     @Test
-    void aClusterMovesToTlsNodeByNode() {
+    void clusterMovesToTlsNodeByNode() {
         cluster.start().leader().propose("plain").join();
         int commands = 1;
         for (boolean allowsPlain : new boolean[] {true, false}) {

@@ -50,7 +50,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aSnapshotArrivesWhole() {
+    void snapshotArrivesIntact() {
         n1.links.sendSnapshot(N2);
         n1.links.sendSnapshot(N2);
         awaitSent(true);

@@ -66,7 +66,7 @@ class StreamSenderTest {
     }
 
     @Test
-    void backOffDoublesUpToItsLimitAndStartsAgainAfterSuccess() {
+    void backoffDoublesUpToItsLimitAndResetsOnSuccess() {
         var backoff = new Backoff(TransportSettings.Waits.DEFAULT, new SplittableRandom(1));
         for (int attempt = 0; attempt < 100; attempt++) {
             Duration most = Duration.ofMillis(Math.min(1_000, 20L << Math.min(attempt, 20)));

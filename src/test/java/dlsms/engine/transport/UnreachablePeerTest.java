@@ -31,7 +31,7 @@ class UnreachablePeerTest {
     }
 
     @Test
-    void aPeerThatAcceptsAndNeverReadsDelaysNobody() {
+    void peerThatNeverReadsDoesNotDelayOtherNodes() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3);
         valve.shut();
         cluster.start(cluster.members.get(0));
@@ -44,7 +44,7 @@ class UnreachablePeerTest {
     }
 
     @Test
-    void aPeerThatStopsReadingDelaysNobodyAndCatchesUpWhenItReadsAgain() {
+    void stalledPeerDoesNotDelayOtherNodesAndLaterCatchesUp() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
         Member leader = leaderOtherThanN3();
         assertApplied(proposeMegabytes(leader, 1));
@@ -58,7 +58,7 @@ class UnreachablePeerTest {
     }
 
     @Test
-    void aPeerWhoseConnectionIsCutIsConnectedAgain() {
+    void droppedPeerConnectionIsReestablished() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
         Member leader = leaderOtherThanN3();
         for (int i = 1; i <= 3; i++) {
@@ -69,7 +69,7 @@ class UnreachablePeerTest {
     }
 
     @Test
-    void aPeersServerMayBeRestarted() {
+    void peerIsReconnectedAfterItsServerRestarts() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
         Member leader = leaderOtherThanN3();
         Member third = cluster.members.get(2);

@@ -124,7 +124,7 @@ class WireMessagesTest {
 
     /** Known bug 25: the largest message that may be sent must fit the receiver's limit, whatever its field values. */
     @Test
-    void theLargestMessagesFitIntoTheLimit() {
+    void largestMessagesFitWithinTheSizeLimit() {
         for (int appendBytesMax : List.of(1 << 10, 1 << 20)) {
             int limit = TransportSettings.Limits.of(appendBytesMax, 1 << 16).messageBytesMax();
             var empty = new ArrayList<LogEntry>();
@@ -159,7 +159,7 @@ class WireMessagesTest {
 
     /** An entry is sent to each follower but encoded only once per turn. */
     @Test
-    void anEntryIsEncodedOnceForAllFollowers() {
+    void entryIsEncodedOnceForAllFollowers() {
         var encoded = new IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry>();
         var entries = entries(LAST, 5);
         var one = WireMessages.append(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);

@@ -39,7 +39,7 @@ class PinnedHashTest {
     }
 
     @Test
-    void thePinnedStateHasEveryKindOfRecord() {
+    void pinnedStateContainsEveryRecordKind() {
         assertThat(PinnedState.records().stream().<Class<?>>map(Object::getClass))
                 .containsAll(kinds(StateRecord.class).toList());
     }
@@ -51,7 +51,7 @@ class PinnedHashTest {
     }
 
     @Test
-    void theHashDependsOnTheCurrentLevelOnly() {
+    void hashDependsOnTheCurrentLevelOnly() {
         SeatState raised = PinnedState.at(Level.TWO);
         raised.hash();
         raised.apply(new SeatEvent.LevelRaised(Level.TWO, Level.THREE));
@@ -60,7 +60,7 @@ class PinnedHashTest {
 
     /** Fails when a field is added to a loan record but not to {@link LoanHash}. */
     @Test
-    void eachFieldOfALoanRecordChangesTheHash() {
+    void eachLoanRecordFieldChangesTheHash() {
         for (LoanRecord record : PinnedState.fullLoanRecords()) {
             assertThat(variants(record))
                     .isNotEmpty()

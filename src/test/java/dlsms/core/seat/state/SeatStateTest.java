@@ -54,7 +54,7 @@ class SeatStateTest {
     }
 
     @Test
-    void reservationsOfAUserAreSortedById() {
+    void userReservationsAreSortedById() {
         Reservation first = library.reserved(1, 1, hours(4, 5));
         library.reserved(2, 1, hours(6, 7));
         Reservation third = library.reserved(1, 1, hours(2, 3));
@@ -141,7 +141,7 @@ class SeatStateTest {
 
     /** The expected hash is pinned: every process, machine and Java version must compute the same value. */
     @Test
-    void theHashIsTheSameInEveryProcess() {
+    void hashIsTheSameInEveryProcess() {
         library.does(new SeatCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));
         library.checkIn(library.reserved(1, 1, hours(0, 3)));
         library.waits(2, 1, hour(2));

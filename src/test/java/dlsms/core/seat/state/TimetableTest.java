@@ -46,7 +46,7 @@ class TimetableTest {
     }
 
     @Test
-    void seatAfterAGapInIdsIsFound() {
+    void seatIsFoundDespiteAGapInIds() {
         addSeats(3);
         state.restore(seat(10_000_003));
 

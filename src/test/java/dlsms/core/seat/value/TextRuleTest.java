@@ -53,7 +53,7 @@ class TextRuleTest {
     }
 
     @Test
-    void passwordHasAMinimumInCharactersAndAMaximumInBytes() {
+    void passwordLengthHasAMinimumInCharactersAndAMaximumInBytes() {
         assertThat(TextRule.PASSWORD.problemIfRequired("1234567")).contains("password must have at least 8 characters");
         assertThat(TextRule.PASSWORD.problemIfRequired("12345678")).isEmpty();
         assertThat(TextRule.PASSWORD.problemIfRequired("é".repeat(36))).isEmpty();

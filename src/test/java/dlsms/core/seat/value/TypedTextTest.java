@@ -20,13 +20,13 @@ class TypedTextTest {
                 "S\u00e9\uff11\uff12\u3000A",
                 "S\u00e91\ufe0f2\tA"
             })
-    void textsThatLookAlikeAreEqual(String typed) {
+    void lookalikeStringsAreEqual(String typed) {
         assertThat(TypedText.same("S\u00e912 A", typed)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Se12 A", "S\u00e912A", "S\u00e921 A", ""})
-    void differentTextsAreNotEqual(String typed) {
+    void differentStringsAreNotEqual(String typed) {
         assertThat(TypedText.same("S\u00e912 A", typed)).isFalse();
     }
 
