@@ -43,8 +43,8 @@ final class Channels implements AutoCloseable {
     private static final long CLOSE_MILLIS_MAX = 1_000;
 
     /**
-     * The I/O thread of all connections, shut down with them. gRPC's shared threads linger for a second, and an exiting
-     * JVM waits 0.3 s for them, which is as long as a whole command takes.
+     * The I/O thread for all connections, shut down together with them. gRPC's shared threads aren't used, because they
+     * linger for a second and delay JVM exit by 0.3 s, as long as a whole command takes.
      */
     private final EventLoopGroup thread =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("client", true), NioIoHandler.newFactory());
@@ -78,9 +78,9 @@ final class Channels implements AutoCloseable {
     }
 
     /**
-     * Makes a single attempt of a call at one node.
+     * Calls one node, without retries.
      *
-     * @throws ClusterError if it fails
+     * @throws ClusterError if the call fails
      */
     <Q, A> A call(NodeAddress node, MethodDescriptor<Q, A> method, Q request, Caller caller) {
         var sent = new AtomicBoolean();
@@ -92,7 +92,7 @@ final class Channels implements AutoCloseable {
         }
     }
 
-    /** Records whether any part of a call was sent. If not, it was certainly not executed. */
+    /** Records whether any part of a call was sent. An unsent call was certainly not executed. */
     private static final class Sent extends ClientStreamTracer.Factory {
 
         private final AtomicBoolean sent;
@@ -113,7 +113,7 @@ final class Channels implements AutoCloseable {
     }
 
     /**
-     * Makes a single attempt of a streaming call at one node. The node sends only as fast as the results are consumed.
+     * Starts a streaming call to one node, without retries. The node sends only as fast as the results are consumed.
      */
     <Q, A> Iterator<A> stream(NodeAddress node, MethodDescriptor<Q, A> method, Q request, Caller caller) {
         return ClientCalls.blockingServerStreamingCall(channel(node, caller), method, options(caller), request);
@@ -130,8 +130,8 @@ final class Channels implements AutoCloseable {
         return CallOptions.DEFAULT.withDeadlineAfter(caller.timeout().toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    // Returns the channel to a node, and resets its back-off after a failure. The node may be up again, which gRPC's
-    // back-off would hide for minutes.
+    // Returns the channel to a node, resetting its back-off after a failure. Otherwise gRPC could take minutes to
+    // notice that the node is up again.
     private ManagedChannel channel(NodeAddress node) {
         ManagedChannel channel = channels.get(node);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {

@@ -17,9 +17,9 @@ public final class ClusterError extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    /** The text that Java's gRPC servers send for an exception in a service. */
+    /** The status description that Java gRPC servers send when a service throws an exception. */
     private static final String SERVICE_FAILED = "Application error processing RPC";
-    /** The key of a detail that only errors about a lost majority have. */
+    /** The detail key that identifies lost-majority errors. */
     private static final String NEEDED = "needed";
 
     private static final String NOT_DONE = "NO_MAJORITY";
@@ -157,7 +157,7 @@ public final class ClusterError extends RuntimeException {
     }
 
     // Returns whether the connection broke during the call, for example because the node was killed. gRPC reports this
-    // as UNKNOWN. It uses the same code if the service threw an exception, which a retry would not fix.
+    // as UNKNOWN, but also uses that code for a service exception, which a retry would not fix.
     private boolean cutOff() {
         return code.equals("UNKNOWN") && reason.isEmpty() && !SERVICE_FAILED.equals(getMessage());
     }

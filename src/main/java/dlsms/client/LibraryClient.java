@@ -43,12 +43,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A client of the cluster that works with any node. Thread-safe.
+ * A cluster client that works with any node. Thread-safe.
  *
- * <p>If a node can't answer, the next one is tried until the timeout. All attempts of a call have the same request id,
- * so a write is executed only once. After an overload error, the call is retried after the suggested delay plus up to
- * 50% of random jitter, so that callers that were refused together don't retry together. If the cluster has lost its
- * majority, the call fails as soon as all listed nodes were tried.
+ * <p>If a node can't answer, the next node is tried until the timeout. All attempts share one request id, so a write is
+ * executed only once. After an overload error, the call is retried after the suggested delay plus up to 50% random
+ * jitter, so that refused callers don't all retry at once. If the cluster has lost its majority, the call fails as soon
+ * as all listed nodes have been tried.
  */
 public final class LibraryClient implements AutoCloseable {
 
@@ -85,9 +85,9 @@ public final class LibraryClient implements AutoCloseable {
     }
 
     /**
-     * Calls any method at any node.
+     * Calls a method on any available node.
      *
-     * @throws ClusterError if it is refused, or no node answers in time
+     * @throws ClusterError if the call is refused, or no node answers in time
      */
     public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
         return call(method, request, answer -> Optional.empty());
@@ -174,9 +174,9 @@ public final class LibraryClient implements AutoCloseable {
     }
 
     /**
-     * Calls a method once at one node.
+     * Calls a method on one node, without retries.
      *
-     * @throws ClusterError if it is refused, or the node doesn't answer in time
+     * @throws ClusterError if the call is refused, or the node doesn't answer in time
      */
     public <Q, A> A callAt(NodeAddress node, MethodDescriptor<Q, A> method, Q request) {
         long deadline = System.nanoTime() + settings.tryTimeout().toNanos();
@@ -189,8 +189,8 @@ public final class LibraryClient implements AutoCloseable {
                 node, method, request, new Channels.Caller(settings.token().get(), Optional.empty(), LONG_TIMEOUT));
     }
 
-    // Returns the timeout of an attempt. The first timeouts are short, because a node may hang. They grow, because all
-    // nodes may be slow, and early retries would only cause more work.
+    // Returns the timeout for an attempt. The first timeouts are short, in case a node hangs. Later timeouts grow, in
+    // case all nodes are slow and early retries would only add load.
     private Duration attemptTimeout(int attempt) {
         Duration longer = FIRST_ATTEMPT_TIMEOUT.multipliedBy(attempt);
         return longer.compareTo(settings.tryTimeout()) < 0 ? longer : settings.tryTimeout();
@@ -270,7 +270,7 @@ public final class LibraryClient implements AutoCloseable {
         return call(OperatorServiceGrpc.getSetRetentionMethod(), request).getDays();
     }
 
-    /** Sets the state's time back to the time on which the clocks agree, if the state's time is in the future. */
+    /** Resets the cluster's time to the time agreed by the nodes' clocks, if it has run ahead. */
     public SetTimeBackResponse setTimeBack() {
         return call(OperatorServiceGrpc.getSetTimeBackMethod(), SetTimeBackRequest.getDefaultInstance());
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 final class LostMajority {
 
     private final int nodes;
-    private int agreeing; // consecutive attempts that found no majority or no node
+    private int agreeing; // consecutive attempts that reported a lost majority or reached no node
     private boolean maybeDone;
     private Optional<ClusterError> reportedError = Optional.empty();
 

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** The address of a node's public gRPC port: {@code HOST:PORT} or {@code [::1]:PORT}. */
 public record NodeAddress(String host, int port) {
 
-    /** @throws IllegalArgumentException if the text is not a valid address */
+    /** @throws IllegalArgumentException if the string is not a valid address */
     public static NodeAddress parse(String text) {
         int colon = text.lastIndexOf(':');
         String port = text.substring(colon + 1);

@@ -6,7 +6,7 @@ import dlsms.wire.command.AccountList;
 import dlsms.wire.command.Command;
 import java.util.List;
 
-/** Encodes and describes the commands about the end of accounts. */
+/** Encodes and describes the commands for ending accounts. */
 final class AccountEndCodec {
 
     private AccountEndCodec() {}

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes record changes for the outbox. Each cause of level 0 has its own field with the new record, because nodes of
- * different releases compare the bytes during an upgrade. All later causes share one field, which also holds the old
- * record. Thread-safe.
+ * Encodes record changes for the outbox. Each level 0 cause keeps its own field, which holds the new record, because
+ * nodes running different releases compare the bytes during an upgrade. All later causes share one field, which also
+ * holds the old record. Thread-safe.
  */
 public final class ChangeCodec {
 
@@ -65,7 +65,7 @@ public final class ChangeCodec {
         return RecordCodec.encodeAny(record instanceof User user ? user.withoutHash() : record);
     }
 
-    /** Returns the record as it is after an event that {@link #put} has encoded. */
+    /** Returns the updated record from an event encoded by {@link #put}. */
     public static Message recordAfter(Event event) {
         return switch (event.getKindCase()) {
             case WAITER_NOTIFIED -> event.getWaiterNotified().getEntry();
@@ -102,8 +102,8 @@ public final class ChangeCodec {
     }
 
     /**
-     * Reconstructs a change from its cause and one record. This works for the causes of level 0, because each of them
-     * determines the previous state.
+     * Reconstructs a change from its cause and one record. This works for level 0 causes, because each implies the
+     * previous state.
      */
     public static Changed only(Cause cause, StateRecord record) {
         return switch (cause) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Describes changes of seats, accounts and places in words. It names only what a change sets. */
+/** Builds human-readable descriptions of seat, account and place changes, listing only the fields that are set. */
 final class ChangeTexts {
 
     private final List<String> parts = new ArrayList<>();

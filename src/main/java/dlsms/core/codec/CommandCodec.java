@@ -40,8 +40,8 @@ public final class CommandCodec {
     }
 
     /**
-     * Returns whether this release knows the command and all its fields. An unknown field makes the encoded command
-     * longer than its known part.
+     * Returns whether this release knows the command and all its fields. Unknown fields are detected by comparing the
+     * encoded size with and without them.
      */
     public static boolean knows(byte[] command) {
         try {

@@ -28,7 +28,7 @@ public final class CommandIdentity {
      * @param encoded the whole request as it is stored in the log
      */
     public static byte[] of(byte[] encoded, SeatCommand command) {
-        // Most commands need no second encoding: their bytes follow the request id and the actor.
+        // Most commands need no re-encoding: their bytes directly follow the request id and the actor.
         return variesBetweenAttempts(command)
                 ? withoutVaryingParts(command)
                 : Arrays.copyOfRange(encoded, bodyOffset(encoded), encoded.length);
@@ -39,7 +39,7 @@ public final class CommandIdentity {
         return switch (command) {
             case SeatCommand.Register _, SeatCommand.SetPassword _, SeatCommand.InitializeCluster _ -> true;
             case PresenceCommand.Arrive _, PresenceCommand.PassGate _ -> true;
-            case SeatCommand.SetTimeBack _ -> true; // has the current time of each attempt
+            case SeatCommand.SetTimeBack _ -> true; // each attempt carries the current time
             case AllocationCommand.Apply _ -> true; // each attempt has a new random code
             case SeatCommand.Reserve reserve -> reserve.late(); // only set from level 2 on
             // A phone may change its network, and so its proof of presence, between retries.

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Encodes and decodes a user's history, which is a part of the account's record. */
+/** Encodes and decodes a user's history, which is part of the account record. */
 final class HistoryCodec {
 
     private HistoryCodec() {}

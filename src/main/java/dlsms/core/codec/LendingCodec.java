@@ -11,7 +11,7 @@ import dlsms.wire.command.Lending;
 import java.time.LocalDate;
 import java.util.Optional;
 
-/** Encodes, decodes and describes the commands about loans and allocations. */
+/** Encodes, decodes and describes loan and allocation commands. */
 final class LendingCodec {
 
     private LendingCodec() {}
@@ -160,7 +160,10 @@ final class LendingCodec {
                 allocation, new UserId(accept.getUserId()), accept.getPlaceId(), accept.getKeep());
     }
 
-    /** The texts name neither wishes nor the entered number, because staff may read the log before the draw. */
+    /**
+     * Descriptions omit applicants' preferences and the number entered for the draw, because staff may read the log
+     * before the draw.
+     */
     static String describe(LendingCommand command) {
         return switch (command) {
             case LoanCommand.AddLoanPlaces add ->

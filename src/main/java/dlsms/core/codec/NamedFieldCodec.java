@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads and writes texts, numbers and flags in any message that has a field for each {@link NamedField}. */
+/** Reads and writes strings, numbers and flags in any protobuf message that has a field for each {@link NamedField}. */
 public final class NamedFieldCodec {
 
     private NamedFieldCodec() {}
 
-    /** Writes the texts and flags of an account. */
+    /** Writes an account's string fields and flags. */
     public static void write(AccountStanding standing, Message.Builder message) {
         standing.flags().forEach(flag -> message.setField(descriptor(message, flag), true));
         for (ProfileField field : ProfileField.values()) {
@@ -40,10 +40,10 @@ public final class NamedFieldCodec {
     }
 
     /**
-     * Returns the text fields that are set in the message.
+     * Returns the string fields that are set in the message.
      *
      * @param fields the fields to read
-     * @param message in a change request, a field that is set to an empty text clears the old value
+     * @param message the source; in a change request, an empty string clears the old value
      */
     public static <F extends Enum<F> & NamedField> SortedMap<F, String> read(F[] fields, Message message) {
         return read(List.of(fields), message);
@@ -53,17 +53,17 @@ public final class NamedFieldCodec {
         return read(fields, String.class, message);
     }
 
-    /** Returns the flags of an account that the message has. A record has only those that are set. */
+    /** Returns the account flags present in the message. A stored record contains only the flags that are true. */
     public static SortedMap<AccountFlag, Boolean> flags(Message message) {
         return read(List.of(AccountFlag.values()), Boolean.class, message);
     }
 
-    /** Returns the quantities of a seat that the message has. */
+    /** Returns the numeric seat attributes present in the message. */
     public static SortedMap<SeatQuantity, Integer> quantities(Message message) {
         return read(List.of(SeatQuantity.values()), Integer.class, message);
     }
 
-    /** Writes every quantity of a seat, including default values. */
+    /** Writes all numeric seat attributes, including default values. */
     public static void writeQuantities(SeatDetails details, Message.Builder message) {
         for (SeatQuantity field : SeatQuantity.values()) {
             message.setField(descriptor(message, field), details.quantity(field));

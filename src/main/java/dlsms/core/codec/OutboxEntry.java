@@ -12,7 +12,7 @@ import java.util.List;
  * <p>{@link SeatEvent.HistoryDropped} lists no reservations here, so that deleted data isn't stored again. All
  * reservations before its {@code next} are gone.
  *
- * @param stamp the state's time at that entry, never earlier than that of the previous one
- * @param events the events in the order in which they happened; at least one
+ * @param stamp the state's time at that entry, never earlier than the previous entry's
+ * @param events the events in chronological order; never empty
  */
 public record OutboxEntry(LogPosition position, Instant stamp, Actor actor, List<SeatEvent> events) {}

@@ -15,7 +15,7 @@ import dlsms.wire.command.DecideApproval;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes and decodes the guests and the approval of a reservation, and their commands. */
+/** Encodes and decodes a reservation's guests and approval, and the related commands. */
 final class PartyCodec {
 
     private PartyCodec() {}

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Encodes and decodes proofs of presence and the commands of screens and gates. */
+/** Encodes and decodes proofs of presence, and screen and gate commands. */
 final class PresenceCodec {
 
     private PresenceCodec() {}

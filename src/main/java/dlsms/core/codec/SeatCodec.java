@@ -111,7 +111,7 @@ public final class SeatCodec {
         return new SeatDetails.Position(position.getX(), position.getY());
     }
 
-    /** Converts a seat number, in which 0 means no seat. */
+    /** Converts a seat number to an optional id; 0 means no seat. */
     static Optional<SeatId> optionalSeat(int number) {
         return number == 0 ? Optional.empty() : Optional.of(new SeatId(number));
     }

@@ -7,7 +7,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.Subscribe;
 import java.util.Optional;
 
-/** Encodes and decodes the push subscriptions of browsers. */
+/** Encodes and decodes browser push subscriptions. */
 final class SubscriptionCodec {
 
     private SubscriptionCodec() {}

@@ -49,8 +49,8 @@ final class AppliedRecords {
     }
 
     /**
-     * Frames the record so that, above level 0, a level 0 release rejects it. That release would ignore the level, and
-     * its state would diverge from the other nodes.
+     * Frames the record so that a level 0 release rejects it if the cluster's level is above 0. Such a release would
+     * otherwise ignore the level and diverge from the other nodes.
      */
     static byte[] framed(AppliedRecord record) {
         return record.getLevel() == Level.ZERO.number()

@@ -34,7 +34,7 @@ final class BackupFormat {
         }
     }
 
-    /** @throws DataFormatException if these are not deflated bytes of that length */
+    /** @throws DataFormatException if the bytes don't inflate to exactly {@code length} bytes */
     static byte[] inflated(byte[] compressed, int length) throws DataFormatException {
         if (compressed.length == length) {
             return compressed;

@@ -19,7 +19,7 @@ public final class BackupReader {
     private final DataInputStream input;
     private final BackupInfo info;
 
-    /** Receives the chunks in order. An exception for an invalid chunk fails the whole backup. */
+    /** Receives the chunks in order. Throwing an exception for an invalid chunk rejects the whole backup. */
     interface Taker {
         void take(SnapshotChunk chunk);
     }
@@ -36,7 +36,7 @@ public final class BackupReader {
         info = reading(this::readInfo);
     }
 
-    /** Returns the backup's description. It is verified only once {@link #check} has returned. */
+    /** Returns the backup's description, which is unverified until {@link #check} has returned. */
     public BackupInfo info() {
         return info;
     }

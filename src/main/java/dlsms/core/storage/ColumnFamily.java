@@ -75,9 +75,9 @@ enum ColumnFamily {
 
     /**
      * Returns the number of new (level 0) tables that triggers a RocksDB compaction. Each compaction rewrites most of
-     * the next level, which holds about eight write buffers. With RocksDB's default of four, compaction took a quarter
-     * of a node's processor time with 256 clients, nearly five times as much as with this value. The log compacts
-     * earlier: its tables hardly overlap, and only tables in the lower levels can be deleted as whole files.
+     * the next level, which holds about eight write buffers. With RocksDB's default of four and 256 clients, compaction
+     * took a quarter of a node's CPU time, nearly five times as much as with this value. The log compacts earlier: its
+     * tables hardly overlap, and only tables in the lower levels can be deleted as whole files.
      */
     int newTablesMerged() {
         return this == LOG ? 4 : 12;

@@ -11,9 +11,9 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * A read-only view of the whole state at one moment, including history, while the main loop continues. Consumers may be
- * slow, because no lock is held while they work. If the database is reopened or a snapshot installed, the view becomes
- * invalid, and each use throws IllegalStateException. An open view keeps deleted data on disk. Not thread-safe.
+ * A read-only, point-in-time view of the whole state, including history. It holds no lock, so slow consumers don't
+ * block the main loop. If the database is reopened or a snapshot installed, the view becomes invalid, and any use
+ * throws IllegalStateException. An open view keeps deleted data on disk. Not thread-safe.
  */
 public final class ConsistentView implements AutoCloseable {
 

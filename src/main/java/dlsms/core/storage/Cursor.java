@@ -58,8 +58,7 @@ final class Cursor implements AutoCloseable {
             return true;
         }
         try {
-            // An iterator that meets a damaged block just becomes invalid, as at the end. Only its status shows the
-            // difference.
+            // An iterator becomes invalid both at the end and at a damaged block. Only its status tells the two apart.
             iterator.status();
             return false;
         } catch (RocksDBException e) {

@@ -34,7 +34,7 @@ final class Findings {
         }
     }
 
-    /** Runs {@code check} and records an exception about damaged data as a problem of this record. */
+    /** Runs {@code check} and reports any data corruption exception as a problem with this record. */
     void checking(ColumnFamily family, byte[] key, Runnable check) {
         try {
             check.run();

@@ -33,10 +33,10 @@ record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
     }
 
     /**
-     * Checks that this is the disk {@code known}, which stores all the votes and entries that this process has
-     * acknowledged.
+     * Checks that the folder's disk id is {@code known}: the disk that stores this process's votes and acknowledged
+     * entries.
      *
-     * @throws WrongDataFolderException if it is a different disk
+     * @throws WrongDataFolderException if the disk id differs
      */
     void requireDisk(long known, Path dataDir) {
         if (!isWhole() || disk.get() != known) {

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Locks a data folder for one process. The operating system releases the lock however the process ends. */
+/**
+ * Locks a data folder for one process. The operating system releases the lock when the process ends, even after a
+ * crash.
+ */
 final class FolderLock implements AutoCloseable {
 
     private static final String FILE = "lock";
@@ -78,7 +81,7 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    /** Releases the lock, after changing the owner of this process's files to the folder's owner. */
+    /** Transfers the files that this process created to the folder's owner, then releases the lock. */
     @Override
     public void close() {
         FolderOwner.keep(held);

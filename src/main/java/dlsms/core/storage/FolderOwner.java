@@ -26,7 +26,7 @@ public final class FolderOwner {
 
     private FolderOwner() {}
 
-    /** Creates the folder and its missing parents. New folders get the owner of the nearest existing one. */
+    /** Creates the folder and its missing parents. New folders inherit the owner of the nearest existing ancestor. */
     public static void makeAlike(Path folder, Making making) throws IOException {
         Path there = existing(folder);
         making.make();
@@ -41,8 +41,7 @@ public final class FolderOwner {
     }
 
     /**
-     * Changes the owner of root's files in the folder to the folder's owner, if this process runs as root and is
-     * permitted to.
+     * Transfers root-owned files in the folder to the folder's owner, if this process runs as root and has permission.
      */
     static void keep(Path dataDir) {
         if (!ROOT.equals(USER)) {
@@ -82,7 +81,10 @@ public final class FolderOwner {
         return view;
     }
 
-    /** Returns the failure, or a clearer one if a file in the folder belongs to another user and can't be used. */
+    /**
+     * Returns a more helpful exception if the folder contains an inaccessible file owned by another user; otherwise
+     * returns {@code failure}.
+     */
     public static RuntimeException explain(Path dataDir, RuntimeException failure) {
         return failure instanceof DiskException
                 ? describeOwnerProblem(dataDir)
@@ -105,7 +107,7 @@ public final class FolderOwner {
                 + ", and this process runs as " + USER + " (as root: chown -R " + USER + ": " + dataDir + ")");
     }
 
-    /** Stops at the first file of another user that this process can't read and write. */
+    /** Finds the first file that belongs to another user and that this process can't read and write. */
     private static final class Search extends SimpleFileVisitor<Path> {
 
         private Optional<String> found = Optional.empty();

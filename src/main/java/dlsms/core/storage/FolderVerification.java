@@ -50,7 +50,7 @@ public final class FolderVerification {
             return problemsFound == 0;
         }
 
-        /** Formats the report for people: counts, leftovers, problems, each on its own line. */
+        /** Formats the report as human-readable lines: counts, leftovers and problems. */
         public List<String> lines() {
             var lines = new ArrayList<String>();
             counts.forEach((name, count) -> lines.add(name + " " + count));

@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
 /**
- * The header of each record on disk: the format version (1 byte) and a CRC32C (4) over the key and the payload. So a
- * record under a wrong key is detected just like a flipped bit.
+ * The header of each record on disk: the format version (1 byte) and a CRC32C (4) over the key and the payload.
+ * Including the key detects misplaced records as well as flipped bits.
  */
 final class Frame {
 

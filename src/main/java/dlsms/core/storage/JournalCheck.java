@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Checks RocksDB's journals (write-ahead log and manifest) before RocksDB reads them. If a record's length reaches
- * beyond the end of the file, RocksDB assumes a torn write, and silently ignores it and everything after it. So one
- * flipped bit in a length could remove synced entries. This check accepts such an end only if it really looks like a
- * torn write: no valid record follows, and the remaining bytes don't match the record's checksum. See
+ * Checks RocksDB's journals (write-ahead log and manifest) before RocksDB reads them. If a record's length extends past
+ * the end of the file, RocksDB assumes a torn write and silently ignores the rest of the file. One flipped bit in a
+ * length could therefore discard synced entries. This check accepts such a record only if it really looks like a torn
+ * write: no valid record follows, and the remaining bytes don't match the record's checksum. See
  * docs/contributing/decisions.md.
  */
 final class JournalCheck {
@@ -86,8 +86,8 @@ final class JournalCheck {
     }
 
     /**
-     * Checks the records of the current block. Returns whether the records end within it, although the file may
-     * continue.
+     * Checks the records in the current block. Returns whether the last record is in this block, even if the file
+     * continues.
      */
     private boolean checkBlock(boolean whole) {
         int at = 0;

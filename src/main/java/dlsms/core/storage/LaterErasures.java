@@ -77,7 +77,9 @@ public final class LaterErasures {
         return numbers;
     }
 
-    /** Writes the list of accounts to erase again into a restored folder, and returns their number. */
+    /**
+     * Writes the list of accounts that must be erased again to a restored folder, and returns the number of accounts.
+     */
     public int noteIn(Path restored) {
         List<String> numbers = reading(restored, LaterErasures::unerased).stream()
                 .filter(number -> number <= lastUser && !unerased.contains(number))

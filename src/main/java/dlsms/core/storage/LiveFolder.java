@@ -60,7 +60,7 @@ final class LiveFolder {
 
     /**
      * Like {@link #asItIs}, but also works if the live database can't be determined: the staged database gets a higher
-     * number than all existing ones.
+     * number than any existing database.
      */
     static LiveFolder forReplacing(Path dataDir) {
         var folders = new LiveFolder(dataDir);
@@ -109,7 +109,7 @@ final class LiveFolder {
         return dataDir.resolve(name(number));
     }
 
-    /** Returns the path of the staged database, which can become the live one. */
+    /** Returns the path of the staged database, which may later become live. */
     Path staged() {
         return dataDir.resolve(name(number + 1));
     }

@@ -9,7 +9,7 @@ import java.util.List;
 /** The keys in {@link ColumnFamily#META}. */
 final class MetaKey {
 
-    /** Term and vote in one record, so that a crash can't separate them. */
+    /** The key of the term and vote, which share one record so that they are written atomically. */
     static final byte[] HARD_STATE = text("hard-state");
 
     /** The name of the node that owns the folder. */
@@ -26,7 +26,7 @@ final class MetaKey {
     /** How far the state has applied the log. */
     static final byte[] APPLIED = text("applied");
 
-    /** The extent of the outbox, which also shows whether an empty outbox was trimmed or never held anything. */
+    /** The key of the outbox's extent, which also distinguishes a fully trimmed outbox from one that was never used. */
     static final byte[] OUTBOX = text("outbox");
 
     /** A record that is written only to test the disk. */
@@ -38,15 +38,15 @@ final class MetaKey {
     /** The parts received so far of a record that is split over several chunks. */
     static final byte[] STAGING_PART = text("staging-part");
 
-    /** The prefix of {@link #term} keys, which give the terms of the whole log at startup without reading it. */
+    /** The prefix of {@link #term} keys, which let startup load the log's terms without reading the log. */
     static final byte[] TERMS = text("term/");
 
     /** The prefix of {@link #members} keys. They are deleted together with the log entries that set the members. */
     static final byte[] MEMBERS = text("members/");
 
     /**
-     * The prefix of booking rules. They have no column family of their own because they are few, and a level 0 release
-     * could not open an additional family.
+     * The key prefix for booking rules. They have no column family of their own, because there are few of them and a
+     * level 0 release could not open an additional family.
      */
     static final byte[] BOOKING_RULES = text("booking-rules/");
 

@@ -9,9 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/**
- * Encodes the records of {@link ColumnFamily#META} that are not protobuf. Numbers have 8 bytes, and text comes last.
- */
+/** Encodes the non-protobuf records in {@link ColumnFamily#META}. Numbers take 8 bytes, and any string comes last. */
 final class MetaRecords {
 
     private MetaRecords() {}

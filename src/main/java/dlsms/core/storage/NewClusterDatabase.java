@@ -12,10 +12,9 @@ import dlsms.wire.command.OutboxRecord;
 import dlsms.wire.command.RequestRecord;
 
 /**
- * Creates the database of a new cluster from the state of an old one. Whatever the old cluster did after that state was
- * read is lost, but clients may have seen it. So the new cluster skips the ids and log indexes that the old one may
- * have used since. All indexes in the state are shifted by the same amount, so their relative ages stay the same.
- * Single use; not thread-safe.
+ * Creates a new cluster's database from an old cluster's state. The old cluster's later changes are lost, but clients
+ * may have seen them, so the new cluster skips the ids and log indexes that these changes may have used. All indexes in
+ * the state are shifted by the same amount, which preserves their relative ages. Single use; not thread-safe.
  */
 final class NewClusterDatabase {
 
@@ -25,7 +24,7 @@ final class NewClusterDatabase {
     /** The maximum number of ids skipped for each of users, seats, reservations and waitlist entries. */
     static final int NUMBERS_SKIPPED_MAX = 10_000_000;
 
-    /** At most 1/100 of the remaining ids are skipped, so that ids never run out however often a state is restored. */
+    /** At most 1/100 of the remaining ids are skipped, so that repeated restores never exhaust the ids. */
     private static final int SHARE_SKIPPED = 100;
 
     private final RocksFolder staged;
@@ -123,7 +122,7 @@ final class NewClusterDatabase {
                 .build();
     }
 
-    /** Creates the record with the new cluster's id. Its new secret makes all tokens of the old cluster invalid. */
+    /** Creates the new cluster's identity record. The new secret invalidates all of the old cluster's tokens. */
     static ClusterRecord cluster(String id, byte[] tokenSecret) {
         return ClusterRecord.newBuilder()
                 .setClusterId(id)

@@ -111,7 +111,7 @@ public final class Outbox {
         return EventCodec.decode(Frame.unwrap(ColumnFamily.EVENTS, key, record, EventsRecord.parser()));
     }
 
-    /** Returns the index above which the outbox has the events of all applied entries. */
+    /** Returns the index after which the outbox is complete. */
     public long completeAfter() {
         return extent().completeAfter();
     }

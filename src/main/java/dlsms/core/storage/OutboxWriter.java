@@ -16,8 +16,7 @@ final class OutboxWriter {
     private final OutboxLimits limits;
     private OutboxExtent extent = new OutboxExtent(0, 0, 0);
 
-    // Whether the extent is stored on disk. A new folder lacks that record, as does a folder from before it was
-    // introduced.
+    // Whether the extent is stored on disk. The record is missing in new folders and in folders that predate it.
     private boolean extentStored;
     private long noneBeforeMicros; // no entry in the outbox has an earlier time stamp
 
@@ -95,7 +94,7 @@ final class OutboxWriter {
         }
     }
 
-    /** Deletes events up to {@code lastTooOld}, and further ones until at most {@code bytesLeft} remain. */
+    /** Deletes events up to {@code lastTooOld}, then continues until at most {@code bytesLeft} bytes remain. */
     private void deleteOldest(Batch batch, long lastTooOld, long bytesLeft) {
         long from = extent.completeAfter() + 1;
         long last = Math.max(extent.completeAfter(), lastTooOld);

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores past reservations by user, so that a user's history can be read sequentially. A second entry maps the
- * reservation id to the user. Records never change, and both are deleted together, so readers need no lock against the
- * writer. Any thread may read.
+ * Stores past reservations by user, so that a user's history can be read sequentially. An index entry maps the
+ * reservation id to the user. Readers need no lock, because records never change and are deleted together with their
+ * index entries. Any thread may read.
  */
 final class PastRecords {
 
@@ -50,7 +50,7 @@ final class PastRecords {
         return database.get(ColumnFamily.PAST, byNumber).flatMap(record -> find(byNumber, record));
     }
 
-    /** Returns the reservation to which an entry of the id index points. */
+    /** Returns the reservation that an id index entry points to. */
     private Optional<Reservation> find(byte[] byNumber, byte[] record) {
         ReservationId id = numberOf(byNumber);
         UserId user = userOf(byNumber, record);

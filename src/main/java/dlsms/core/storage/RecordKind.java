@@ -130,7 +130,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
         return family;
     }
 
-    /** Returns the prefix that all keys of this kind, and no other keys in the column family, share. */
+    /** Returns the key prefix that identifies this kind within its column family. */
     byte[] prefix() {
         return prefix;
     }

@@ -8,7 +8,7 @@ import java.io.IOException;
 
 /**
  * The lookup fields of a remembered request. They are read without decoding the rest of the record, because startup
- * reads the requests of a whole day, which may be millions.
+ * reads a whole day's requests, possibly millions.
  */
 record RequestOutline(int idHash, long index, long stampMicros) {
 

@@ -46,8 +46,8 @@ public final class Restore {
     public record Done(BackupInfo backup, String cluster, long disk, AppliedState applied) {}
 
     /**
-     * Restores the backup into a database alongside the existing one, and makes it live only after everything was
-     * verified. So after a crash the folder has either the old or the new data.
+     * Restores the backup into a separate database, and makes it live only after full verification. A crash therefore
+     * leaves either the old or the new data.
      *
      * @throws WrongDataFolderException if there is data that may not be replaced
      * @throws DataFolderLockedException if a node is running there

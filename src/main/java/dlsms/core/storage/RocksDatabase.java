@@ -74,8 +74,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         folders.confirm();
         boolean reopening = disk != 0;
         var options = new RocksOptions();
-        // When reopening, a missing database must not be recreated, because this process still relies on data that it
-        // read from it.
+        // When reopening, don't recreate a missing database, because this process still relies on the data it read
+        // earlier.
         options.database().setCreateIfMissing(!reopening);
         statistics.ifPresent(options.database()::setStatistics);
         RocksFolder opened = RocksFolder.open(folders.live(), options);
@@ -280,8 +280,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         });
     }
 
-    // Runs a write, unless an earlier write has failed. It is unknown how much of a failed write is on disk, so a later
-    // write could succeed although data on which it depends is missing.
+    // Runs a write, unless an earlier write has failed. A failed write may be only partly on disk, so later writes
+    // could depend on missing data.
     private void writing(Use write) {
         if (failed) {
             throw new DiskException("an earlier write to " + dataDir + " has failed");

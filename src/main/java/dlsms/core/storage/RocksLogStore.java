@@ -100,8 +100,8 @@ public final class RocksLogStore implements LogStore {
     }
 
     /**
-     * Estimates the bytes of the entries after {@code after} up to and including {@code last}, as if all entries had
-     * the same length.
+     * Estimates the size of the entries from {@code after} (exclusive) to {@code last} (inclusive), assuming equal
+     * entry sizes.
      */
     private long estimateBytes(LogOutline held, long after, long last) {
         long entries = held.lastIndex() - held.base().index();
@@ -136,8 +136,8 @@ public final class RocksLogStore implements LogStore {
     private record SuffixLimit(long appliedIndex, long bytesMax, long entriesMax) {
 
         /**
-         * Returns whether the entry at {@code index} is beyond the limit, given the bytes of the applied entries after
-         * it.
+         * Returns whether the entry at {@code index} exceeds the limit, given the total size of the later applied
+         * entries.
          */
         boolean isReached(long index, long appliedBytes) {
             return index <= appliedIndex && (appliedBytes >= bytesMax || appliedIndex - index >= entriesMax);

@@ -39,8 +39,8 @@ final class RocksOptions implements AutoCloseable {
     private static final long INFO_LOG_BYTES_MAX = 4L << 20;
 
     /**
-     * The random fraction of the maximum buffer and write-ahead log sizes that this node uses. All nodes write the same
-     * data, so with equal sizes they would all flush and compact at the same time, and no majority would be fast.
+     * A random per-node factor for the write buffer and write-ahead log sizes. All nodes write the same data, so with
+     * equal sizes they would all flush and compact at the same time, stalling every majority.
      */
     private final double sizeFactor = ThreadLocalRandom.current().nextDouble(0.7, 1);
 

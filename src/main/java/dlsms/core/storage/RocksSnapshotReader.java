@@ -24,8 +24,8 @@ final class RocksSnapshotReader implements SnapshotReader {
     private final ReadView moment;
     private final SnapshotMeta meta;
 
-    // The start positions of the chunks read so far and of the next chunk. The last position may be the end of the
-    // state.
+    // The start position of each chunk read so far, plus that of the next chunk. The last position may be the end of
+    // the state.
     private final List<Position> begins = new ArrayList<>();
 
     /**

@@ -60,8 +60,8 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         });
     }
 
-    // Writes a batch together with the progress record, without a sync. A power cut loses both together, so lost chunks
-    // are requested again.
+    // Writes a batch together with the progress record, without a sync. A power cut can only lose both, in which case
+    // the chunks are requested again.
     private void put(RocksFolder staged, Batch batch, StagingRecord now) {
         batch.put(ColumnFamily.META, MetaKey.STAGING, now.encode());
         staged.write(batch);

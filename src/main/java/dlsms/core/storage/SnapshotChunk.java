@@ -25,7 +25,7 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
     private static final int PART_BYTES = 1 + 1 + 3 * Integer.BYTES;
     private static final int CHECKSUM_BYTES = Integer.BYTES;
 
-    /** The smallest part that is split off a record. With less room left, the record begins in the next chunk. */
+    /** The minimum size of a record part. If the chunk has less room left, the record begins in the next chunk. */
     private static final int PART_BYTES_MIN = 64;
 
     /**

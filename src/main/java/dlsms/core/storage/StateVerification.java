@@ -53,7 +53,7 @@ final class StateVerification {
             removesUsers = read.level().compareTo(Level.TWO) >= 0;
             applied = read.position().index();
         } catch (CorruptDataException e) {
-            return; // MetaVerification reports this, and there is nothing to compare with
+            return; // MetaVerification reports this problem; the remaining checks are impossible
         }
         RecordKind.ALL.forEach(kind ->
                 walk(kind.family(), kind.prefix(), (key, record) -> check(key, kind.read(key, record))));

@@ -13,7 +13,7 @@ public interface StoredHistory {
     /** Returns the past reservations with ids from {@code first} to {@code last}. */
     List<Reservation> pastBetween(ReservationId first, ReservationId last);
 
-    /** Returns the totals of a branch's areas from the day {@code first} to the day {@code last}, by day. */
+    /** Returns the daily totals for a branch's areas from {@code first} to {@code last}, ordered by day. */
     List<DayTotals> totals(String branch, LocalDate first, LocalDate last);
 
     /** Returns whether the oldest entry in the outbox was stamped before {@code moment}. */

@@ -8,8 +8,8 @@ import java.time.Instant;
  */
 final class TrimmedFamily {
 
-    // The number of records that are normally deleted at once. Each deleted range slows down all readers until it is
-    // compacted, so there should be few.
+    // The number of records normally deleted at once. Deletions are batched because each deleted range slows down all
+    // readers until it is compacted.
     private static final long STEP_ENTRIES = 4_096;
 
     private final RocksDatabase database;

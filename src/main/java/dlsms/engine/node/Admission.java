@@ -24,13 +24,13 @@ final class Admission {
     /** The minimum time between two log lines about the same limit. */
     private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** The upper bound of the retry delay that is suggested to refused callers. */
+    /** The maximum retry delay suggested to refused callers. */
     private static final long RETRY_MILLIS_MAX = 2_000;
 
     /** The limit rises by 1/STEP per interval. It can fall faster. */
     private static final int STEP = 8;
 
-    /** The denominator of the share of requests that is refused. */
+    /** The denominator for {@code shareRefused}: the value that represents 100% of requests. */
     private static final int ALL = 1_024;
 
     /**
@@ -110,8 +110,8 @@ final class Admission {
     }
 
     /**
-     * Returns whether this request belongs to the share that is refused. Refusals are spread evenly without randomness:
-     * each request adds the share to a sum, and is refused if the sum reaches {@code ALL}.
+     * Returns whether to shed this request. Refusals are spread evenly without randomness: each request adds the
+     * refused share to a running sum, and is refused if the sum reaches {@code ALL}.
      */
     private boolean isInRefusedShare() {
         int share = shareRefused;
@@ -198,9 +198,9 @@ final class Admission {
     }
 
     /**
-     * Computes the share of requests to refuse locally, so that the leader receives a quarter more than it accepts, and
-     * at least one more. A request that the leader refuses wastes work on two nodes. If the leader accepts all
-     * requests, the share falls.
+     * Computes the share of requests to refuse locally, so that the leader receives 25% more requests than it accepts
+     * (at least one more). Refusing locally is cheaper, because a refusal by the leader wastes work on two nodes. If
+     * the leader accepts all requests, the share falls.
      */
     private static int share(long answers, long asked) {
         return Math.clamp((asked - answers - Math.max(1, answers / 4)) * ALL / asked, 0, SHARE_MAX);
@@ -221,10 +221,7 @@ final class Admission {
         }
     }
 
-    /**
-     * Returns whether so few requests wait that queueing is negligible, so that latency depends only on disk and
-     * network.
-     */
+    /** Returns whether queueing is negligible, meaning that latency depends only on the disk and the network. */
     private boolean queueless() {
         return peak <= settings.queuelessMax();
     }

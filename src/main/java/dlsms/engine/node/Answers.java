@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Collects a turn's answers to callers and hands them to the I/O thread as one list at the end of the turn. Only
- * answers that no later turn can change may be added. Confined to the main loop's thread.
+ * Collects a turn's answers to callers and hands them to the I/O thread as one list at the end of the turn. Only final
+ * answers, which no later turn can change, may be added. Confined to the main loop's thread.
  */
 final class Answers {
 

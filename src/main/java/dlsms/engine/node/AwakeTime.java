@@ -37,7 +37,7 @@ final class AwakeTime {
         last = new Sample(now, asleepNanos(now));
     }
 
-    /** Like {@link Clock#nanos}, without the time in which this process was stopped. */
+    /** Like {@link Clock#nanos}, but excludes the time during which this process was suspended. */
     long nanos() {
         long now = clock.nanos();
         return now - asleepNanos(now);

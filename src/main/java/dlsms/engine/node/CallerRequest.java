@@ -3,7 +3,7 @@ package dlsms.engine.node;
 import dlsms.engine.raft.Input;
 import java.util.Optional;
 
-/** A caller's request that waits for the next turn. */
+/** A caller's request, queued for the main loop's next turn. */
 interface CallerRequest {
 
     /**

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /** Logs once when a clock becomes wrong, and once when it is correct again. Confined to the main loop's thread. */
 final class ClockOffsetLog {
 
-    /** The offset above which a clock counts as wrong. A clock that NTP controls is never this far off. */
+    /** The offset above which a clock counts as wrong. An NTP-synchronized clock is never this far off. */
     static final long OFF_MICROS = 1_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClockOffsetLog.class);

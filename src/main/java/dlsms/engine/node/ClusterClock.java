@@ -51,7 +51,7 @@ final class ClusterClock implements Clock {
     private long nextNanos;
     private boolean led;
     private Optional<Long> leaderWithoutAgreementSince =
-            Optional.empty(); // since when this node has been leader without clock agreement
+            Optional.empty(); // when this leader began to lack clock agreement
 
     /** The readings of another node's clock. */
     private static final class PeerClock {
@@ -108,7 +108,7 @@ final class ClusterClock implements Clock {
 
     /**
      * Polls the other clocks if due; called at each tick. Returns a leadership transfer if this node is the leader and
-     * has no clock agreement, but another node has.
+     * lacks clock agreement while another node has it.
      */
     Optional<Input> tick(RaftStatus status) {
         boolean leads = status.role() == RaftStatus.RoleName.LEADER;

@@ -30,12 +30,12 @@ final class Compaction {
     private static final int MARGIN_PARTS = 4;
 
     /**
-     * How long a sender keeps a snapshot whose transfer was interrupted. After that it starts again with a newer
+     * How long a sender keeps a snapshot after an interrupted transfer. After that, the sender starts over with a newer
      * snapshot.
      */
     private static final long SNAPSHOT_KEPT_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** How long the entries after a snapshot are kept once the follower has received the snapshot. */
+    /** How long the log entries that follow a snapshot are kept once the follower has received that snapshot. */
     private static final long AFTER_SNAPSHOT_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final NodeSettings.Upkeep limits;
@@ -121,7 +121,7 @@ final class Compaction {
         long wanted = Math.min(durableIndex, status.last().index() - kept);
         long longest = 2 * Math.min(limits.logEntriesMax(), limits.logBytesMax() / entryBytes);
         long goal = Math.min(wanted, Math.max(neededAfter(status), status.last().index() - longest));
-        // Deleting a few entries at a time would leave a tombstone for each range on the disk.
+        // Compact only in large steps, because each deleted range leaves a tombstone on disk.
         return goal - baseIndex < kept / MARGIN_PARTS ? baseIndex : goal;
     }
 
@@ -153,7 +153,7 @@ final class Compaction {
         return old;
     }
 
-    /** Returns the last entry that no reachable follower needs any more. */
+    /** Returns the index up to which reachable followers no longer need the log. */
     private long neededAfter(RaftStatus status) {
         long index = Long.MAX_VALUE;
         for (RaftStatus.PeerStatus peer : status.peers()) {

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The committed entries that a follower has not applied yet. The leader answers the callers, so nobody waits for a
- * follower's state unless a read does. While new entries keep arriving, a follower therefore applies them once per tick
- * and not after each batch. That saves a write to the disk for each batch. Confined to the main loop's thread.
+ * The committed entries that a follower has not applied yet. Only reads wait for a follower's state, because the leader
+ * answers writes. While new entries keep arriving, a follower therefore applies them once per tick instead of after
+ * each batch, which saves one disk write per batch. Confined to the main loop's thread.
  */
 final class DelayedEntries {
 
@@ -23,7 +23,7 @@ final class DelayedEntries {
         if (ready.install().isPresent()) {
             forget(); // the snapshot already includes the delayed entries
         }
-        // A follower that is catching up gets entries that are committed already. It applies them at once.
+        // A follower that is catching up receives already committed entries, and applies them immediately.
         boolean moreIsComing = !ready.entries().isEmpty()
                 && (ready.committed().isEmpty()
                         || ready.committed().getLast().index()

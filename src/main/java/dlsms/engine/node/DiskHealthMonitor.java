@@ -80,7 +80,7 @@ final class DiskHealthMonitor {
         });
     }
 
-    /** Records a failed write. Memory and disk may differ from now on. */
+    /** Records a failed write. From now on, the in-memory state may differ from the data on disk. */
     void failed(DiskException e) {
         if (!failed) {
             failed = true;

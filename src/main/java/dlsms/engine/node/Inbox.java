@@ -14,10 +14,11 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The bounded queue of inputs for the next turn. Any thread may add inputs; the main loop takes them. The node's own
- * promises come first, then status updates, messages, callers' requests (proposals last), and finally the tick. So a
- * node that was paused processes its messages before it concludes that the leader is silent.
+ * votes and acknowledgements come first, then status updates, messages, callers' requests (proposals last), and finally
+ * the tick. This order makes a paused node process its messages before concluding that the leader is silent.
  *
- * <p>The I/O thread wakes the main loop only after reading all ready sockets, so one turn takes all their inputs.
+ * <p>The I/O thread wakes the main loop only after reading all ready sockets, so a single turn takes the inputs from
+ * all of them.
  */
 final class Inbox {
 
@@ -52,7 +53,7 @@ final class Inbox {
 
     private record Received(Input.Received input, long bytes) {}
 
-    /** The key under which status updates are deduplicated: only the latest for each kind and node is kept. */
+    /** The deduplication key for status updates: only the latest update for each kind and node is kept. */
     private record Topic(Class<? extends Input> kind, Optional<NodeId> of) {}
 
     Inbox(NodeSettings settings, Clock clock, Counters counters, Waiting waiting, IoThread io) {
@@ -161,8 +162,8 @@ final class Inbox {
     }
 
     /**
-     * Returns the inputs since the last turn. If there are none, waits for one, at most until the next tick. Must be
-     * called on the main loop's thread.
+     * Returns the inputs received since the last turn. If there are none, blocks until an input arrives or the next
+     * tick is due. Must be called on the main loop's thread.
      */
     List<Input> drain(int inputsMax) throws InterruptedException {
         var inputs = new ArrayList<>(own);

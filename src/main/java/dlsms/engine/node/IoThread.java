@@ -3,8 +3,8 @@ package dlsms.engine.node;
 import java.util.concurrent.Executor;
 
 /**
- * The thread that serves all sockets, on which messages from other nodes and requests from clients arrive. A submitted
- * task runs after all earlier tasks, and after the data that the sockets had at that moment. Any thread may submit
+ * The thread that serves all sockets, receiving peer messages and client requests. A submitted task runs after all
+ * earlier tasks, and after any socket data that was pending at submission has been processed. Any thread may submit
  * tasks.
  */
 public interface IoThread extends Executor {

@@ -15,8 +15,8 @@ public interface LogStore {
      * Loads the log and the hard state from disk at startup.
      *
      * @param suffixBytesMax bytes of entries to load into memory, besides those after {@code appliedIndex}
-     * @param suffixEntriesMax maximum number of such entries; needed because small entries use more memory than their
-     *     size
+     * @param suffixEntriesMax maximum number of such entries; needed because the memory overhead of small entries
+     *     exceeds their size
      */
     RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax);
 

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record Majority(int answering, int needed, int voters, List<String> away, boolean lost) {
 
-    /** Returns the description of the majority that is shown to people, such as "2 of 5 nodes answer, 3 are needed". */
+    /** Returns a human-readable description, such as "2 of 5 nodes answer, 3 are needed". */
     public String sentence() {
         return answering + " of " + voters + (voters == 1 ? " node " : " nodes ")
                 + (answering == 1 ? "answers" : "answer") + ", " + needed

@@ -49,9 +49,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Creates a node for a simulation, without a thread or randomness of its own. The simulator calls {@link #advance}
-     * instead of {@link #start}, and controls the clock and the random numbers. A turn never waits, and the same calls
-     * in the same order have the same results.
+     * Creates a simulated node, which has no thread or random source of its own. The simulator calls {@link #advance}
+     * instead of {@link #start}, and controls the clock and the random numbers. Turns never block, and the node is
+     * deterministic.
      */
     public static Node simulated(NodeSettings settings, NodePorts ports, RandomGenerator dice) {
         return new Node(settings, ports, dice, Inbox.Waiting.NEVER);
@@ -88,9 +88,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Proposes a command that another node forwarded. It is never forwarded again: if this node is not the leader or is
-     * too old to know the command, the answer is Refused. If too many proposals are waiting, the answer is Busy, by the
-     * same limit as in {@link #refusesProposal}.
+     * Proposes a command that another node forwarded. The command is never forwarded again: if this node is not the
+     * leader or is too old to know the command, the answer is Refused. If too many proposals are waiting (see {@link
+     * #refusesProposal}), the answer is Busy.
      */
     public CompletableFuture<ProposalOutcome> proposeHere(byte[] command, Deadline deadline) {
         if (!ports.machine().knows(command)) {
@@ -110,7 +110,7 @@ public final class Node implements AutoCloseable {
 
     /**
      * Changes the membership, one change at a time (T§4.1). Completes when the change is applied. If the change is not
-     * possible now, the answer is Refused with the reason; a follower names the leader in it.
+     * possible now, the answer is Refused with the reason; a follower's refusal names the leader.
      */
     public CompletableFuture<ProposalOutcome> changeMembers(MemberChange change, Deadline deadline) {
         return loop.proposals().change(change, deadline);
@@ -155,14 +155,14 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Reports the disk health that a check outside the main loop found. It applies until the next report, unless the
-     * loop itself observes worse.
+     * Reports the result of a disk check made outside the main loop. The result applies until the next report, unless
+     * the loop itself observes worse health.
      */
     public void diskHealth(DiskHealth health) {
         loop.disk().tell(health);
     }
 
-    /** Reports that a snapshot was staged completely. Ignored if this node already has its entries. */
+    /** Reports that a snapshot is fully staged. Ignored if this node already has the snapshot's entries. */
     public void snapshotReceived(SnapshotMeta meta) {
         loop.inbox().tell(new Input.SnapshotReceived(meta), Optional.empty());
     }
@@ -186,12 +186,12 @@ public final class Node implements AutoCloseable {
         return member.isPresent();
     }
 
-    /** Returns the report about this node's state that is sent to the other nodes. */
+    /** Returns this node's state report for its peers. */
     public StateReport report() {
         return ports.machine().report();
     }
 
-    /** Receives another node's report about its state. */
+    /** Receives a peer's state report. */
     public void reported(StateReport report) {
         ports.machine().heard(report);
     }
@@ -209,7 +209,7 @@ public final class Node implements AutoCloseable {
         return loop.view(hangs());
     }
 
-    /** Returns this node's health, which shows how far the cluster can rely on it. */
+    /** Returns this node's health, which indicates how much the cluster can rely on the node. */
     public NodeHealth health() {
         return loop.health(hangs());
     }
@@ -260,8 +260,8 @@ public final class Node implements AutoCloseable {
 
     /**
      * Returns a refusal, and counts it, if too many proposals are waiting. Call this before doing any work for a
-     * caller. {@link #propose} itself applies only the fixed limits, so commands from operators and from the cluster
-     * itself are accepted even while callers are refused.
+     * caller. {@link #propose} itself applies only the fixed limits, so operator commands and internal commands are
+     * accepted even under overload.
      */
     public Optional<ProposalOutcome.Busy> refusesProposal() {
         var admission = loop.proposals().admission();

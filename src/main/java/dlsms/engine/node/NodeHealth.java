@@ -16,11 +16,11 @@ public record NodeHealth(boolean hangs, boolean sick, boolean hearsLeader, long 
 
     /** The node's role in the membership. */
     public enum Part {
-        /** A voter with the disk that the membership records. */
+        /** A voter whose disk id matches the membership. */
         VOTES,
-        /** A learner, on which no majority depends. */
+        /** A learner, which doesn't count towards majorities. */
         LEARNS,
-        /** A voter that lost its disk and whose new disk doesn't count yet. */
+        /** A voter that lost its disk and doesn't count towards majorities again yet. */
         RETURNS,
         /** Not a member, according to the node's own log. */
         OUTSIDE

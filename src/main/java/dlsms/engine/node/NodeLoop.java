@@ -50,7 +50,7 @@ final class NodeLoop {
     private volatile RaftStatus status;
     private volatile Turn underWay = Turn.NONE;
 
-    /** The inbox for callers' requests and the collected answers. */
+    /** The main loop's inbox and its outgoing answers. */
     record Mail(Inbox in, Answers out) {}
 
     /** One turn of the loop. Turns are compared by identity, and their start time comes from {@link AwakeTime}. */
@@ -274,7 +274,7 @@ final class NodeLoop {
         reads.answerLate();
     }
 
-    /** Returns the clock that the watchdog keeps running. */
+    /** Returns the clock that excludes process pauses. The watchdog samples it. */
     AwakeTime awake() {
         return awake;
     }
@@ -336,17 +336,17 @@ final class NodeLoop {
         return time;
     }
 
-    /** Returns the disk monitor, to which any thread may report the disk's health. */
+    /** Returns the disk monitor. Any thread may report disk health to it. */
     DiskHealthMonitor disk() {
         return disk;
     }
 
-    /** Returns the waiting proposals, to which any thread may add. */
+    /** Returns the pending proposals. Any thread may add a proposal. */
     Proposals proposals() {
         return proposals;
     }
 
-    /** Returns the waiting reads, to which any thread may add. */
+    /** Returns the pending reads. Any thread may add a read. */
     Reads reads() {
         return reads;
     }

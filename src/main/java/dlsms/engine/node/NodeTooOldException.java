@@ -16,7 +16,7 @@ public final class NodeTooOldException extends RuntimeException {
         return new NodeTooOldException("the cluster has level " + level + ", this release knows " + known);
     }
 
-    /** @param why one line that says what is unknown */
+    /** @param why a one-line description of the unsupported data */
     public NodeTooOldException(String why) {
         super("this node is older than the cluster: upgrade it (" + why + ")");
     }

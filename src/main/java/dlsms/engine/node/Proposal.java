@@ -42,7 +42,7 @@ final class Proposal implements CallerRequest {
     volatile Stage stage = Stage.PARKED;
     /** The node to which the proposal was forwarded. */
     volatile Optional<NodeId> sentTo = Optional.empty();
-    /** When to give up: the deadline, or earlier if an answer has become unlikely. */
+    /** When to abandon the proposal: at its deadline, or earlier if an answer has become unlikely. */
     volatile Deadline until;
     /** When the proposal was last routed, by {@link Clock#nanos}. */
     volatile long sinceNanos;
@@ -68,8 +68,8 @@ final class Proposal implements CallerRequest {
     }
 
     /**
-     * Returns no input if the caller was already answered, because that answer may have said that the command has no
-     * effect. If the caller no longer waits, the next tick answers the proposal as not appended.
+     * Returns no input if the caller was already answered, because the caller may have been told that the command has
+     * no effect. If the caller has stopped waiting, the next tick reports the proposal as not appended.
      */
     @Override
     public Optional<Input> taken(Clock clock) {

@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 
 /**
- * Groups proposals into batches. A batch (an append to each follower, a sync on each disk, an acknowledgement from
- * each) costs the cluster nearly the same with one entry as with a hundred. So while a batch is being replicated, new
- * proposals are collected for the next one. After a large batch, the next one waits briefly until it has a proposal
- * from each caller, because the callers that were just answered will soon propose again.
+ * Groups proposals into batches. Replicating a batch (an append, a sync and an acknowledgement per follower) costs
+ * nearly the same for one entry as for a hundred, so new proposals are collected while the previous batch is in flight.
+ * After a large batch, the next batch waits briefly for a proposal from each caller that was just answered, because
+ * these callers will soon propose again.
  *
- * <p>A single caller never waits. The wait for a batch is limited; after that the next batch is sent in parallel.
- * Guarded by the inbox's lock.
+ * <p>A single caller never waits. The wait for an in-flight batch is bounded; after that the next batch is sent in
+ * parallel. Guarded by the inbox's lock.
  */
 final class ProposalBatcher {
 

@@ -16,19 +16,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The proposals of this node's callers that wait for an answer. Each is routed to the leader, and routed again when the
- * leader changes. Any thread may propose; the other methods are confined to the main loop's thread unless they say
- * otherwise.
+ * The pending proposals from this node's callers. Each is routed to the leader, and rerouted when the leader changes.
+ * Any thread may propose; the other methods are confined to the main loop's thread unless they say otherwise.
  */
 final class Proposals {
 
-    /** The limit that is reported while the disk has too little free space. */
+    /** The limit name reported when the disk is low on space. */
     static final String DISK_RESERVE = "disk-reserve";
 
-    /** The limit that is reported if more proposals wait than can be answered in time. */
+    /** The limit name reported when more proposals are waiting than can be answered in time. */
     static final String WAIT_MAX = "proposalWaitMillisMax";
 
-    /** The limit that is reported if no majority of the clocks agree. */
+    /** The limit name reported when no majority of the clocks agree. */
     static final String CLOCKS_APART = "clocksApartMax";
 
     /** The retry delay for limits that only an operator can clear, by freeing disk space or setting a clock. */
@@ -47,8 +46,8 @@ final class Proposals {
     private final ConcurrentHashMap<Long, Proposal> waiting = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    // The appended proposals, ordered by index first, because a committed entry decides all proposals up to its index.
-    // Confined to the main loop's thread.
+    // The appended proposals, ordered by index first, because committing an entry settles all proposals up to its
+    // index. Confined to the main loop's thread.
     private final TreeMap<LogPosition, Proposal> appended =
             new TreeMap<>(Comparator.comparingLong(LogPosition::index).thenComparingLong(LogPosition::term));
 
@@ -106,7 +105,8 @@ final class Proposals {
     }
 
     /**
-     * Returns the longest time that a proposal has waited since a leader was known. Scans all proposals. Thread-safe.
+     * Returns the longest wait of any pending proposal, excluding time spent waiting for a leader. Scans all proposals.
+     * Thread-safe.
      */
     long oldestNanos() {
         long now = ports.clock().nanos();
@@ -359,8 +359,8 @@ final class Proposals {
                 answerAfterTurn(proposal, applied);
                 answers.add(() -> admission.answered(proposal.sinceNanos));
             } else {
-                // An entry of another term was committed at this index. So this proposal can't be committed there or
-                // anywhere else any more (§5.3, Log Matching).
+                // An entry from another term was committed at this index, so this proposal can never be committed
+                // (§5.3, Log Matching).
                 rerouteOrRefuse(proposal, "another entry took its place");
             }
         }
@@ -379,8 +379,8 @@ final class Proposals {
     }
 
     /**
-     * Answers a proposal at the end of the turn. Only for proposals that a turn has taken, since no other turn takes
-     * them again.
+     * Answers a proposal at the end of the turn. Use only for a proposal that a turn has already taken, since no later
+     * turn can take it again.
      */
     private void answerAfterTurn(Proposal proposal, ProposalOutcome result) {
         forget(proposal);

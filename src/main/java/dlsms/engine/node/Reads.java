@@ -14,13 +14,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The waiting reads of this node's callers. The reads of one turn share a single request to Raft, then each waits until
+ * The pending reads from this node's callers. All reads in a turn share a single request to Raft, then each waits until
  * the state is recent enough. Any thread may call {@link #read}; the other methods are confined to the main loop's
  * thread unless they say otherwise.
  */
 final class Reads {
 
-    /** The limit that is reported if more reads wait than can be answered in time. */
+    /** The limit name reported when more reads are waiting than can be answered in time. */
     static final String WAIT_MAX = "readWaitMillisMax";
 
     private final NodeSettings.Limits limits;
@@ -92,7 +92,8 @@ final class Reads {
     }
 
     /**
-     * Adds a read to the current turn. The first read that needs Raft returns one request for all reads of the turn.
+     * Adds a read to the current turn. Returns a Raft request only for the first read that needs one; the turn's other
+     * reads share that request.
      */
     Optional<Input> taken(WaitingRead<?> read) {
         return switch (read.level) {
@@ -147,7 +148,7 @@ final class Reads {
         }
     }
 
-    /** Marks the pending reads for a retry, because the Raft instance that was asked has been discarded. */
+    /** Marks the pending reads for a retry, because the Raft instance handling them has been discarded. */
     void raftLost() {
         takenNow = new ArrayList<>();
         asksNow = false;

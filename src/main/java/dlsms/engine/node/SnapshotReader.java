@@ -3,7 +3,7 @@ package dlsms.engine.node;
 import dlsms.engine.raft.SnapshotMeta;
 import java.util.Optional;
 
-/** Reads the whole state as it was at one moment, in chunks. Not thread-safe. */
+/** Reads a point-in-time snapshot of the whole state, in chunks. Not thread-safe. */
 public interface SnapshotReader extends AutoCloseable {
 
     /** Describes the snapshot. */

@@ -21,6 +21,9 @@ public interface SnapshotStaging {
      */
     void take(long number, byte[] bytes);
 
-    /** Marks the snapshot as complete. {@link Disk#install} may follow, also after the stream was restarted. */
+    /**
+     * Marks the snapshot as complete. {@link Disk#install} may then be called, even if the stream was restarted in
+     * between.
+     */
     void complete(long chunks);
 }

@@ -1,6 +1,6 @@
 package dlsms.engine.node;
 
-/** Snapshots of the state, to be sent and received. Thread-safe. */
+/** Provides access to outgoing and incoming state snapshots. Thread-safe. */
 public interface Snapshots {
 
     /** Opens a snapshot of the current state. The caller must close it. */

@@ -24,12 +24,12 @@ public interface StateMachine {
         return true;
     }
 
-    /** Returns the report about this state for the other nodes. Thread-safe. */
+    /** Returns this node's state report for its peers. Thread-safe. */
     default StateReport report() {
         return StateReport.NONE;
     }
 
-    /** Receives another node's report about its state. Thread-safe. */
+    /** Receives a peer's state report. Thread-safe. */
     default void heard(StateReport report) {}
 
     /** Returns the retention cutoff: applied entries with earlier time stamps must be deleted from the log. */

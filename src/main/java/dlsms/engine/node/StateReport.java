@@ -5,13 +5,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A report about the state of a node, which it sends to its peers about once a second.
+ * A node's state report, sent to its peers about once a second.
  *
  * @param levelKnown the highest level that the node supports; 0 for a release that sends no reports
  * @param level the cluster's level as of {@code appliedIndex}
- * @param upgradeHold the newest operator instruction about upgrades that the node knows, encoded as one number
- * @param hashes hashes of all events up to an index, by index; the indexes are chosen so that other nodes report the
- *     same ones
+ * @param upgradeHold the latest upgrade hold or release known to the node, encoded as one number
+ * @param hashes rolling event hashes by log index; all nodes choose the same indexes, so that the hashes can be
+ *     compared
  */
 public record StateReport(
         int levelKnown, int level, long appliedIndex, long upgradeHold, SortedMap<Long, Long> hashes) {

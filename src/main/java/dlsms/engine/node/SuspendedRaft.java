@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Replaces Raft while the disk is unusable. It behaves like a node that knows no leader and ignores all messages,
- * because it could make nothing durable.
+ * Replaces Raft while the disk is unusable. Acts as a leaderless node and ignores all messages, because nothing can be
+ * persisted.
  */
 final class SuspendedRaft {
 

@@ -10,8 +10,8 @@ record TurnStatus(RaftStatus raft, DiskHealth disk, ClusterClock.Agreed time) {
         return raft.role() == RaftStatus.RoleName.LEADER;
     }
 
-    // Returns whether the agreed time allows this proposal. A membership change needs no time stamp, so a node with a
-    // wrong clock can always be removed.
+    // Returns whether this proposal can be time-stamped, which requires clock agreement. Membership changes are exempt,
+    // so a node with a wrong clock can always be removed.
     boolean canStamp(Proposal proposal) {
         return time == ClusterClock.Agreed.YES || proposal.change.isPresent();
     }

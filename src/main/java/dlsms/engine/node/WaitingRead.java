@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A caller's read that waits for its answer. */
+/** A caller's pending read. */
 final class WaitingRead<R> implements CallerRequest {
 
     final long number;

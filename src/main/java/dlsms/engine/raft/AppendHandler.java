@@ -11,7 +11,7 @@ final class AppendHandler {
     private final RaftState state;
     private final StepOutput outbox;
     private long leaderTerm; // the term to which matchedIndex and reportedCommitIndex belong
-    private long matchedIndex; // this log is known to match the leader's log up to this index
+    private long matchedIndex; // this node's log is known to match the leader's up to this index
     private long
             reportedCommitIndex; // commit index that the leader reported with a read; this log may not reach it yet
     private long heardCommitIndex; // greatest commit index reported by any leader; never decreases
@@ -32,7 +32,7 @@ final class AppendHandler {
         }
         state.heardLeader(leader);
         heardCommitIndex = Math.max(heardCommitIndex, append.leaderCommit());
-        // Compacted entries are committed, so the leader's log has the same ones.
+        // Compacted entries are committed, so they always match the leader's log.
         LogPosition previous = append.previous();
         if (!state.log().compacted(previous.index()) && !state.log().contains(previous)) {
             reject(leader, append);
@@ -50,7 +50,7 @@ final class AppendHandler {
             outbox.promise(leader, rejection(previous.index(), here, append.round()));
             return;
         }
-        // Acknowledge only the entries that this request covers. Later entries of this log may still be truncated.
+        // Acknowledge only the entries that this request covers. Later local entries may still be truncated.
         outbox.promise(leader, appended(lastMatched, append.round()));
     }
 
@@ -156,13 +156,13 @@ final class AppendHandler {
         }
         state.log().install(meta);
         outbox.install(meta);
-        matched(state.term(), last.index()); // committed, so every leader of its term or later has it
+        matched(state.term(), last.index()); // committed, so every leader from its term on has this entry
         state.leader().ifPresent(leader -> outbox.promise(leader, appended(last.index(), 0)));
     }
 
     /**
-     * Commits up to {@code index}, which the current leader reported as committed. Entries that are not yet known to
-     * match the leader's log are committed as soon as they are known to match.
+     * Commits up to {@code index}, which the current leader reported as committed. Each entry is committed only once it
+     * is known to match the leader's log.
      */
     void learnCommit(long index) {
         resetIfNewTerm(state.term());

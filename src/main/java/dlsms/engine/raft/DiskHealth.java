@@ -5,9 +5,9 @@ public enum DiskHealth {
     GOOD,
     /**
      * Free space is too low to accept new data. A leader tries to transfer leadership, but keeps leading until another
-     * node takes over, because reads need a leader. For the same reason a full node accepts a NOOP, and campaigns if no
-     * leader was elected within a whole timeout. If its log then ends with commands that a majority of full disks
-     * lacks, its NOOP and all reads are blocked until space is freed.
+     * node takes over, because reads need a leader. For the same reason a node with a full disk accepts a NOOP, and
+     * campaigns if no leader was elected within a whole timeout. If the new leader's log ends with commands that a
+     * majority can't store, its NOOP and all reads are blocked until space is freed.
      */
     FULL,
     /**

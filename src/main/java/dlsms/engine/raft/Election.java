@@ -86,8 +86,8 @@ final class Election {
     }
 
     /**
-     * Answers a request for a vote or PreVote. This node doesn't check whether it is a voter: the candidate's
-     * membership decides that, and this node's may be older (§6).
+     * Answers a request for a vote or PreVote. This node doesn't check whether it is a voter, because its own
+     * membership may be older than the candidate's (§6).
      */
     void onRequestVote(NodeId candidate, RequestVote request) {
         if (request.voterDisk() != 0 && request.voterDisk() != state.settings().disk()) {

@@ -41,6 +41,6 @@ public sealed interface Input {
     /** A complete snapshot is on disk and can be installed. */
     record SnapshotReceived(SnapshotMeta meta) implements Input {}
 
-    /** The transfer of a snapshot that {@link Ready#snapshots} requested has completed or failed. */
+    /** A snapshot transfer requested by {@link Ready#snapshots} has completed or failed. */
     record SnapshotSent(NodeId to, boolean arrived) implements Input {}
 }

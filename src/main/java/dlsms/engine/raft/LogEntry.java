@@ -24,7 +24,7 @@ public record LogEntry(LogPosition position, Kind kind, long stampMicros, byte[]
         MEMBERS
     }
 
-    /** Creates an entry for a log whose rolling hash is {@code previousChain} so far. */
+    /** Creates an entry that follows the entry with the rolling hash {@code previousChain}. */
     public static LogEntry chained(
             long previousChain, LogPosition position, Kind kind, long stampMicros, byte[] command) {
         return new LogEntry(

@@ -14,7 +14,9 @@ public record Member(NodeId id, String address, Role role, long disk) {
     public enum Role {
         /** A member that votes and counts towards commits. */
         VOTER,
-        /** A member that receives the log but counts towards no majority until an operator promotes it (T§4.2.1). */
+        /**
+         * A member that receives the log but doesn't count towards majorities until an operator promotes it (T§4.2.1).
+         */
         LEARNER,
         /**
          * A voter that lost its disk. It is a learner until it has caught up; then the leader makes it a voter again.
@@ -41,7 +43,7 @@ public record Member(NodeId id, String address, Role role, long disk) {
         return role == Role.VOTER;
     }
 
-    /** Returns a text such as {@code n1@10.0.0.1:9191 voter 38261e851d20216c}, with the disk id in hexadecimal. */
+    /** Returns a string such as {@code n1@10.0.0.1:9191 voter 38261e851d20216c}, with the disk id in hexadecimal. */
     @Override
     public String toString() {
         return id + (address.isEmpty() ? "" : "@" + address) + " " + role.name().toLowerCase(Locale.ROOT)

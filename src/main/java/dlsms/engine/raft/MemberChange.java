@@ -6,7 +6,7 @@ public sealed interface MemberChange {
     /** Adds a new node as a learner. Its disk id is recorded when it first answers. */
     record Add(NodeId id, String address) implements MemberChange {}
 
-    /** Promotes a learner that has caught up to a voter. */
+    /** Promotes a caught-up learner to a voter. */
     record Promote(NodeId id) implements MemberChange {}
 
     /** Changes the address of a member. Node, disk and role stay the same. */

@@ -9,8 +9,7 @@ import java.util.Optional;
 final class MemberChanges {
 
     /**
-     * A member that lacks more entries than this is not made a voter, because commits would have to wait for it
-     * (T§4.2.1).
+     * The maximum lag, in entries, at which a member may become a voter. A slower voter would delay commits (T§4.2.1).
      */
     static final long LAG_ENTRIES_MAX = 1_000;
 
@@ -51,9 +50,9 @@ final class MemberChanges {
         };
     }
 
-    // Returns the reason why no membership change may start now, if any. Majorities of two memberships overlap only if
-    // the memberships differ by one voter and the older one is known to be committed. A committed entry of the leader's
-    // own term proves the latter (T§4.1, and its correction of 2015).
+    // Returns the reason why a membership change can't start now, if any. The old and new majorities are guaranteed to
+    // overlap only if the memberships differ by one voter and the old membership is known to be committed. Committing
+    // an entry in the leader's own term proves the latter (T§4.1, and its 2015 correction).
     private Optional<String> checkCanChangeNow(Leader leader) {
         if (state.log().commitIndex() < leader.firstIndex()) {
             return Optional.of("the leader has not committed an entry of its own term yet; try again");
@@ -99,8 +98,8 @@ final class MemberChanges {
         return Optional.empty();
     }
 
-    // Validates an address change. Two members may share an address temporarily: when all nodes move, one may get the
-    // former address of another.
+    // Validates an address change. Two members may share an address temporarily: when all nodes move, a node may take
+    // over another node's old address.
     private Optional<String> validate(MemberChange.Move move) {
         Optional<Member> member = state.membership().member(move.id());
         if (member.isEmpty()) {

@@ -67,7 +67,7 @@ public final class Membership {
         return Optional.ofNullable(members.get(id));
     }
 
-    /** Returns whether {@code id} is a member of any role. */
+    /** Returns whether {@code id} is a member, in any role. */
     public boolean contains(NodeId id) {
         return members.containsKey(id);
     }
@@ -83,7 +83,7 @@ public final class Membership {
         return isVoter(id) && names(id, disk);
     }
 
-    /** Returns whether {@code id} is a member of any role whose recorded disk is {@code disk} or unknown. */
+    /** Returns whether {@code id} is a member (in any role) and its recorded disk is {@code disk} or unknown. */
     boolean names(NodeId id, long disk) {
         Member member = members.get(id);
         return member != null && (member.disk() == 0 || member.disk() == disk);

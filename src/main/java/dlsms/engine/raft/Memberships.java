@@ -3,10 +3,13 @@ package dlsms.engine.raft;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The memberships in the log, starting with the one in effect at the log's base. The newest one applies (T§4.1). */
+/**
+ * The memberships in the log, starting with the membership in effect at the log's base. The newest takes precedence
+ * (T§4.1).
+ */
 final class Memberships {
 
-    private final ArrayList<MembershipAt> inLog = new ArrayList<>(); // in the order of the log; never empty
+    private final ArrayList<MembershipAt> inLog = new ArrayList<>(); // in log order; never empty
 
     /** @param restored the memberships read from disk; empty if the membership has never changed */
     Memberships(Membership founders, List<MembershipAt> restored) {

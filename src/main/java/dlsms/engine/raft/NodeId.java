@@ -7,7 +7,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
 
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 
-    /** @throws IllegalArgumentException if the text is not a valid node id */
+    /** @throws IllegalArgumentException if the string is not a valid node id */
     public NodeId {
         if (!FORM.matcher(value).matches()) {
             throw new IllegalArgumentException("a node id has 1 to 32 letters, digits, '-' or '_', not: " + value);

@@ -3,7 +3,7 @@ package dlsms.engine.raft;
 import java.util.ArrayDeque;
 import java.util.Locale;
 
-/** What a leader knows about the log of one peer (§5.3: nextIndex and matchIndex), and how fast it may send to it. */
+/** A leader's replication progress and flow control state for one peer (§5.3: nextIndex and matchIndex). */
 final class Progress {
 
     enum State {
@@ -26,7 +26,7 @@ final class Progress {
     private static final long UNKNOWN = -1;
 
     private Member member; // as described by the current membership
-    private boolean departed; // removed from the membership; still receives messages until it learns of that
+    private boolean departed; // removed from the membership, but still sent messages until it learns of its removal
     private long departedTick = Long.MAX_VALUE;
     private long disk = UNKNOWN; // id of the disk from which the peer last answered
     // A new disk id is accepted only in an answer to this round or a later one; 0 if no such check is pending.
@@ -217,7 +217,7 @@ final class Progress {
         return switch (state) {
             case PROBING -> rejectedIndex == nextIndex - 1;
             case REPLICATING, LOADING -> rejectedIndex >= matchIndex && rejectedIndex < nextIndex;
-            // The peer has either the requested position or nothing, so a rejection only shows that it is alive.
+            // The rejection only shows that the peer is alive: the peer has either the requested position or nothing.
             case REFUSING, SNAPSHOT -> false;
         };
     }
@@ -254,7 +254,7 @@ final class Progress {
         probeOwed = false;
     }
 
-    /** Makes a heartbeat carry entries again for a peer that refused them. */
+    /** Makes the next heartbeat retry the entries that the peer refused. */
     void retryEntries(boolean inMemory) {
         if (state == State.REFUSING) {
             probeOwed = true;
@@ -270,7 +270,7 @@ final class Progress {
         state = State.REPLICATING;
     }
 
-    /** Records that the entries which the peer needs next are no longer in the log. */
+    /** Records that the peer needs a snapshot, because its next entries were compacted. */
     void needsSnapshot() {
         goBackTo(State.SNAPSHOT, nextIndex - 1);
         snapshotTick = snapshotUnderWay ? 0 : snapshotTick;

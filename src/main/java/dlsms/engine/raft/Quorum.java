@@ -2,7 +2,7 @@ package dlsms.engine.raft;
 
 import java.util.Arrays;
 
-/** Majorities of the members (§5.2). Any two majorities share a member; all safety depends on that. */
+/** Majority calculations (§5.2). Raft's safety rests on the fact that any two majorities overlap. */
 final class Quorum {
 
     private Quorum() {}

@@ -58,8 +58,8 @@ public final class Raft {
         return ready;
     }
 
-    // Returns how many applied entries to keep in memory. Only a leader needs old entries; on other nodes they would
-    // just live long enough to make garbage collection expensive.
+    // Returns how many applied entries to keep in memory. Only a leader needs old entries; on other nodes, keeping them
+    // would only make garbage collection more expensive.
     private int suffixEntriesMax(RaftSettings.Limits limits) {
         return state.role() instanceof Leader
                 ? limits.suffixEntriesMax()

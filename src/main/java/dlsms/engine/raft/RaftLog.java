@@ -14,7 +14,7 @@ final class RaftLog {
     private final Memberships memberships;
     private LogBase base; // the position before the oldest entry on disk
     private final ArrayList<LogEntry> suffix;
-    private long forgottenIndex; // index of the entry before the suffix; at least the base's
+    private long forgottenIndex; // index of the entry before the in-memory suffix; at least the base index
     private long forgottenChain; // rolling hash at forgottenIndex; 0 if unknown
     private long commitIndex; // never decreases
     private long handedOutIndex; // last entry that was returned for applying; at most commitIndex

@@ -10,7 +10,7 @@ final class RaftState {
 
     private static final int SHORT_TIMEOUT_TICKS = 4;
 
-    /** The delay between two nodes that campaign in turn: about the duration of an election. */
+    /** The delay between the campaigns of successive nodes: about the duration of an election. */
     private static final int CAMPAIGN_STAGGER_TICKS = 2;
 
     private final RaftSettings settings;
@@ -77,8 +77,8 @@ final class RaftState {
     }
 
     /**
-     * Returns whether this node may campaign now. A node with a full disk still has space for a vote and a NOOP, and
-     * reads need a leader. So it campaigns if no other node was elected within a whole timeout.
+     * Returns whether this node may campaign now. A node with a full disk campaigns only if no other node was elected
+     * within a whole timeout; it still has space for a vote and a NOOP, and reads need a leader.
      */
     boolean mayCampaign() {
         return switch (health) {
@@ -95,9 +95,9 @@ final class RaftState {
 
     // Returns whether this node may become leader. Besides voters, this includes a voter whose removal isn't committed
     // yet, and a member whose vote is needed although it doesn't know that it is a voter. Such a node may be the only
-    // one that can be elected, because only it has certain entries (T§4.2.2). It counts neither towards its own
-    // election nor towards commits. A voter whose disk differs from the recorded one must not lead, because it would be
-    // counted.
+    // electable node, because no other node has its latest entries (T§4.2.2). It counts neither towards its own
+    // election nor towards commits. A voter whose disk differs from the recorded disk must not lead, because it would
+    // wrongly count towards majorities.
     private boolean mayLead() {
         if (membership().isVoter(self())) {
             return isVoter();
@@ -107,10 +107,7 @@ final class RaftState {
                 || needed && (membership().names(self(), settings.disk()) || committed.names(self(), settings.disk()));
     }
 
-    /**
-     * Records that a candidate considers this node a voter but can't get its vote, because the candidate lacks entries
-     * of this log.
-     */
+    /** Records that a candidate needs this node's vote but can't get it, because the candidate's log is behind. */
     void markNeeded() {
         needed = true;
     }
@@ -225,7 +222,7 @@ final class RaftState {
         follow(Optional.empty());
     }
 
-    /** Forgets the leader after a timeout and waits for the next one. Used by a node that may not campaign now. */
+    /** Forgets the leader after a timeout and waits for a new leader. Used when this node may not campaign. */
     void waitForLeader() {
         letOthersTry = !usesShortTimeouts();
         if (leader().isPresent() || !(role instanceof RaftRole.Follower)) {

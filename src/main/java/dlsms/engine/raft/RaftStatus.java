@@ -33,9 +33,9 @@ public record RaftStatus(
     }
 
     /**
-     * The leader's knowledge about a peer.
+     * The leader's view of a peer.
      *
-     * @param active whether it answered within the last election timeout
+     * @param active whether the peer answered within the last election timeout
      * @param state probing, replicating, loading (from disk), refusing (its disk is full) or snapshot
      */
     public record PeerStatus(NodeId id, long matchIndex, long nextIndex, boolean active, String state) {}

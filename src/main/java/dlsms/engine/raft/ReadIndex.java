@@ -77,9 +77,9 @@ final class ReadIndex {
     }
 
     /**
-     * Counts a follower's answer to an Append of this term as a confirmation of {@code round}: when it answered, the
-     * follower knew of no newer leader. An answer from a different disk than the recorded one proves nothing, because
-     * the lost disk may have known of a newer leader.
+     * Counts a follower's answer to an Append in this term as a confirmation of {@code round}, because the follower
+     * knew of no newer leader when it answered. An answer from an unexpected disk proves nothing, because the follower
+     * may have known of a newer leader before losing its old disk.
      */
     void confirm(NodeId follower, long round, long disk) {
         dropIfEpochChanged();

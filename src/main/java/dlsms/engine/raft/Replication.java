@@ -19,10 +19,10 @@ final class Replication {
     private final Rounds rounds;
     private boolean heartbeatDue;
     // Whether to send peers a new commit index even if there are no entries to send. Once per tick is enough, because
-    // no caller waits for it: the leader answers writes, and a read on a follower asks for the index. A message for
-    // each commit would double the number of messages.
+    // no caller waits for this update: the leader answers writes, and followers request the index for reads. Sending it
+    // after each commit would double the number of messages.
     private boolean commitUpdateDue;
-    // Whether entries were appended since the last flush. This node then acknowledges them to itself once they are
+    // Whether entries were appended since the last flush. If so, the leader acknowledges them to itself once they are
     // durable.
     private boolean appended;
 
@@ -251,14 +251,14 @@ final class Replication {
     }
 
     private Append appendOf(Progress peer, List<LogEntry> entries) {
-        // For a peer that needs a snapshot, this is the log's base, which will match once the peer has the snapshot.
+        // If the peer needs a snapshot, use the log's base, which will match once the snapshot is installed.
         long before = Math.max(peer.nextIndex() - 1, log.base().index());
         return new Append(
                 state.term(), log.positionAt(before), log.chainAt(before), entries, log.commitIndex(), rounds.last());
     }
 
-    // Requests one disk read per step, for the follower that is furthest behind. Once it catches up with the next
-    // follower, one read serves both.
+    // Requests one disk read per step, for the slowest follower. When that follower catches up with the second slowest,
+    // one read serves both.
     private void loadForSlowest(Leader leader) {
         long fromIndex = Long.MAX_VALUE;
         for (Progress peer : leader.peers()) {

@@ -44,12 +44,12 @@ final class StepOutput {
         wanted = Optional.of(entries);
     }
 
-    /** Makes a received snapshot replace log and state. */
+    /** Requests that a received snapshot replace the log and the state. */
     void install(SnapshotMeta meta) {
         install = Optional.of(meta);
     }
 
-    /** Asks for a snapshot for {@code to}, because the log no longer has its entries. */
+    /** Requests a snapshot for the follower {@code to}, whose next entries were compacted. */
     void sendSnapshot(NodeId to) {
         snapshots.add(to);
     }

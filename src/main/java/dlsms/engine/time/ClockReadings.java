@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * The recent readings of one clock, of which the most precise is used. A reading that contradicts the newest one is
- * dropped, because the clock was set in between. Not thread-safe.
+ * The recent readings of one clock; the most precise reading is used. A reading that contradicts the newest is dropped,
+ * because the clock must have been adjusted in between. Not thread-safe.
  */
 public final class ClockReadings {
 

@@ -41,7 +41,7 @@ public record Reading(long atMicros, long aheadMicros, long errorMicros) {
         return aheadMicros + errorMicros;
     }
 
-    /** Returns whether both readings are consistent with one clock that was not set in between. */
+    /** Returns whether both readings could come from the same clock without an adjustment in between. */
     boolean agreesWith(Reading other) {
         return leastAheadMicros() <= other.mostAheadMicros() && other.leastAheadMicros() <= mostAheadMicros();
     }

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 public final class AttemptCounts {
 
-    /** The number of accounts tracked, which take a few megabytes. The least recently used account is evicted. */
+    /** The maximum number of accounts tracked (a few megabytes). The least recently used account is evicted first. */
     private static final int ACCOUNTS_MAX = 50_000;
 
     private final LongSupplier nanoClock;

@@ -14,6 +14,6 @@ public sealed interface DiscoveryOutcome {
      */
     record Known(Membership membership, Optional<String> clusterId) implements DiscoveryOutcome {}
 
-    /** The node can't start until an operator changes its options or those of another node. */
+    /** The node can't start until an operator changes the options of this or another node. */
     record Refused(String why) implements DiscoveryOutcome {}
 }

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Determines the membership from the answers of the other nodes. Has no side effects. */
+/** Determines the membership from the other nodes' answers. Has no side effects. */
 final class DiscoveryRules {
 
     private DiscoveryRules() {}
@@ -81,8 +81,8 @@ final class DiscoveryRules {
     }
 
     /**
-     * Returns the address to store for a founder. All founders must store the same address, so if they disagree, none
-     * is stored and each node uses its own options.
+     * Returns the address to store for a founder. All founders must store the same address; if they disagree, no
+     * address is stored and each node uses its own options.
      */
     private static String address(NodeId id, SortedMap<NodeId, Hello> all) {
         List<String> called = all.values().stream()

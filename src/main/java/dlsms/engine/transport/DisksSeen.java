@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The disk ids that each node has reported. A node may lose its disk and return with a new id, but an id is never
- * reused. So if an older id appears again, two nodes are using the same name. Thread-safe.
+ * The disk ids that each node has reported. A node that loses its disk returns with a new id, and ids are never reused.
+ * If an older id reappears, two nodes must be using the same name. Thread-safe.
  */
 final class DisksSeen {
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Calls of other nodes that wait for Raft's answer. Raft answers with a separate message in a later step, or not at
- * all. A message without a matching call is dropped. Thread-safe.
+ * Incoming peer calls that are waiting for Raft's answer. Raft answers with a separate message in a later step, or not
+ * at all. A message without a matching call is dropped. Thread-safe.
  */
 final class InboundCalls {
 

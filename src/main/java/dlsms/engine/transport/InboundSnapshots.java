@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 final class InboundSnapshots implements AutoCloseable {
 
-    /** How long a complete snapshot waits for its installation before another one may replace it. */
+    /** How long a complete snapshot may await installation before another snapshot may replace it. */
     private static final Duration INSTALL_MAX = Duration.ofSeconds(30);
 
     private static final int CLOSE_SECONDS = 2;

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members and their addresses. They come from the options until the log has them. An address that is missing in the
- * log is taken from the options. Thread-safe.
+ * The members and their addresses, taken from the log. The node's options supply the members until the log has them, as
+ * well as any address missing from the log. Thread-safe.
  */
 final class MemberAddresses {
 
@@ -74,8 +74,8 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns the next address to try for a member that isn't found at {@code address}. The order is: the address in
-     * the log, the one in the options, the one that the member reported. A wrong address only costs time, because each
+     * Returns the next address to try for a member that is unreachable at {@code address}. Addresses are tried in this
+     * order: from the log, from the options, as reported by the member. A wrong address only costs time, because each
      * call also names its target.
      */
     Optional<InetSocketAddress> elsewhere(NodeId id, InetSocketAddress address) {

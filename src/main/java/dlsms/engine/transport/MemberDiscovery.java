@@ -39,7 +39,7 @@ public final class MemberDiscovery implements AutoCloseable {
     private static final Duration ASK_EVERY = Duration.ofMillis(200);
 
     /**
-     * How long an answer stays valid. During this time after startup, the node decides only if all nodes have answered.
+     * How long an answer stays valid. For this long after startup, discovery completes only if all nodes have answered.
      */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
@@ -105,7 +105,9 @@ public final class MemberDiscovery implements AutoCloseable {
         return outcome.copy();
     }
 
-    /** Returns the highest cluster level that another node reported, or 0. It shows whether this release is too old. */
+    /**
+     * Returns the highest cluster level that another node reported, or 0. Used to detect that this release is too old.
+     */
     public int level() {
         return level;
     }

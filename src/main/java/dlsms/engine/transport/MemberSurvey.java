@@ -35,8 +35,8 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * The name that this tool uses in a Hello instead of the node's. Founders record the disk of each node that sends a
-     * Hello, and the tool has no disk.
+     * The name that this tool sends in a Hello. It can't use the node's name, because founders record each sender's
+     * disk id and the tool has no disk.
      */
     private static final String NAME = "survey";
 

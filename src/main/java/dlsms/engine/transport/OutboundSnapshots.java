@@ -94,7 +94,7 @@ final class OutboundSnapshots implements AutoCloseable {
         return running;
     }
 
-    /** Cancels all transfers. When this method returns, no snapshot is read any more. */
+    /** Cancels all transfers. No snapshot is read after this method returns. */
     @Override
     public void close() {
         List<Sending> broken;

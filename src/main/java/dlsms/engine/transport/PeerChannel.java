@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection to one peer. If it breaks or can't be established, it is retried with our own back-off. That of gRPC
- * grows to two minutes, which is too long for a cluster that waits for its majority. Thread-safe.
+ * The connection to one peer. A broken or failed connection is retried with a custom back-off, because gRPC's back-off
+ * grows to two minutes, which is too long when the cluster is waiting for a majority. Thread-safe.
  */
 final class PeerChannel implements AutoCloseable {
 
@@ -29,8 +29,8 @@ final class PeerChannel implements AutoCloseable {
     private static final int CONNECT_MILLIS = 1_000;
 
     /**
-     * A connection attempt that takes longer than this (more than any round trip) is abandoned, because a new attempt
-     * may succeed immediately.
+     * The time after which a connection attempt is abandoned, because a new attempt may succeed immediately. Longer
+     * than any round trip.
      */
     private static final Duration STUCK = Duration.ofMillis(300);
 
@@ -103,8 +103,8 @@ final class PeerChannel implements AutoCloseable {
     }
 
     /**
-     * Connects immediately instead of waiting for the back-off. Called when any node connects to this node, because it
-     * may be this peer, just restarted.
+     * Connects immediately instead of waiting for the back-off. Called on every incoming peer connection, because this
+     * peer may have just restarted.
      */
     void tryNow() {
         if (started.get() && !ready) {

@@ -24,12 +24,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Identifies the caller, the intended target and the caller's cluster in the metadata of each call between nodes. A
- * call that is meant for another node or comes from another cluster is refused. So a wrong address in the options can't
- * make one node's vote count twice.
+ * call that is meant for another node or comes from another cluster is refused, so a misconfigured address can't make
+ * one node's vote count twice.
  *
- * <p>A caller that this node doesn't know may still be a member: this node may be behind, and the caller may be its new
- * leader. So Raft messages are accepted from all nodes of the same cluster, and Raft filters them. A Hello is accepted
- * from any node.
+ * <p>An unknown caller may still be a member: this node may be behind, and the caller may be its new leader. Raft
+ * messages are therefore accepted from all nodes in the same cluster, and Raft filters them. A Hello is accepted from
+ * any node.
  */
 final class PeerIdentity implements ServerInterceptor {
 
@@ -46,10 +46,10 @@ final class PeerIdentity implements ServerInterceptor {
      */
     static final Metadata.Key<String> SUCCEEDED_CLUSTER_ID = key("x-dlsms-succeeded-cluster-id");
 
-    /** The caller's own address according to its options. */
+    /** The header that carries the caller's own configured address. */
     static final Metadata.Key<String> ADDRESS = key("x-dlsms-peer-address");
 
-    /** The {@link PeerMetadata} in the headers of calls and answers. */
+    /** The header that carries {@link PeerMetadata} in calls and answers. */
     static final Metadata.Key<String> PEER_METADATA = key("x-dlsms-token-secrets");
 
     private static final Context.Key<NodeId> CALLER = Context.key("dlsms-peer");

@@ -174,9 +174,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
         return others.outvoted();
     }
 
-    /**
-     * Returns the current state reports of the other nodes, by name. Nodes that don't report are omitted. Thread-safe.
-     */
+    /** Returns the peers' current state reports, by node name. Nodes that don't report are omitted. Thread-safe. */
     public SortedMap<String, StateReport> reports() {
         return reports.fresh();
     }

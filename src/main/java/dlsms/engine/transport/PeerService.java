@@ -53,10 +53,10 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     }
 
     /**
-     * Combines this class's methods, which are only for nodes, with SubmitOperation from {@code operations}. That
-     * method keeps its own interceptors, and its caller needn't be a node.
+     * Combines this class's node-only methods with SubmitOperation from {@code operations}. SubmitOperation keeps its
+     * own interceptors, and its caller needn't be a node.
      *
-     * @param operations a definition of RaftService of which only SubmitOperation is used
+     * @param operations a RaftService definition; only its SubmitOperation method is used
      */
     public ServerServiceDefinition with(ServerServiceDefinition operations) {
         String submit = RaftServiceGrpc.getSubmitOperationMethod().getFullMethodName();

@@ -89,7 +89,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         end(Status.CANCELLED.withDescription("this node breaks it off"));
     }
 
-    /** Returns the bytes of the chunks sent on this stream so far. Thread-safe. */
+    /** Returns the number of chunk bytes sent on this stream so far. Thread-safe. */
     long bytes() {
         return bytes.get();
     }

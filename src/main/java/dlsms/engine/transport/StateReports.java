@@ -13,9 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The other nodes' reports about their state. Each connected node is polled once a second. A node that doesn't answer,
- * for example because its release lacks the method, has no report. Polling runs on the I/O thread; any thread may read
- * the reports.
+ * The peers' state reports. Each connected node is polled once a second. A node that doesn't answer, for example
+ * because its release lacks the method, has no report. Polling runs on the I/O thread; any thread may read the reports.
  */
 final class StateReports {
 

@@ -5,9 +5,9 @@ import io.grpc.stub.CallStreamObserver;
 import java.util.ArrayDeque;
 
 /**
- * The sending side of a stream. Sends as fast as the peer accepts, and queues the rest in order. Messages that exceed
- * the queue limit are dropped, because Raft retries them. So a peer that stops reading loses only its own messages and
- * delays no other peer. Thread-safe.
+ * The sending side of a stream. Sends messages as fast as the peer accepts them, and queues the rest in order. Messages
+ * that exceed the queue limit are dropped, because Raft retries them. A peer that stops reading therefore can't delay
+ * other peers. Thread-safe.
  */
 final class StreamSender<T extends MessageLite> {
 

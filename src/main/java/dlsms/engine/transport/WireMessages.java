@@ -29,8 +29,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Converts Raft's messages to and from the wire format. Received messages are validated here, once: numbers must be in
- * range, and entries must be consecutive with non-decreasing terms. So the algorithm never sees a malformed message.
+ * Converts Raft's messages to and from the wire format. Received messages are validated here, so that Raft never sees a
+ * malformed message: numbers must be in range, and entries must be consecutive with non-decreasing terms.
  *
  * <p>All decoding methods throw {@link IllegalArgumentException} for a malformed message.
  */
@@ -253,7 +253,7 @@ final class WireMessages {
         return new LogEntry(position, kind, wire.getStampMicros(), command, wire.getChain());
     }
 
-    /** Decodes the membership of an entry, a snapshot or a Hello, which must have members. */
+    /** Decodes the membership in an entry, a snapshot or a Hello. The membership must not be empty. */
     static Membership membership(byte[] bytes) {
         Membership membership = Membership.decode(bytes);
         check(!membership.members().isEmpty(), "a membership of nobody");

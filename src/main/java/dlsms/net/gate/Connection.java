@@ -59,7 +59,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         context.flush();
     }
 
-    /** Returns the streams that the server has closed but the client has not. Nothing more will happen on them. */
+    /**
+     * Returns the half-closed streams, which the server has closed but the client has not. They will see no further
+     * activity.
+     */
     private static List<Http2Stream> halfClosed(Http2Connection connection) {
         var found = new ArrayList<Http2Stream>();
         try {

@@ -55,7 +55,7 @@ public final class Gate {
         return new Arrival(caller, permits.begin(kind, caller, Optional.empty()), Optional.empty());
     }
 
-    /** Takes a permit for reading data from a caller that is not identified yet. Only the byte limits apply to it. */
+    /** Takes a permit for reading data from a caller that is not yet identified. Only the byte limits apply. */
     public Permit read(SocketAddress peer, Optional<String> forwarded) {
         return permits.read(proxies.caller(peer, forwarded));
     }

@@ -57,7 +57,7 @@ public final class HttpStream {
         return watches;
     }
 
-    /** Runs a task when the stream has ended, for whatever reason. */
+    /** Runs a task when the stream ends, regardless of the cause. */
     public void whenOver(Runnable task) {
         endCallbacks.add(task);
     }

@@ -1,36 +1,36 @@
 package dlsms.net.gate;
 
 /**
- * The limits on concurrent use of the public port. Per-address limits come first, so that a caller that uses too much
- * is refused before other callers are. docs/api/api.md lists the limits by these names.
+ * The limits on concurrent use of the public port. Per-address limits come first, so that heavy users are refused
+ * before anyone else. docs/api/api.md lists the limits by these names.
  */
 public enum Limit {
     /** Concurrent calls from one address: half of the total limit. */
     CALLS_PER_ADDRESS("callsPerAddressMax", 4_096),
     CALLS("callsMax", 8_192),
 
-    /** Concurrent calls of methods that need no token, such as a sign-in request that is never completed. */
+    /** Concurrent unauthenticated calls, such as a sign-in request that is never completed. */
     OPEN_CALLS_PER_ADDRESS("openCallsPerAddressMax", 1_024),
     OPEN_CALLS("openCallsMax", 4_096),
 
     /**
-     * Long-lived streams that need no token, such as the health service's Watch, and reflection. They don't count as
-     * calls.
+     * Long-lived unauthenticated streams, such as health watches and reflection. They don't count towards the call
+     * limits.
      */
     WATCHES_PER_CONNECTION("watchesPerConnectionMax", 16),
     WATCHES_PER_ADDRESS("watchesPerAddressMax", 128),
     WATCHES("watchesMax", 1_024),
 
     /**
-     * Long-lived streams that need a token, such as the live seat feed of a branch. A whole campus may share one
-     * address.
+     * Long-lived authenticated streams, such as a branch's live seat feed. The per-address limit is high because a
+     * whole campus may share one address.
      */
     LIVE_PER_ADDRESS("livePerAddressMax", 6_000),
     LIVE("liveMax", 8_000),
 
     /** Bytes of unfinished requests and answers; mostly answers that callers don't read. */
     BYTES_PER_ADDRESS("bytesHeldPerAddressMax", 24 << 20),
-    /** Bytes held by calls that need no token, and by watch streams. */
+    /** Bytes held by unauthenticated calls and watch streams. */
     OPEN_BYTES("openBytesHeldMax", 32 << 20),
     BYTES("bytesHeldMax", 64 << 20),
 

@@ -18,7 +18,7 @@ public final class Network {
     /**
      * Parses an address, or a network such as 192.0.2.0/24.
      *
-     * @throws IllegalArgumentException if the text is invalid; the message says why
+     * @throws IllegalArgumentException if the string is invalid; the message says why
      */
     public static Network parse(String text) {
         int slash = text.indexOf('/');

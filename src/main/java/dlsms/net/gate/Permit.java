@@ -3,10 +3,7 @@ package dlsms.net.gate;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The share of the public port's capacity that a connection or a stream holds until the permit is released.
- * Thread-safe.
- */
+/** A connection's or stream's share of the public port's capacity, held until released. Thread-safe. */
 public final class Permit {
 
     /** The number of bytes that each stream may hold even when a byte limit is reached. */
@@ -34,8 +31,8 @@ public final class Permit {
     }
 
     /**
-     * Returns the limit that was reached, if any. In that case the caller must be refused, and this permit must still
-     * be released.
+     * Returns the limit that was reached, if any. If there is one, the caller must be refused, but this permit must
+     * still be released.
      */
     public Optional<Limit> refusedFor() {
         return refusedFor;

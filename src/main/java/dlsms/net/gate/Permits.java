@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts how much of the public port is in use, per address and in total. The counters of an address are dropped when
- * it holds no permit any more, so their number is bounded by the number of connections and calls. Thread-safe.
+ * Tracks usage of the public port, per address and in total. An address's counters are dropped when its last permit is
+ * released, so memory use is bounded by the number of connections and calls. Thread-safe.
  */
 public final class Permits {
 
@@ -35,9 +35,9 @@ public final class Permits {
 
     /** The purpose of a stream. */
     public enum Kind {
-        /** A call of a method that needs a token. */
+        /** A call that requires a token. */
         CALL,
-        /** A call of a method that needs no token, such as sign-in. */
+        /** A call that requires no token, such as sign-in. */
         OPEN_CALL,
         /** A long-lived stream that needs no token. */
         WATCH,
@@ -160,7 +160,7 @@ public final class Permits {
         refused.get(limit).increment();
     }
 
-    /** Returns the global limit that currently prevents all callers from being served, if any. */
+    /** Returns the global limit that currently blocks all callers, if any. */
     public Optional<Limit> fullFor() {
         if (bytes.get() > Limit.BYTES.max()) {
             return Optional.of(Limit.BYTES);
@@ -179,7 +179,7 @@ public final class Permits {
         return watches.taken();
     }
 
-    /** Returns the number of long-lived streams that need a token. */
+    /** Returns the number of long-lived authenticated streams. */
     public int live() {
         return live.taken();
     }

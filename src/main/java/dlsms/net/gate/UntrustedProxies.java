@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class UntrustedProxies {
 
-    /** The number of distinct callers behind an address at which it is considered a proxy. */
+    /** An address is considered a proxy once it has forwarded this many distinct callers. */
     static final int CALLERS_MIN = 20;
 
     /** The maximum number of addresses tracked. When it is reached, all counts are reset. */
@@ -28,7 +28,7 @@ final class UntrustedProxies {
     private final Set<InetAddress> logged = new HashSet<>();
 
     /**
-     * Counts a caller that an untrusted address claims to forward.
+     * Counts a caller whose request an untrusted address claims to be forwarding.
      *
      * @param caller the last address in {@code x-forwarded-for}
      */

@@ -31,10 +31,10 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** Creates certificates, each with a new key. */
 final class Certificates {
 
-    /** The lifetime of the certificate authority: longer than the servers are expected to be in use. */
+    /** The certificate authority's lifetime, chosen to outlast the servers. */
     private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(3_650);
 
-    /** The longest lifetime that browsers accept from a public authority. */
+    /** The certificate lifetime: the longest that browsers accept from a public authority. */
     private static final Duration LIFETIME = Duration.ofDays(397);
 
     /** How far certificates are backdated, to allow for clock differences. */

@@ -36,7 +36,7 @@ final class Pem {
     /**
      * Returns all certificates in the file, in order.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws IllegalArgumentException if the file contains no certificate
      */
     static List<X509Certificate> certificates(Path file) {
         List<X509Certificate> found = new ArrayList<>();
@@ -60,7 +60,7 @@ final class Pem {
     /**
      * Returns the first key in the file.
      *
-     * @throws IllegalArgumentException if there is none, or it needs a password
+     * @throws IllegalArgumentException if the file contains no key, or the key is password-protected
      */
     static PrivateKey key(Path file) {
         for (Object part : parts(file)) {

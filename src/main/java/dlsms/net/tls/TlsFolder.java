@@ -22,7 +22,7 @@ public final class TlsFolder {
     public static final String CERTIFICATE = "node.crt";
     public static final String KEY = "node.key";
 
-    /** The file of the certificate presented to clients, if it differs from the one presented to nodes. */
+    /** The file name of the optional separate certificate for client connections. */
     public static final String PUBLIC_CERTIFICATE = "public.crt";
 
     public static final String PUBLIC_KEY = "public.key";
