@@ -22,18 +22,18 @@ public final class Calendar {
 
     private static final long DAY_SECONDS = 86_400;
 
-    /** The size of the cache of computed days. Users seldom reserve further ahead. */
+    /** The day cache's size. Users seldom reserve more days ahead than this. */
     private static final int CACHED_DAYS = 64;
 
     private final ZoneOffsets zone;
     private final List<Hours> nearestFirst;
 
-    // The cache of computed days. It needs no lock, because a day is immutable and all threads compute the same one.
+    // The cache of computed days. It needs no lock, because entries are immutable and all threads compute equal values.
     private final Day[] cachedDays = new Day[CACHED_DAYS];
 
     private record Span(Instant from, Instant until) {}
 
-    /** A local day, numbered from 1970 on, with the opening times that begin on it, in order. */
+    /** A local day, numbered by epoch day, with the opening periods that start on it, in order. */
     private record Day(long number, LocalDate date, Instant begin, Span[] spans) {}
 
     /** @param nearestFirst the place's own opening hours, followed by those of the enclosing places */
@@ -52,7 +52,7 @@ public final class Calendar {
         return nearestFirst.isEmpty();
     }
 
-    /** Returns the local day of a moment. */
+    /** Returns the local date of {@code moment}. */
     public LocalDate day(Instant moment) {
         return dayOf(moment).date();
     }
@@ -62,7 +62,10 @@ public final class Calendar {
         return numbered(day.toEpochDay()).begin();
     }
 
-    /** Returns the opening day of a moment. Hours after midnight belong to the day on which the place opened. */
+    /**
+     * Returns the business day that contains the moment. Hours after midnight belong to the day on which the place
+     * opened.
+     */
     public LocalDate openingDay(Instant moment) {
         Day day = dayOf(moment);
         Day before = numbered(day.number() - 1);
@@ -75,8 +78,8 @@ public final class Calendar {
     }
 
     /**
-     * Returns the first moment, from {@code moment} on, at which local clocks show a multiple of {@code minutes} after
-     * midnight.
+     * Returns the first instant at or after {@code moment} whose local minute of the day is a multiple of {@code
+     * minutes}.
      */
     public Instant nextStep(Instant moment, int minutes) {
         long step = Duration.ofMinutes(minutes).toMillis();
@@ -105,8 +108,8 @@ public final class Calendar {
     }
 
     /**
-     * Returns the opening times that begin on a day, in order. Special days override weekly hours, and within each kind
-     * the narrowest place wins.
+     * Returns the opening periods that start on a day, in order. Special days override weekly hours, and within each
+     * kind the narrowest scope wins.
      */
     public List<OpenSpan> open(LocalDate day) {
         return OpenSpan.inOrder(special(day)
@@ -118,7 +121,7 @@ public final class Calendar {
     }
 
     /**
-     * Returns until when the place stays open without interruption, or {@code moment} itself if it is closed then.
+     * Returns when the place next closes, or {@code moment} itself if it is already closed.
      *
      * @param enough the time at which the search stops
      */
@@ -138,7 +141,9 @@ public final class Calendar {
         return enough;
     }
 
-    /** Returns the latest end of the day's opening times that have begun by the moment, but at least {@code known}. */
+    /**
+     * Returns the latest closing time among the day's periods that start by {@code moment}, but at least {@code known}.
+     */
     private static Instant latestEnd(Day day, Instant moment, Instant known) {
         Instant end = known;
         for (Span span : day.spans()) {
@@ -150,8 +155,8 @@ public final class Calendar {
     }
 
     /**
-     * Returns the first moment from {@code start} on at which the place stays open for {@code length}. Empty if there
-     * is none in the next months.
+     * Returns the first moment at or after {@code start} from which the place stays open for {@code length}, or empty
+     * if there is no such moment in the next few months.
      */
     public Optional<Instant> openFor(Duration length, Instant start) {
         Optional<Instant> from = Optional.of(start);
@@ -163,7 +168,9 @@ public final class Calendar {
         return from;
     }
 
-    /** Returns when the place opens next after {@code moment}. Empty if it doesn't in the next months. */
+    /**
+     * Returns the next opening time after {@code moment}, or empty if the place stays closed for the next few months.
+     */
     public Optional<Instant> nextOpening(Instant moment) {
         LocalDate day = day(moment);
         return isAlwaysOpen()

@@ -14,7 +14,7 @@ public final class ClockTime {
 
     private ClockTime() {}
 
-    /** Parses a time to minutes after midnight. Empty if the text is not a time. */
+    /** Parses a time of day as minutes after midnight. Returns empty if the input is not a time. */
     public static OptionalInt minutes(String text) {
         Matcher time = TIME.matcher(text.strip());
         if (!time.matches()) {
@@ -24,7 +24,7 @@ public final class ClockTime {
         return Integer.parseInt(time.group(2)) < HOUR && minutes <= DAY ? OptionalInt.of(minutes) : OptionalInt.empty();
     }
 
-    /** Formats a time such as 08:00. Minutes above 24:00 are shown as a time of the next day. */
+    /** Formats minutes after midnight as a time such as 08:00. Values past 24:00 wrap around to the next day. */
     public static String text(int minutes) {
         int shown = minutes > DAY ? minutes - DAY : minutes;
         return twoDigits(shown / HOUR) + ":" + twoDigits(shown % HOUR);

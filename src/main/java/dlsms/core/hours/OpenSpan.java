@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An opening time on a local day.
+ * An opening period on a local day.
  *
  * @param from minutes after midnight
  * @param until minutes after midnight; values above 1,440 are on the next day
@@ -23,7 +23,9 @@ public record OpenSpan(int from, int until) {
         }
     }
 
-    /** Creates an opening time between two times of day. If the second one is not later, it is on the next day. */
+    /**
+     * Creates an opening period. If {@code closes} is not later than {@code opens}, the period ends on the next day.
+     */
     public static OpenSpan of(int opens, int closes) {
         return new OpenSpan(opens, closes > opens ? closes : closes + ClockTime.DAY);
     }
@@ -43,17 +45,17 @@ public record OpenSpan(int from, int until) {
         return inOrder(Stream.concat(some.stream(), more.stream()).toList());
     }
 
-    /** Returns the opening moment on the given day. */
+    /** Returns the instant at which this period starts on the given day. */
     public Instant begin(LocalDate day, ZoneOffsets zone) {
         return zone.instant(day.atStartOfDay().plusMinutes(from));
     }
 
-    /** Returns the closing moment of the span that opens on the given day. */
+    /** Returns the instant at which this period ends, if it starts on the given day. */
     public Instant end(LocalDate day, ZoneOffsets zone) {
         return zone.instant(day.atStartOfDay().plusMinutes(until));
     }
 
-    /** Returns a text such as 08:00-22:00. */
+    /** Returns a string such as 08:00-22:00. */
     @Override
     public String toString() {
         return ClockTime.text(from) + "-" + ClockTime.text(until);

@@ -3,10 +3,10 @@ package dlsms.core.hours;
 import java.util.List;
 
 /**
- * A day whose opening times differ from the weekly ones.
+ * A day whose opening times differ from the weekly schedule.
  *
  * @param open the opening times; empty if the place is closed
- * @param reason an explanation for people; may be empty
+ * @param reason a human-readable explanation; may be empty
  */
 public record SpecialDay(List<OpenSpan> open, String reason) {
 

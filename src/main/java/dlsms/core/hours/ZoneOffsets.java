@@ -8,13 +8,13 @@ import java.time.ZoneOffset;
 import java.util.List;
 
 /**
- * The offsets of a time zone from UTC. Time-zone rules differ between Java versions, so the rules of reservations don't
- * use them directly. Instead, one node converts them to this table, and all nodes use it.
+ * A time zone's UTC offsets. Time zone data differs between Java versions, so the reservation rules don't use it
+ * directly. Instead, one node converts it to this table, which all nodes use.
  *
- * @param zone id of the zone, such as Europe/Berlin
- * @param data version of the time-zone rules, such as 2025b
- * @param changes the changes of the offset in order; the first one also applies before its time
- * @param until end of the table; the last change also applies after it
+ * @param zone the zone id, such as Europe/Berlin
+ * @param data the time zone data version, such as 2025b
+ * @param changes the offset transitions in order; the first offset also applies to earlier times
+ * @param until the end of the table; the last offset also applies to later times
  */
 public record ZoneOffsets(String zone, String data, List<Change> changes, Instant until) {
 

@@ -13,9 +13,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Orders tickets by a public number, modelled on RFC 3797. A ticket of weight w has w hashes and the smallest one
- * counts, so it comes first with probability w divided by the sum of all weights. docs/using/allocations.md publishes
- * this method, so it must never change. The order can be computed incrementally. Not thread-safe.
+ * Orders tickets using a public random number, modelled on RFC 3797. A ticket of weight w is ranked by the smallest of
+ * w hashes, so it comes first with probability w divided by the total weight. This algorithm is published in
+ * docs/using/allocations.md and must never change. The order can be computed incrementally. Not thread-safe.
  */
 public final class DrawOrder<T> {
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public record PublicNumber(String name, String url, Instant time, int count) {
 
-    /** The minimum number of integers. Fewer would leave so few results that applicants could try them all. */
+    /** The minimum number of integers. With fewer integers, applicants could brute-force all possible results. */
     public static final int COUNT_MIN = 5;
 
     public static final int COUNT_MAX = 20;

@@ -37,7 +37,7 @@ public record AccountHistory(
         pausedFor = List.copyOf(pausedFor);
     }
 
-    /** Returns the usage in the period that begins on the day {@code first}. */
+    /** Returns the usage in the period whose first day is {@code first}. */
     public Optional<PeriodUse> use(LimitPeriod period, LocalDate first) {
         for (PeriodUse each : uses) {
             if (each.period() == period && each.first().equals(first)) {

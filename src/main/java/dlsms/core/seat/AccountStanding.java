@@ -31,9 +31,7 @@ public record AccountStanding(
         List<ExternalIdentity> identities,
         List<PushSubscription> subscriptions) {
 
-    /**
-     * The maximum number of identities per account. Older ones belong to sign-in services that are hardly still in use.
-     */
+    /** The maximum number of identities per account. Older identities are probably from obsolete sign-in services. */
     private static final int IDENTITIES_MAX = 4;
 
     /** The maximum number of browsers that receive a user's push notifications. */
@@ -90,7 +88,7 @@ public record AccountStanding(
                 pausedUntil);
     }
 
-    /** Returns a copy with the given no-shows and end of suspension. */
+    /** Returns a copy with the given no-shows and suspension end time. */
     public AccountStanding with(List<Instant> counted, Optional<Instant> paused) {
         return new AccountStanding(
                 profile, flags, counted, paused, code, signedOut, branches, history, identities, subscriptions);

@@ -68,8 +68,8 @@ public record Allocation(
     }
 
     /**
-     * Returns whether the ticket list was frozen after the public number was published, as can happen after a long
-     * outage. A draw with that number would not be provably fair.
+     * Returns whether the ticket list was frozen after the draw's public number was published, as can happen after a
+     * long outage. Such a draw would not be provably fair.
      */
     public boolean isFrozenAfter(PublicNumber source) {
         return draw.freeze()
@@ -78,8 +78,8 @@ public record Allocation(
     }
 
     /**
-     * Returns whether the substitute number decides the draw at this time. Staff can never choose between the two
-     * numbers.
+     * Returns whether the draw uses the substitute number at this time. Staff can never choose between the primary and
+     * the substitute number.
      */
     public boolean isSubstituted(Instant moment) {
         return terms.isSubstituted(moment) || isFrozenAfter(terms.number());
@@ -89,7 +89,7 @@ public record Allocation(
         return isSubstituted(moment) ? terms.substitute() : terms.number();
     }
 
-    /** Returns what staff have entered for the public number that currently decides the draw. */
+    /** Returns the values that staff have entered for the draw's currently applicable public number. */
     public List<DrawProgress.Entry> entriesAt(Instant now) {
         return draw.entries().stream()
                 .filter(entry -> terms.isSubstituted(entry.time()) == terms.isSubstituted(now))

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 /**
  * The announced terms of an allocation. They cannot be changed after the announcement.
  *
- * @param places the numbers of the places on offer, in ascending order; all belong to the branch
- * @param substitute the public number that decides if staff have not entered {@code number} by the time it is published
+ * @param places the numbers of the available places, in ascending order; all belong to the branch
+ * @param substitute the fallback public number, used if it is published before staff have entered {@code number}
  * @param answerHours how long applicants have to accept an offer
  * @param extensionDays the maximum length of a loan's single extension
  */

@@ -64,7 +64,7 @@ public record Announcement(
         return people.size() > 1;
     }
 
-    /** Returns the affected users who have not been notified yet and would be notified by these messages. */
+    /** Returns the affected, not yet notified users that these messages would reach. */
     public List<UserId> reachedBy(List<QueuedMessage> messages) {
         return messages.stream()
                 .filter(message -> message.channel() != MessageChannel.WEBHOOK)
@@ -78,7 +78,7 @@ public record Announcement(
                 .toList();
     }
 
-    /** Returns the announcement as it is after these messages were sent, or empty if it is unchanged. */
+    /** Returns the announcement updated for these sent messages, or empty if it is unchanged. */
     public Optional<Announcement> after(List<QueuedMessage> sent) {
         return Optional.of(reachedBy(sent))
                 .filter(users -> !users.isEmpty())

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A user's application in an allocation. The rank is not stored, because it follows from the ticket list and the public
- * number.
+ * A user's application in an allocation. The rank is not stored, because it is derived from the ticket list and the
+ * public number.
  *
  * @param user the applicant, or {@link LoanRecord#NOBODY} once the retention period for names has passed
- * @param keptAfter for each time that the user chose to keep a place, the number of rounds computed before
+ * @param keptAfter the number of completed rounds each time the user chose to keep a place
  */
 public record Application(
         int number,
@@ -31,8 +31,8 @@ public record Application(
     }
 
     /**
-     * The status of which the applicant was last notified. Notifying thousands of applicants takes several log entries,
-     * so the status may lag the allocation by seconds. The constant names are stored on disk and appear in the API.
+     * The status last reported to the applicant. Notifying thousands of applicants takes several log entries, so the
+     * status may lag the allocation by seconds. The constant names are stored on disk and appear in the API.
      */
     public enum Status {
         APPLIED,

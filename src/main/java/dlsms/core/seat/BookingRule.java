@@ -25,8 +25,8 @@ public enum BookingRule {
     /** How long before the start a user can check in. */
     CHECK_IN_EARLY_MINUTES(0, 120),
     /**
-     * How long after the start a seat is released if nobody checks in. For a seat reserved after the start, the time
-     * counts from the moment of reserving. 0 means the default grace period, always counted from the start.
+     * How long after the start a seat is released if nobody checks in. For a reservation made after its start, the time
+     * is measured from its creation. 0 means the default grace period, always measured from the start.
      */
     CHECK_IN_LATE_MINUTES(0, 1_440),
     /** The maximum length of a break, during which a checked-in user keeps the seat. */
@@ -62,7 +62,7 @@ public enum BookingRule {
 
     // The following rules exist from level 2 on.
 
-    /** The only periods of a day that can be reserved. */
+    /** The fixed time slots to which reservations are restricted. */
     SLOTS(RuleText.TIMES),
     /** The length of a reservation must be a multiple of this many minutes. */
     LENGTH_STEP_MINUTES(1, 1_440),
@@ -96,7 +96,7 @@ public enum BookingRule {
     LATE_RETURN_COUNTS(Kind.FLAG),
     /** The lengths of a user's second and later suspensions within a year. */
     FURTHER_PAUSE_DAYS(RuleText.NUMBERS_OF_DAYS),
-    /** The only groups of users who may reserve. */
+    /** Restricts reservations to these user groups. */
     GROUPS_ONLY(RuleText.GROUPS),
     /** Groups of users who may not reserve. */
     GROUPS_EXCLUDED(RuleText.GROUPS),
@@ -172,7 +172,7 @@ public enum BookingRule {
         return kind;
     }
 
-    /** Returns the format of the rule's value, or empty if the value is not a text. */
+    /** Returns the format of the rule's value, or empty if the value is not a string. */
     public Optional<RuleText> text() {
         return text;
     }

@@ -66,7 +66,7 @@ public record BookingRules(
         return positive(flag).isPresent();
     }
 
-    /** Returns the rule's text, or empty if the rule is not set or is disabled by an empty text. */
+    /** Returns the rule's string value, or empty if the rule is not set or is disabled by an empty string. */
     public Optional<String> text(BookingRule rule) {
         return Optional.ofNullable(terms.texts().get(rule)).filter(text -> !text.isEmpty());
     }

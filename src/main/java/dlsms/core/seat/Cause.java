@@ -23,7 +23,7 @@ public enum Cause {
     WAITLIST_LEFT,
     /** A user on the waitlist was notified of a free seat. */
     WAITER_NOTIFIED,
-    /** The user took a free seat, which reserves it and checks in at once. */
+    /** The user took a free seat, reserving it and checking in in one step. */
     SAT_DOWN,
     /** The user began a break and keeps the seat. */
     WENT_AWAY,
@@ -85,7 +85,7 @@ public enum Cause {
     REPORTED_EMPTY,
     /** The screens of an area are offline, so check-in there needs no code. */
     PRESENCE_SUSPENDED,
-    /** A screen of the area is back online, so check-in needs a code again. */
+    /** One of the area's screens is back online, so check-in requires a code again. */
     PRESENCE_RESUMED,
     /** The user has changed the guests or the number of people. */
     PARTY_CHANGED,
@@ -101,15 +101,15 @@ public enum Cause {
     APPROVAL_REFUSED,
     /** Staff did not decide in time, so the reservation is cancelled. */
     NOT_APPROVED,
-    /** Staff have set after how many months unused accounts end. */
+    /** Staff set the number of months after which unused accounts expire. */
     UNUSED_MONTHS_SET,
     /** A use of the account was recorded. This happens about once a month, and only if unused accounts expire. */
     ACCOUNT_USED,
-    /** The end of the account was announced. */
+    /** The account's expiry was announced. */
     ACCOUNT_ENDS,
-    /** The announced end of the account was cancelled. */
+    /** The account's announced expiry was cancelled. */
     ACCOUNT_KEPT,
-    /** An erased account was removed from the table of accounts. Its number is never reused. */
+    /** An erased account was removed from the account table. Its number is never reused. */
     ACCOUNT_REMOVED,
     LOAN_PLACE_ADDED,
     /** A loan place was marked as out of order, or as repaired. */
@@ -124,7 +124,7 @@ public enum Cause {
     LOAN_EXTENDED,
     /** The loan has ended early. */
     LOAN_ENDED,
-    /** The end of the loan is near. */
+    /** The loan ends soon. */
     LOAN_ENDS_SOON,
     /** An old loan was anonymized or deleted. */
     LOAN_FORGOTTEN,
@@ -137,13 +137,13 @@ public enum Cause {
     KEY_REMINDED,
     /** Staff have announced an allocation. */
     ALLOCATION_ANNOUNCED,
-    /** The ticket list of the allocation was frozen. */
+    /** The allocation's ticket list was frozen. */
     ALLOCATION_FROZEN,
     /** A member of staff entered the public number for a draw. */
     NUMBER_ENTERED,
     /** Two members of staff entered the same public number, which determines the order of the tickets. */
     ALLOCATION_DRAWN,
-    /** The places of the allocation were assigned in a new round. */
+    /** The allocation's places were assigned in a new round. */
     PLACES_COMPUTED,
     /** A place was removed from the allocation or put back. */
     ALLOCATION_CHANGED,
@@ -160,7 +160,7 @@ public enum Cause {
     APPLICATION_WEIGHED,
     /** The applicant was notified that the ticket list is frozen. */
     APPLICATION_LISTED,
-    /** The applicant was notified that the draw has given them no place so far. */
+    /** The applicant was notified that they have not won a place yet. */
     APPLICATION_WAITS,
     /** A place was offered to the applicant. */
     PLACE_OFFERED,

@@ -19,7 +19,7 @@ public record DayTotals(Scope area, LocalDate day, SortedMap<Figure, SortedMap<I
         figures.forEach((figure, series) -> series.forEach((key, amount) -> tally.add(day, figure, key, amount)));
     }
 
-    /** Adds up amounts of any areas and days. Confined to one thread. */
+    /** Accumulates totals by area and day. Confined to one thread. */
     public static final class Sums {
 
         private final SortedMap<Scope, SortedMap<LocalDate, DayTotals>> areas = new TreeMap<>();

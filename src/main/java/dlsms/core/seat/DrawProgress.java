@@ -35,7 +35,7 @@ public record DrawProgress(
     /** The public number that decides the draw, entered identically by two members of staff. */
     public record Drawn(String number, Instant time) {}
 
-    /** Returns the number that decided the draw or, before the draw, the number entered last. */
+    /** Returns the number that decided the draw or, before the draw, the most recently entered number. */
     public Optional<String> likelyNumber() {
         return drawn.map(Drawn::number)
                 .or(() -> entries.reversed().stream().map(Entry::number).findFirst());

@@ -6,9 +6,9 @@ import java.util.Optional;
 /**
  * A user who is invited to a reservation.
  *
- * @param byMail true if the host entered the guest's email address, false for the student ID. The host is shown only
- *     the one that was entered
- * @param accepted the guest's answer, or empty if there is none yet
+ * @param byMail true if the host entered the guest's email address, false for the student ID. The host sees only the
+ *     identifier that they entered
+ * @param accepted the guest's answer, or empty if the guest has not answered yet
  */
 public record Guest(UserId user, boolean byMail, Optional<Boolean> accepted) {
 

@@ -20,7 +20,9 @@ public enum LibraryDetail implements NamedField {
     UNUSED_MONTHS(3, "[0-9]+", "a number of months"),
     USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970");
 
-    /** A data URL. The characters after the comma are the first bytes of PNG, JPEG and WebP files. */
+    /**
+     * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
+     */
     private static final String PICTURE =
             "data:image/(?:(?:png|jpeg|webp);base64,(?:iVBORw0KGgo|/9j/|UklGR)" + "|svg\\+xml;base64,)[A-Za-z0-9+/]+=*";
 
@@ -44,7 +46,7 @@ public enum LibraryDetail implements NamedField {
         this.example = example;
     }
 
-    /** Returns the details that the pages show to everybody. */
+    /** Returns the publicly visible details. */
     public static LibraryDetail[] shown() {
         return Stream.of(values())
                 .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE)

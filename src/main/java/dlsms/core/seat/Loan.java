@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param user the holder, or {@link LoanRecord#NOBODY} once the retention period for names has passed
  * @param allocation the allocation that granted the place, or 0 if staff lent it directly
- * @param toldOfEnd true if the notice that the loan ends soon has been given or is not needed
+ * @param toldOfEnd true if the expiry reminder has been sent or is not needed
  */
 public record Loan(int number, int place, UserId user, int allocation, Term term, LoanKey key, boolean toldOfEnd)
         implements LoanRecord {

@@ -2,7 +2,7 @@ package dlsms.core.seat;
 
 import java.time.Duration;
 
-/** The limits and times of loans and allocations. All nodes must agree on them. */
+/** The limits and deadlines for loans and allocations. They must be identical on all nodes. */
 public final class LoanLimits {
 
     public static final int LOAN_PLACES_MAX = 20_000;
@@ -19,7 +19,7 @@ public final class LoanLimits {
     public static final int GROUPS_MAX = 20;
     public static final int PLACE_CHANGES_MAX = 1_000;
 
-    /** Once an allocation has this many place changes, only breakdowns and repairs are still accepted. */
+    /** Once an allocation has this many place changes, places can only be marked as out of order or repaired. */
     public static final int CHOSEN_CHANGES_MAX = 500;
 
     public static final int LOAN_DAYS_MAX = 731;
@@ -28,8 +28,8 @@ public final class LoanLimits {
     public static final int KEY_REMINDERS_MAX = 3;
 
     /**
-     * How long the ticket list must be public before the draw's number is published. Staff have the same time to enter
-     * the number.
+     * How long the ticket list must be public before the draw's number is published. Staff have an equally long period
+     * to enter the number.
      */
     public static final Duration BEFORE_NUMBER = Duration.ofDays(1);
 

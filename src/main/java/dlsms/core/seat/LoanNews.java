@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record LoanNews(Step step, Optional<Application> application, Optional<Loan> loan, int place) {
 
-    /** The constant names are stored on disk, and appear in the API and in the message texts. */
+    /** The constant names are stored on disk, and appear in the API and in the message templates. */
     public enum Step {
         APPLIED,
         WISHES_CHANGED,
@@ -48,8 +48,8 @@ public record LoanNews(Step step, Optional<Application> application, Optional<Lo
         }
 
         /**
-         * Returns whether the step only confirms something that the user did or witnessed at the desk. Such receipts
-         * are sent only by email and webhook.
+         * Returns whether the step is only a receipt for something that the user did, or witnessed at the desk.
+         * Receipts are sent only by email and webhook.
          */
         public boolean isReceipt() {
             return switch (this) {
@@ -87,7 +87,7 @@ public record LoanNews(Step step, Optional<Application> application, Optional<Lo
                 .orElseGet(() -> loan.orElseThrow().allocation());
     }
 
-    /** Returns the deadline of an offer, or the end of a loan that ends soon. */
+    /** Returns an offer's deadline, or an expiring loan's end. */
     public Optional<Instant> until() {
         return step == Step.LOAN_ENDS_SOON
                 ? loan.map(Loan::end)

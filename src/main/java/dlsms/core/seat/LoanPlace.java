@@ -4,8 +4,8 @@ import dlsms.core.seat.value.SeatId;
 import java.util.Optional;
 
 /**
- * A locker, carrel or seat that can be lent for months. Its names never change, because the frozen lists of allocations
- * contain them.
+ * A locker, carrel or seat that can be lent for months. Its branch, area and label never change, because they appear in
+ * frozen allocation lists.
  *
  * @param seat present if the place is a seat that can be reserved while it is not lent
  */
@@ -24,7 +24,7 @@ public record LoanPlace(
         return new LoanPlace(number, branch, area, label, kind, seat, next);
     }
 
-    /** Returns the name by which people find the place in its branch. */
+    /** Returns the place's display name within its branch. */
     public String shown() {
         return area + " / " + label;
     }

@@ -20,7 +20,7 @@ public enum LocalName implements NamedField {
         return own.orElse(EN);
     }
 
-    /** The code of the language, such as {@code de}. */
+    /** Returns the language code, such as {@code de}. */
     public String language() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -12,20 +12,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The channels by which a user wants to receive messages, chosen per {@link Group}. The page always shows all notices.
- * {@link ProfileField#MESSAGES} stores the choices as a text such as {@code offers:mail reminders:none}.
+ * A user's preferred message channels for each {@link Group}. The page always shows all notices. {@link
+ * ProfileField#MESSAGES} stores the preferences as a string such as {@code offers:mail reminders:none}.
  */
 public final class MessageChoices {
 
     private static final String CHOICE =
             "(offers|reminders|changes|reservations|account):(none|mail|phone|mail\\+phone)";
 
-    /** A regular expression for the stored text: choices with a space between them, at most one for each group. */
+    /** A regular expression for the stored string: space-separated preferences, at most one per group. */
     static final String FORM = "(?!.*\\b([a-z]+):.*\\b\\1:)" + CHOICE + "( " + CHOICE + ")*";
 
     private MessageChoices() {}
 
-    /** A group of notices that share one choice of channels. The constant names appear in the stored text. */
+    /** A group of notices that share one channel preference. The constant names appear in the stored string. */
     public enum Group {
         /** Notices about the user's waitlist entries. */
         OFFERS(MessageChannel.MAIL, MessageChannel.PHONE),
@@ -75,9 +75,9 @@ public final class MessageChoices {
                 .orElse(chosen);
     }
 
-    /** Returns the channels that the user chose for this kind of notice. If there are none, only the page shows it. */
+    /** Returns the user's channels for this kind of notice. An empty set means the notice appears only on the page. */
     public static Set<MessageChannel> of(User user, PersonalNotice.Kind kind) {
-        // The end of an account is always announced, because the user may never visit the pages.
+        // Account expiry notices can't be turned off, because the user may never visit the website.
         return kind == PersonalNotice.Kind.ACCOUNT_ENDS ? Group.ACCOUNT.defaultChannels : of(user, Group.of(kind));
     }
 
@@ -90,7 +90,7 @@ public final class MessageChoices {
                 .orElse(group.defaultChannels);
     }
 
-    /** Merges two texts of choices. Those in {@code changed} override those in {@code before}. */
+    /** Merges two preference strings. Entries in {@code changed} override those in {@code before}. */
     public static String merged(String before, String changed) {
         return Stream.of(Group.values())
                 .flatMap(group -> Stream.of(changed, before)

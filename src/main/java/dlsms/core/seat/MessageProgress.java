@@ -4,12 +4,12 @@ import dlsms.core.seat.value.NoticeId;
 import java.time.Instant;
 
 /**
- * The position up to which messages have been created from notices, and the delivery counts.
+ * The progress of converting notices to messages, and the delivery counts.
  *
- * @param readTo the last notice that was processed
+ * @param readTo the last processed notice
  * @param remindedTo all reminders due up to this time have been created
  * @param sent the number of messages that a server accepted
- * @param dropped the number of messages that were rejected, expired or obsolete
+ * @param dropped the number of rejected, expired or obsolete messages
  */
 public record MessageProgress(NoticeId readTo, Instant remindedTo, long sent, long dropped) {
 

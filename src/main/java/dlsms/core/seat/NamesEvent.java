@@ -21,7 +21,7 @@ public sealed interface NamesEvent extends SeatEvent {
             Instant before, List<ReservationId> reservations, List<WaitlistId> waitlist, List<Reservation> records)
             implements NamesEvent {}
 
-    /** Adds these amounts to the totals on disk. The same log entry deletes the records that they count. */
+    /** Adds these amounts to the totals on disk. The underlying records are deleted by the same log entry. */
     record TotalsAdded(List<DayTotals> totals) implements NamesEvent {
         @Override
         public boolean isInOutbox() {

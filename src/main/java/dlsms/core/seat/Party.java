@@ -74,7 +74,7 @@ public record Party(
     }
 
     /**
-     * Returns the text that is hashed for a guest's answer. Released versions hash these texts, so they must not
+     * Returns the string that is hashed for a guest's answer. Released versions hash these strings, so they must not
      * change.
      */
     private static String hashedAnswer(Guest guest) {

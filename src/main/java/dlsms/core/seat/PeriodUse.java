@@ -18,7 +18,7 @@ public record PeriodUse(LimitPeriod period, LocalDate first, Amount somewhere, S
         areas = Collections.unmodifiableSortedMap(new TreeMap<>(areas));
     }
 
-    /** The total length and the number of some reservations. */
+    /** The total duration and count of a set of reservations. */
     public record Amount(int minutes, int reservations) {
 
         public static final Amount NONE = new Amount(0, 0);

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param reservation the reservation concerned, if any
  * @param until the end of a suspension; in messages also the end of an offer, a reservation or the check-in period
  * @param since when the user joined the waitlist, for waitlist notices
- * @param reason the reason given by staff, or the text sent to a user on the waitlist; may be empty
- * @param wanted the period for which the user waited, or only its start; empty for any time and for other notices
+ * @param reason the reason given by staff, or the message sent to a waitlisted user; may be empty
+ * @param wanted the period requested on the waitlist, or only its start; empty for any time and for other notices
  * @param loan present if the kind is {@link Kind#LOAN}
  */
 public record PersonalNotice(
@@ -47,7 +47,7 @@ public record PersonalNotice(
                 Optional.of(news));
     }
 
-    /** Returns the name of the notice's type, as used in the API, in webhooks and in the message texts. */
+    /** Returns the notice's type name, as used in the API, webhooks and message templates. */
     public String name() {
         return loan.map(news -> news.step().name()).orElse(kind.name());
     }

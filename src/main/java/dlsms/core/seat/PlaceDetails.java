@@ -50,7 +50,7 @@ public record PlaceDetails(
         return name.isEmpty() ? id : name;
     }
 
-    /** Returns the name for a reader of a language such as {@code de}. */
+    /** Returns the display name in a language such as {@code de}. */
     public String shown(String language) {
         return localNames.getOrDefault(LocalName.forReaderOf(language), shown());
     }
@@ -67,7 +67,7 @@ public record PlaceDetails(
         }
     }
 
-    /** Returns since when the area's screens have been offline, or empty if they work. */
+    /** Returns when the area's screens went offline, or empty if they are online. */
     public Optional<Instant> suspendedSince() {
         return screensOff.filter(off -> off.until().isEmpty()).map(ScreensOff::since);
     }
@@ -77,7 +77,7 @@ public record PlaceDetails(
     }
 
     /**
-     * A change of the details of a branch, an area or the library. Absent fields stay unchanged.
+     * An update to the details of a branch, an area or the library. Absent fields stay unchanged.
      *
      * @param library the new values; an empty value removes the detail
      * @param localNames the new translations; an empty name removes the translation

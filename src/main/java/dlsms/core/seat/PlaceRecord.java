@@ -1,6 +1,6 @@
 package dlsms.core.seat;
 
-/** Settings that staff have made for the library, a branch or an area. The numbers of these records are reused. */
+/** Staff-defined settings for the library, a branch or an area. Record numbers are reused. */
 public sealed interface PlaceRecord extends StateRecord permits BookingRules, OpeningHours, PlaceDetails {
 
     /** The highest record number, which limits how many scopes can have settings. */

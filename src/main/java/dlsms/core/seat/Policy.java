@@ -75,9 +75,9 @@ public record Policy(
     }
 
     /**
-     * Refuses a slot that is too long. Wall-clock length counts if it is shorter, so that a whole-day reservation is
-     * possible on a 25-hour day. This doesn't apply to a slot that began long ago, because the completed reservations
-     * of that time are no longer in memory.
+     * Refuses a slot that is too long. Uses the wall-clock length if that is shorter, to allow a whole-day reservation
+     * on a 25-hour day. This exception doesn't apply to a slot that began long ago, because completed reservations from
+     * that time are no longer in memory.
      */
     public Optional<Outcome.Rejected> refusesLength(Slot slot, Calendar calendar, Instant now) {
         boolean tooLong = slot.length().compareTo(reservationMax) > 0

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The values of the rule {@link BookingRule#PRESENCE}. Each accepts its own kind of proof and the stronger ones. */
+/** The values of the rule {@link BookingRule#PRESENCE}. Each value also accepts any stronger kind of proof. */
 public enum Presence {
     NONE,
     NETWORK,

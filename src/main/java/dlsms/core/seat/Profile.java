@@ -44,7 +44,7 @@ public record Profile(List<String> texts, Optional<Instant> bounced) {
     }
 
     /**
-     * Applies changes. A bounce is kept until the address changes, so that a nightly import doesn't re-enable email.
+     * Applies changes. The bounce flag stays set until the address changes, so a nightly import can't re-enable email.
      */
     public Profile with(Map<ProfileField, String> changes) {
         if (changes.isEmpty()) {

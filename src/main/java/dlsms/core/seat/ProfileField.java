@@ -24,7 +24,7 @@ public enum ProfileField implements TextField {
             Level.TWO,
             "[^\\s@<>,;:\"()]+@[^\\s@<>,;:\"()]+",
             "email must be one address, such as ann@uni.example"),
-    /** The language in which the library writes to the user. */
+    /** The user's preferred language for messages. */
     LANGUAGE(
             TextRule.LANGUAGE,
             Level.TWO,
@@ -56,8 +56,8 @@ public enum ProfileField implements TextField {
     }
 
     /**
-     * @param form a regular expression that valid texts match
-     * @param formatError the error message for a text that doesn't match
+     * @param form a regular expression that valid values match
+     * @param formatError the error message for a value that doesn't match
      */
     ProfileField(TextRule rule, Level since, String form, String formatError) {
         this.rule = rule;
@@ -71,7 +71,7 @@ public enum ProfileField implements TextField {
         return rule;
     }
 
-    /** Returns the pattern of valid values. It is not anchored, so it can also find a value in a longer text. */
+    /** Returns the pattern for valid values. It is not anchored, so it can also find a value in a longer string. */
     public Pattern form() {
         return form;
     }
@@ -89,7 +89,7 @@ public enum ProfileField implements TextField {
         return since;
     }
 
-    /** Normalizes typed text for storage. */
+    /** Normalizes user input for storage. */
     public String clean(String typed) {
         String clean = TypedText.clean(typed);
         return this == GROUP || this == LANGUAGE ? clean.toLowerCase(Locale.ROOT) : clean;

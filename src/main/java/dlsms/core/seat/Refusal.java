@@ -16,7 +16,7 @@ public enum Refusal {
     USER_UNKNOWN(Kind.PRECONDITION, "User not found"),
     /** The requested account doesn't exist. */
     ACCOUNT_UNKNOWN(Kind.NOT_FOUND, "Account not found"),
-    /** No seat is in a branch with this id. */
+    /** No branch with this id has any seats. */
     BRANCH_UNKNOWN(Kind.NOT_FOUND, "Branch not found"),
     /** The branch has no seat in an area with this id. */
     AREA_UNKNOWN(Kind.NOT_FOUND, "Area not found"),
@@ -39,7 +39,7 @@ public enum Refusal {
     TOO_LONG(Kind.PRECONDITION, "Reservation is longer than %s hours", "hours_max"),
     /** The slot's end is not in the future. */
     ALREADY_OVER(Kind.PRECONDITION, "Reservation is already over: its end time lies in the past"),
-    /** An imported reservation is still open, or its end lies in the future. */
+    /** An imported reservation is still open, or ends in the future. */
     NOT_OVER(Kind.PRECONDITION, "Only reservations that are over can be imported"),
     /** The slot began so long ago that its check-in deadline has passed. Reports the earliest possible start. */
     STARTED_TOO_LONG_AGO(
@@ -57,7 +57,7 @@ public enum Refusal {
             Kind.PERMISSION, "An account has this ID already: its password or a code from the library is needed once"),
     /** The account with this ID is linked to another person at the university. */
     LINKED_TO_ANOTHER(Kind.PERMISSION, "The account with this ID belongs to another person: please ask the library"),
-    /** The code differs from the one that was sent to the email address, or has expired. */
+    /** The email verification code is wrong or has expired. */
     EMAIL_CODE_WRONG(Kind.PRECONDITION, "This is not the code that was sent to the address, or it is too old"),
     /** A link in a message is incomplete or has expired, or the user has since signed out everywhere. */
     LINK_OVER(Kind.NOT_FOUND, "This link is no longer valid"),
@@ -118,13 +118,13 @@ public enum Refusal {
     LENGTH_BETWEEN_STEPS(Kind.PRECONDITION, "Reservations last a multiple of %s minutes", "length_step_minutes"),
     /** The start is too soon. Reports the earliest possible start. */
     TOO_LATE_TO_RESERVE(Kind.PRECONDITION, "Seats must be reserved %s minutes ahead", "reserve_before_minutes"),
-    /** The start is too near to cancel, shorten or move the reservation. */
+    /** The reservation starts too soon to be cancelled, shortened or moved. */
     TOO_LATE_TO_CANCEL(Kind.PRECONDITION, "Reservations must be cancelled %s minutes ahead", "cancel_before_minutes"),
     /** Seats cannot be reserved in advance. Reports when reserving becomes possible. */
     ONLY_FOR_NOW(Kind.PRECONDITION, "Seats can be reserved only from now on"),
     /** The seat cannot be taken without a reservation: the rules forbid it, or require guests or approval. */
     RESERVATION_NEEDED(Kind.PRECONDITION, "This seat must be reserved first"),
-    /** The end of the reservation is too far away. Reports when it can be extended. */
+    /** It is too early to extend the reservation. Reports when it can be extended. */
     TOO_EARLY_TO_EXTEND(
             Kind.PRECONDITION, "Reservations can be extended in their last %s minutes", "extend_within_minutes"),
     /** Extra time beyond the maximum length is allowed only if nobody is waiting for the seat. */
@@ -143,9 +143,9 @@ public enum Refusal {
     NOT_FOR_GROUP(Kind.PRECONDITION, "This seat is not for these groups: %s"),
     /** The reservation is for fewer people than the minimum that staff have set. */
     TOO_FEW_PEOPLE(Kind.PRECONDITION, "This room is for at least %s people", "people_min"),
-    /** The reservation is for more people than the seat has room for. */
+    /** The number of people exceeds the seat's capacity. */
     TOO_MANY_PEOPLE(Kind.PRECONDITION, "This seat is for at most %s people", "people"),
-    /** Fewer guests are invited than the number that must confirm. */
+    /** Fewer guests are invited than are required to confirm. */
     TOO_FEW_GUESTS(Kind.PRECONDITION, "At least %s guests must be invited and confirm", "confirmations_min"),
     /** A guest has no account, or is the host. Reports the guest. */
     GUEST_UNKNOWN(Kind.PRECONDITION, "No other account has this student ID or mail address: %s"),
@@ -171,7 +171,7 @@ public enum Refusal {
     CODE_NEEDED(Kind.PRECONDITION, "This needs the code on the screen of the area, or staff at the desk"),
     /** The presence rule requires confirmation by staff or by a gate. */
     DESK_NEEDED(Kind.PRECONDITION, "Staff at the desk or a gate must confirm that the user is there"),
-    /** No screen of the seat's area has shown this code lately. */
+    /** None of the area's screens has shown this code recently. */
     CODE_WRONG(Kind.PRECONDITION, "This is not the code on the screen of the area"),
     /** The screen's code was correct but has expired. */
     CODE_TOO_OLD(Kind.PRECONDITION, "This code is too old: use the one that the screen shows now"),
@@ -184,7 +184,7 @@ public enum Refusal {
     CANNOT_REPORT(Kind.PRECONDITION, "This seat can't be reported as empty"),
     /** The seat was reported as empty within the last hour. Reports when it can be reported again. */
     REPORTED_RECENTLY(Kind.PRECONDITION, "This seat was reported as empty within the last hour"),
-    /** The key of a screen or a gate is wrong, expired, revoked, or meant for the other kind of device. */
+    /** A screen's or gate's key is wrong, expired, revoked, or for the wrong device type. */
     DEVICE_KEY_INVALID(Kind.PERMISSION, "This is no valid key for this kind of device"),
     /** The seat is lent, or set aside for an allocation. Reports the period. */
     SEAT_LENT(Kind.PRECONDITION, "The seat is given out as a long loan in a part of this time"),
@@ -212,9 +212,9 @@ public enum Refusal {
     NO_REMINDER_DUE(Kind.PRECONDITION, "A reminder is possible once a day, for a key that is overdue"),
     /** The loan allows no extension, or has already been extended. */
     NO_EXTENSION(Kind.PRECONDITION, "This loan can't be extended, or not again"),
-    /** The end of the loan is too far away. Reports when it can be extended. */
+    /** It is too early to extend the loan. Reports when it can be extended. */
     EXTENSION_TOO_EARLY(Kind.PRECONDITION, "A loan can be extended in its last %s days", "extend_within_days"),
-    /** The loan's new last day is not after the current one, or is too far after it. */
+    /** The loan's new last day is not after the current last day, or exceeds the maximum extension. */
     EXTENSION_TOO_LONG(Kind.PRECONDITION, "An extension adds 1 to %s days", "extension_days"),
     APPLICATIONS_CLOSED(Kind.PRECONDITION, "The time to apply is over"),
     /** The account is not linked to an identity at the university. */
@@ -226,7 +226,7 @@ public enum Refusal {
     ALLOCATION_OVER(Kind.PRECONDITION, "The allocation is over or cancelled"),
     /** The draw's public number has not been published yet. Reports when it will be. */
     NUMBER_TOO_EARLY(Kind.PRECONDITION, "This number does not exist yet"),
-    /** The draw's first public number was not entered in time, so the substitute number decides. */
+    /** The draw's primary public number was not entered in time, so the substitute number is used. */
     SUBSTITUTE_COUNTS(Kind.PRECONDITION, "The first number came too late, so its substitute decides"),
     /** The entered number doesn't have the announced format. Reports that format. */
     NUMBER_MALFORMED(Kind.INVALID, "This is not the announced number, which consists of %s"),
@@ -235,7 +235,7 @@ public enum Refusal {
     NOT_DRAWN_YET(Kind.PRECONDITION, "This is possible only after the draw"),
     /** The user has no offer of this place, or the offer has expired. */
     NO_OFFER(Kind.PRECONDITION, "There is no such offer, or no longer"),
-    /** The user has accepted the place, and must end the loan to give it back. */
+    /** The user has already accepted the place, and can give it up only by ending the loan. */
     PLACE_ACCEPTED_ALREADY(Kind.PRECONDITION, "The place is accepted already: end its loan to give it back"),
     /** Staff must give a reason, which is shown to the affected users or to the public. */
     REASON_NEEDED(Kind.INVALID, "This change needs a reason"),
@@ -312,7 +312,7 @@ public enum Refusal {
         return new Outcome.Rejected(this, Optional.empty(), Optional.empty(), Optional.of(new Limit(limitName, max)));
     }
 
-    /** Returns a refusal that reports a named text value. */
+    /** Returns a refusal that reports a named string value. */
     public Outcome.Rejected rejected(String name, String value) {
         return rejected().with(new Setting(name, value));
     }
@@ -330,6 +330,6 @@ public enum Refusal {
     /** A limit and its value. */
     public record Limit(String name, long max) {}
 
-    /** A rule or a field of the request whose value is a text. */
+    /** A string-valued rule or request field. */
     public record Setting(String name, String value) {}
 }

@@ -88,7 +88,7 @@ public record Reservation(
                         .isPresent();
     }
 
-    /** Returns the reservation as it is after the user has returned from a break or from a reported absence. */
+    /** Returns a copy in which the user has returned from a break or a reported absence. */
     public Reservation cameBack() {
         Reservation there = withCheckInDeadline(Optional.empty());
         return details.report()
@@ -97,7 +97,7 @@ public record Reservation(
     }
 
     /**
-     * Returns whether this reservation, and hence every one with a lower number, was created before that moment. Always
+     * Returns whether this reservation, and hence all lower-numbered ones, was created before {@code moment}. Always
      * false for an imported reservation, which was created long before it got its number.
      */
     public boolean endsSearchSince(Instant moment) {
@@ -113,7 +113,7 @@ public record Reservation(
         return status == Status.CONFIRMED && party().deadline().isPresent();
     }
 
-    /** Returns the reservation ended early at that moment, which frees the unused time. */
+    /** Returns a copy that ends early at {@code moment}, freeing the unused time. */
     public Reservation endedAt(Instant moment) {
         if (!moment.isAfter(slot.start())) {
             return with(Status.CANCELLED);
@@ -122,7 +122,7 @@ public record Reservation(
         return until(end).withCheckInDeadline(Optional.empty()).with(Status.COMPLETED);
     }
 
-    /** Returns the reservation as it is after its deadline or end has passed. */
+    /** Returns the reservation's state after its deadline or end has passed. */
     public Reservation overAt(Instant now) {
         if (!isAway()) {
             return with(isPending() ? Status.CANCELLED : status.afterDue());

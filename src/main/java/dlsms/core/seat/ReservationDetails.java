@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The properties that only some reservations have; all need level 2. Copies of a reservation and its compact form in
- * memory keep this record as a whole, so a new field belongs here.
+ * Optional reservation properties; all need level 2. Add new fields here, because reservation copies and the compact
+ * in-memory form carry this record over unchanged.
  *
  * @param origin present if the reservation continues another one, after a move or a late proof of presence
  * @param proof the proof of presence given at check-in

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Turns the reservations of one area into amounts of {@link Figure}s. Reports and totals both use this class, so a
- * report is the same before and after its reservations are deleted. A reservation counts on the day on which it begins;
- * its minutes count in the day and hour in which they fall.
+ * Computes the {@link Figure} amounts for one area's reservations. Reports and totals both use this class, so deleting
+ * reservations doesn't change a report. A reservation counts towards its start day; its minutes count towards the day
+ * and hour in which they fall.
  *
  * @param now the current time, up to which a seat can count as used
  */
@@ -74,7 +74,7 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
         addTime(new Slot(came, earlier(slot.end(), now)), Figure.USED_MINUTES, Figure.USED_CHANGES);
     }
 
-    /** Cuts the slot at midnight, so that the changes of each day add up to zero. */
+    /** Splits the slot at midnight, so that each day's occupancy changes sum to zero. */
     private void addTime(Slot slot, Figure minutes, Figure changes) {
         for (LocalDate day = calendar.day(slot.start());
                 calendar.begin(day).isBefore(slot.end());

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 /**
  * The non-numeric parts of a scope's booking rules. All of them need level 2.
  *
- * @param texts the rules whose values are texts
+ * @param texts the string-valued rules
  * @param days the days on which the rules apply; empty means all days
- * @param explanation a text for the users to whom the rules apply; may be empty
+ * @param explanation an explanation for the affected users; may be empty
  */
 public record RuleTerms(Map<BookingRule, String> texts, Optional<Days> days, String explanation) {
 

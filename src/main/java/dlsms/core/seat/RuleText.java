@@ -39,12 +39,12 @@ public enum RuleText {
         this.expected = expected;
     }
 
-    /** Describes a valid value, for the text of an error. */
+    /** Describes a valid value, for use in error messages. */
     public String expected() {
         return expected;
     }
 
-    /** Normalizes typed text for storage. Returns empty if the text is not in this format. */
+    /** Normalizes user input for storage. Returns empty if the input is not in this format. */
     public Optional<String> clean(String typed) {
         List<Optional<String>> items = TYPED_BETWEEN
                 .splitAsStream(Normalizer.normalize(typed, Normalizer.Form.NFKC))

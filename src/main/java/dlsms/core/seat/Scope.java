@@ -24,7 +24,7 @@ public record Scope(String branch, String area, String group) implements Compara
         return new Scope(seat.branch(), seat.area());
     }
 
-    /** Returns the scope of the same seats, restricted to a group of users. */
+    /** Returns a copy of this scope restricted to a user group. */
     public Scope of(String users) {
         return new Scope(branch, area, users);
     }

@@ -42,7 +42,7 @@ public record Seat(
                 || lentIn(slot).isPresent();
     }
 
-    /** Returns the first period of a loan or an allocation that overlaps the slot. */
+    /** Returns the first loan or allocation period that overlaps the slot. */
     public Optional<Slot> lentIn(Slot slot) {
         return details.lent().isEmpty()
                 ? Optional.empty()

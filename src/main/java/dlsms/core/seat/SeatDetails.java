@@ -93,7 +93,7 @@ public record SeatDetails(
      */
     public record Closing(Slot slot, String reason) {}
 
-    /** Hashes only non-default details, because older releases lack details or texts and must compute the same hash. */
+    /** Hashes only non-default details, because older releases lack these fields and must compute the same hash. */
     public void hashInto(StableHash hash) {
         if (equals(USUAL)) {
             return;

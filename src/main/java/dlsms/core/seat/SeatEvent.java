@@ -19,7 +19,7 @@ public sealed interface SeatEvent
                 SeatEvent.OperationExecuted,
                 NamesEvent {
 
-    /** Returns the change of a record, or empty if the event changes something else. */
+    /** Returns the record change, or empty if the event doesn't change a record. */
     default Optional<Changed> changed() {
         return Optional.empty();
     }
@@ -134,6 +134,6 @@ public sealed interface SeatEvent
         }
     }
 
-    /** An operator's text is recorded. */
+    /** The text of an operator's command was recorded. */
     record OperationExecuted(String text, String sourceId) implements SeatEvent {}
 }

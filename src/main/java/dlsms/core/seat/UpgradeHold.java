@@ -3,10 +3,9 @@ package dlsms.core.seat;
 import java.util.Optional;
 
 /**
- * Records whether an operator holds the cluster at its level, so that a rollback to the previous release stays
- * possible. The hold is set by a {@code SeatCommand.Operation} with one of two texts, because even a level 0 release
- * can apply that command. A node of that release doesn't store the hold, so nodes exchange it, and the highest index
- * wins.
+ * Records whether an operator has pinned the cluster to its current level, to allow a rollback to the previous release.
+ * The hold is set and released by a {@code SeatCommand.Operation} with a special string, because even a level 0 release
+ * can apply that command. Level 0 nodes don't store the hold, so nodes exchange it, and the highest index wins.
  *
  * @param index the index of the log entry that set or released the hold, or 0 if there is none
  */
@@ -21,7 +20,7 @@ public record UpgradeHold(long index, boolean held) {
     /** The initial value: no hold was ever set. */
     public static final UpgradeHold NONE = new UpgradeHold(0, false);
 
-    /** Returns the hold that an event of the log entry at {@code index} sets or releases, or empty for other events. */
+    /** Returns the hold set or released by an event at log index {@code index}, or empty for other events. */
     public static Optional<UpgradeHold> of(long index, SeatEvent event) {
         return event instanceof SeatEvent.OperationExecuted(String text, String sourceId)
                         && (text.equals(HOLD) || text.equals(RELEASE))

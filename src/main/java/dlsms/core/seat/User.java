@@ -22,7 +22,7 @@ public record User(
         AccountStanding standing)
         implements StateRecord {
 
-    /** The prefix of an erased user's student ID, which continues with the user's number. */
+    /** The prefix of an erased user's student ID. It is followed by the user's number. */
     public static final String ERASED = "erased-";
 
     /** Returns the group whose booking rules apply to the user, or an empty string if only the general rules apply. */
@@ -83,8 +83,8 @@ public record User(
     }
 
     /**
-     * Returns whether this is a privileged account (staff, staff of a branch, or operator) that has a password and is
-     * not linked to an identity at the university.
+     * Returns whether this is a privileged account (staff, branch staff or operator) that has a password and is not
+     * linked to a university identity.
      */
     public boolean isStaffWithPassword() {
         return !passwordHash.isEmpty()

@@ -8,14 +8,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A user's place on the waitlist, for one seat or for any seat of a branch.
+ * A user's place on the waitlist, for one seat or for any seat in a branch.
  *
- * @param seat the requested seat, or empty for any seat of {@code branch}
- * @param branch the requested branch, or the branch of the requested seat
- * @param desired the moment at which the seat is wanted, or empty for any time
+ * @param seat the requested seat, or empty for any seat in {@code branch}
+ * @param branch the requested branch, or the requested seat's branch
+ * @param desired the requested time, or empty for any time
  * @param end the end of the requested period, or empty if only the moment {@code desired} matters
  * @param notified when the user was notified of a free seat, or empty if still waiting
- * @param offer the user's offer, for as long as it delays the offer to the next user
+ * @param offer the user's offer, present until the seat may be offered to the next user
  * @param area the requested area if no seat is given; empty for any area
  */
 public record WaitlistEntry(

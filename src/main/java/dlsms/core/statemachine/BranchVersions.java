@@ -18,12 +18,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Tracks a version per branch: the index of the last log entry that changed its seats, their reservations or their
- * waitlist offers. Confined to the main loop's thread.
+ * Tracks a version per branch: the index of the last log entry that changed its seats, reservations or waitlist offers.
+ * Confined to the main loop's thread.
  *
- * <p>A branch never differs from its state right after the entry that its version names. So if two nodes of one cluster
- * have the same version, they have the same data for the branch. The version may be later than the last change: after a
- * restart, all versions begin at the index at which the state was loaded.
+ * <p>A branch's data always equals its data as of that log index, so two nodes of a cluster with the same version have
+ * the same data for the branch. The version may be later than the last change: after a restart, all versions start at
+ * the loaded state's index.
  */
 final class BranchVersions {
 
@@ -48,7 +48,7 @@ final class BranchVersions {
         return newest;
     }
 
-    /** Returns the version of the seats themselves, ignoring reservations. */
+    /** Returns the seat catalogue's version, which ignores reservations. */
     long catalogue() {
         return catalogue;
     }

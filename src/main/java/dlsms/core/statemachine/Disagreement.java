@@ -16,12 +16,12 @@ import java.util.TreeMap;
 public record Disagreement(long index, boolean outvoted) {
 
     /**
-     * Compares the hashes that nodes reported for the same log indexes. A minority, even one that includes the leader,
-     * can never make the majority consider itself wrong.
+     * Compares the hashes that nodes reported for the same log indexes. A minority can never outvote the majority, even
+     * if it includes the leader.
      *
      * @param own this node's hashes, by log index
      * @param voters the other voters' reports; a voter without a report counts for neither side
-     * @param votersInAll the number of voters, including this node if it is one
+     * @param votersInAll the number of voters, including this node if it is a voter
      */
     public static Optional<Disagreement> find(
             SortedMap<Long, Long> own, Collection<StateReport> voters, int votersInAll) {

@@ -14,7 +14,8 @@ final class HashMarks {
     static final int EVERY_ENTRIES = 4_096;
 
     /**
-     * The number of hashes kept. They cover 65,536 entries (6 s at 11,000 per second), longer than a report is valid.
+     * The number of hashes kept. They cover 65,536 entries (6 s at 11,000 per second), which exceeds a report's
+     * lifetime.
      */
     private static final int KEPT = 16;
 

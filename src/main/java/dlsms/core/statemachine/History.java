@@ -41,9 +41,7 @@ public final class History {
         return version.get();
     }
 
-    /**
-     * Passes the totals of a branch's areas for an inclusive range of days to the consumer. Reads the disk in batches.
-     */
+    /** Passes a branch's per-area totals for an inclusive date range to the consumer. Reads the disk in batches. */
     public void totals(String branch, LocalDate first, LocalDate last, Consumer<DayTotals> each) {
         for (LocalDate from = first; !from.isAfter(last); from = from.plusDays(DAYS_AT_ONCE)) {
             LocalDate until = from.plusDays(DAYS_AT_ONCE - 1L);

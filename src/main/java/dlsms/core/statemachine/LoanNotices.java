@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Derives the notices about loans and applications from a log entry. One entry can change an application and its loan
- * several times; their owner gets a single notice of the result.
+ * Derives loan and application notices from a log entry. One entry can change an application and its loan several
+ * times; the owner gets a single notice with the final result.
  */
 final class LoanNotices {
 
@@ -162,10 +162,7 @@ final class LoanNotices {
         };
     }
 
-    /**
-     * Returns whether the holder ended the loan voluntarily. Staff who end it against the holder's will must give a
-     * reason.
-     */
+    /** Returns whether the holder ended the loan voluntarily. Staff must give a reason to end a loan forcibly. */
     private boolean isGivenBack(Changes<Loan> ended) {
         return entry.actor().user().equals(ended.last().user())
                 || entry.actor().reason().isBlank()

@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds personal data older than {@code keep_names_days}, and creates the commands that delete it. It remembers the
- * earliest end in each block of reservation numbers, so it reads only blocks that are new or due. Reservations made far
- * in advance or imported don't delay the deletion of others. If a command fails, the caller must start a new search.
+ * Finds personal data older than {@code keep_names_days}, and creates the commands that delete it. Caches the earliest
+ * end time per block of reservation numbers, so that only new or due blocks are read. Imported or far-future
+ * reservations don't delay the deletion of other reservations. If a command fails, the caller must start a new search.
  * Confined to one thread.
  */
 public final class OldNamesSearch {
@@ -37,7 +37,7 @@ public final class OldNamesSearch {
 
     private final History history;
     private final int perEntryMax;
-    /** For each block of reservation numbers, a lower bound on the ends of its remaining reservations. */
+    /** For each block of reservation numbers, a lower bound on the remaining reservations' end times. */
     private final SortedMap<Integer, Instant> earliestEnds = new TreeMap<>();
 
     private int searchedUpTo;

@@ -80,7 +80,7 @@ final class PendingWrite {
         reservations.forEach(reservation -> past.put(reservation.id(), reservation));
     }
 
-    /** Finds a past reservation as if these entries were on the disk already. */
+    /** Finds a past reservation as if this batch had already been written to disk. */
     Optional<Reservation> past(ReservationId id, SeatRecords records) {
         return deleted.contains(id)
                 ? Optional.empty()
@@ -100,8 +100,8 @@ final class PendingWrite {
         return eventsHash;
     }
 
-    // Returns the reservation if the event cancels it or makes it a no-show. A completed one moves to the history a day
-    // later.
+    // Returns the reservation if the event cancels it or marks it as a no-show. Completed reservations are excluded,
+    // because they move to the history a day later.
     private static Optional<Reservation> ended(SeatEvent event) {
         return event.changed()
                 .map(SeatEvent.Changed::record)

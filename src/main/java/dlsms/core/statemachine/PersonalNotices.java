@@ -31,14 +31,14 @@ public final class PersonalNotices {
     }
 
     /**
-     * The notices of a range of log entries.
+     * The notices for a range of log entries.
      *
-     * @param through the index of the last entry
-     * @param missed the number of requested entries that the outbox no longer has
+     * @param through the last entry's index
+     * @param missed the number of requested entries that are no longer in the outbox
      */
     public record Batch(List<PersonalNotice> notices, long through, long missed) {}
 
-    /** Returns the notices of the next entries after {@code index}. Entries that the outbox has dropped are skipped. */
+    /** Returns the notices for the next batch of entries after {@code index}. Skips entries no longer in the outbox. */
     public Batch after(long index) {
         return after(index, Optional.empty());
     }
@@ -52,7 +52,7 @@ public final class PersonalNotices {
         return after(index, Optional.of(hearOfOwn));
     }
 
-    /** @param forMessages empty to return only the notices that the pages show */
+    /** @param forMessages empty to return only the notices shown on the website */
     private Batch after(long index, Optional<Predicate<UserId>> forMessages) {
         Outbox.Batch batch = outbox.after(index, ENTRIES_MAX, BYTES_MAX);
         List<PersonalNotice> notices = new ArrayList<>();
@@ -179,7 +179,7 @@ public final class PersonalNotices {
             case CANCELLED -> Optional.of(PersonalNotice.Kind.CANCELLED).filter(any -> byOthers);
             case EXTENDED, SHORTENED, ENDED ->
                 Optional.of(PersonalNotice.Kind.CHANGED).filter(any -> byOthers);
-            // A move has two events. Use the one for the new reservation, which has the new seat.
+            // A move produces two events. Use the new reservation's event, which has the new seat.
             case MOVED ->
                 Optional.of(PersonalNotice.Kind.MOVED)
                         .filter(any -> byOthers && changed.before().isEmpty());
@@ -187,7 +187,7 @@ public final class PersonalNotices {
         };
     }
 
-    /** Returns the notice for an expired offer. Offers that staff end early have other notices. */
+    /** Returns the notice for an expired offer. Offers withdrawn by staff produce different notices. */
     private static Optional<PersonalNotice> offerOver(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
         return changed.before()
                 .filter(any -> changed.cause() == Cause.OFFER_OVER)
@@ -207,7 +207,7 @@ public final class PersonalNotices {
                         Optional.empty()));
     }
 
-    /** Returns a notice that confirms a user's own change of a reservation, for their calendar. */
+    /** Returns a calendar confirmation for a reservation change that the user made themselves. */
     private static Optional<PersonalNotice> own(
             OutboxEntry entry, SeatEvent.Changed changed, NoticeId id, Predicate<UserId> hearOfOwn) {
         return changed.record() instanceof Reservation reservation
@@ -222,7 +222,7 @@ public final class PersonalNotices {
             case RESERVED -> Optional.of(PersonalNotice.Kind.OWN_RESERVED);
             case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.OWN_CANCELLED);
-            // The new reservation takes over the old one's entry in the calendar.
+            // The new reservation replaces the old reservation's calendar event.
             case MOVED ->
                 Optional.of(PersonalNotice.Kind.OWN_RESERVED)
                         .filter(any -> changed.before().isEmpty());
@@ -231,8 +231,8 @@ public final class PersonalNotices {
     }
 
     /**
-     * Returns the notice that an offer was withdrawn and the user is waiting again. An expired offer needs none,
-     * because the user knew its deadline.
+     * Returns the notice that an offer was withdrawn and the user is waiting again. An expired offer needs no such
+     * notice, because the user knew its deadline.
      */
     private static Optional<PersonalNotice> waitsOn(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
         var before = (WaitlistEntry) changed.before().orElseThrow();
@@ -253,7 +253,9 @@ public final class PersonalNotices {
                         Optional.empty()));
     }
 
-    /** Returns whether the same log entry also finds the wait hopeless, which has a notice of its own. */
+    /**
+     * Returns whether the same log entry also marks the waitlist entry as unsatisfiable, which produces its own notice.
+     */
     private static boolean endsWait(OutboxEntry entry, WaitlistEntry waiting) {
         return entry.events().stream()
                 .flatMap(event -> event.changed().stream())

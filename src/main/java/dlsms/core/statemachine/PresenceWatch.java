@@ -14,9 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Publishes presence data to other threads. The times at which screens were last seen are not part of the state: each
- * node takes them from the log, and loses them on restart. Written by the main loop's thread, and readable by any
- * thread.
+ * Publishes presence data to other threads. Screens' last-seen times are not part of the state: each node reads them
+ * from the log and loses them on restart. Written by the main loop's thread, and readable by any thread.
  */
 public final class PresenceWatch {
 
@@ -51,7 +50,7 @@ public final class PresenceWatch {
         return suspendedAreas;
     }
 
-    /** Returns when a screen of the area, or of its whole branch, last fetched a code. */
+    /** Returns when a screen for the area, or for its whole branch, last fetched a code. */
     public Optional<Instant> screenSeen(Scope place) {
         return Stream.of(place, new Scope(place.branch(), ""))
                 .map(screensSeen::get)

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The part of the state that other threads may read, as of the last entry that was applied. */
+/** The part of the state that other threads may read, as of the last applied entry. */
 record Published(
         AppliedState applied,
         Optional<Instant> nextDue,

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Applies each request only once: a repetition within a day gets the first answer. The day is measured by the time
- * stamps in the log, so all nodes give the same answers, even after a restart. Confined to the main loop's thread.
+ * Applies each request only once: a duplicate within a day gets the original answer. The day is measured by log time
+ * stamps, so all nodes give the same answers, even after a restart. Confined to the main loop's thread.
  */
 final class RequestDeduplicator {
 
@@ -48,9 +48,7 @@ final class RequestDeduplicator {
         this.max = max;
     }
 
-    /**
-     * Records that the state's time was set back. Earlier requests with a later stamp count as stamped at the new time.
-     */
+    /** Records that the state's time was set back. Existing requests' time stamps are capped at the new time. */
     void timeSetBack(LatestTimeReset setBack) {
         table.timeSetBack(setBack);
     }
@@ -62,10 +60,10 @@ final class RequestDeduplicator {
     }
 
     /**
-     * Runs {@code apply}, unless the request is a repetition. Refuses a request id that was used for another command.
-     * Stamps must never decrease, except after {@link #timeSetBack}.
+     * Runs {@code apply}, unless the request is a duplicate. Refuses a request id that was used for another command.
+     * Time stamps must never decrease, except after {@link #timeSetBack}.
      *
-     * @param encoded the request as it is stored in the log
+     * @param encoded the request as stored in the log
      */
     SeatAnswer once(
             Request request, byte[] encoded, LogPosition position, long stampMicros, Supplier<SeatAnswer> apply) {
@@ -94,7 +92,7 @@ final class RequestDeduplicator {
     }
 
     /**
-     * Expires old answers whenever names are deleted, even if no new request arrives, because they say who sat where.
+     * Expires old answers whenever names are deleted, even without new requests, because answers contain personal data.
      */
     void applied(SeatCommand command, long stampMicros) {
         if (command instanceof NamesCommand.DropNames) {
@@ -102,7 +100,7 @@ final class RequestDeduplicator {
         }
     }
 
-    /** Returns the answer that this user's request with this id got, if it is still remembered. */
+    /** Returns the stored answer for this user and request id, if it has not expired. */
     Optional<SeatAnswer> answerTo(UserId user, String requestId) {
         return find(hash(user.value(), requestId), user.value(), requestId)
                 .map(request -> SeatAnswer.decode(request.answer()));
@@ -125,12 +123,12 @@ final class RequestDeduplicator {
                         .orElseThrow(() -> new IllegalStateException("request of entry " + index + " is not on disk"));
     }
 
-    /** The requests that aren't on the disk yet. */
+    /** Returns the requests that have not been written to disk yet. */
     List<RememberedRequest> unwritten() {
         return List.copyOf(unwritten.values());
     }
 
-    /** Records that the requests returned by {@link #unwritten} are on the disk now. */
+    /** Marks the requests returned by {@link #unwritten} as written to disk. */
     void written() {
         unwritten.clear();
     }

@@ -6,12 +6,12 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
- * Remembers which log entries applied recent requests: a queue ordered by age with a hash table over it, at about 20
- * bytes per request. It stores only the log index, a hash of the request id and the time stamp in seconds, so the
- * caller must check whether a match is the right request. Not thread-safe.
+ * Maps recent requests to the log entries that applied them, using a FIFO queue with a hash index, at about 20 bytes
+ * per request. Stores only the log index, the request id's hash and the time stamp in seconds, so the caller must check
+ * for hash collisions. Not thread-safe.
  *
- * <p>A busy day has millions of requests, too many for a map of objects in a small heap. Looking each one up on disk
- * would cost microseconds per request and cause constant compaction.
+ * <p>A busy day has millions of requests, too many for a map of objects in a small heap. Disk lookups would cost
+ * microseconds per request and cause constant compaction.
  */
 final class RequestTable {
 
@@ -39,7 +39,7 @@ final class RequestTable {
         return size == 0 ? OptionalLong.empty() : OptionalLong.of(index(head));
     }
 
-    /** Caps the stamps of earlier requests at the new time. Otherwise they would be remembered for too long. */
+    /** Caps existing requests' time stamps at the new time, so that they are not retained for too long. */
     void timeSetBack(LatestTimeReset newest) {
         setBack = newest;
     }

@@ -8,9 +8,9 @@ import dlsms.engine.node.Answer;
 import dlsms.engine.raft.LogPosition;
 
 /**
- * The outcome of a command, together with its position in the log.
+ * A command's outcome and log position.
  *
- * @param position the applied entry's position; for a repeated request, that of the first attempt
+ * @param position the applied entry's position; for a duplicate request, the first attempt's position
  */
 public record SeatAnswer(Outcome outcome, LogPosition position) implements Answer {
 

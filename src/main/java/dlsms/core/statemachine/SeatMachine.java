@@ -37,7 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Applies committed entries to the seats, exactly once. Confined to the main loop's thread unless a method says
+ * Applies committed entries to the seat state, exactly once. Confined to the main loop's thread unless a method says
  * otherwise.
  */
 public final class SeatMachine implements StateMachine {
@@ -82,9 +82,9 @@ public final class SeatMachine implements StateMachine {
     }
 
     /**
-     * Replaces the state in memory with the one in the records.
+     * Reloads the in-memory state from the stored records.
      *
-     * @throws CorruptDataException if they can't be read
+     * @throws CorruptDataException if the records can't be read
      */
     @Override
     public void reload() {
@@ -145,7 +145,7 @@ public final class SeatMachine implements StateMachine {
         if (position.index() != applied.position().index() + 1) {
             throw new IllegalStateException("entry " + entry + " can't be applied after " + applied.position());
         }
-        // A new leader's time may be a little behind the old one's. Only an operator can set the state's time back.
+        // A new leader's clock may lag slightly. The state's time never goes backwards unless an operator resets it.
         long stampMicros = Math.max(applied.stampMicros(), entry.stampMicros());
         SeatAnswer answer = switch (entry.kind()) {
             case NOOP, MEMBERS -> new SeatAnswer(new Outcome.Done(), position);
@@ -165,7 +165,8 @@ public final class SeatMachine implements StateMachine {
         return answer;
     }
 
-    // Adopts a hold reported by another node once its entry is reached, so that all nodes decide earlier entries alike.
+    // Adopts an upgrade hold reported by another node, but only once its log index is reached, so that earlier entries
+    // have the same result on all nodes.
     private void takeUpgradeHold(long index) {
         UpgradeHold heard = reportedUpgradeHold.get();
         if (heard.index() <= index) {
@@ -300,9 +301,9 @@ public final class SeatMachine implements StateMachine {
     }
 
     /**
-     * Returns the index of an entry since which no seat or reservation of the branch has changed. Nodes of one cluster
-     * with the same version show the same seats as taken, except for seats that become free as time passes. The version
-     * may decrease after a {@link #reload}. Only for the main loop's thread.
+     * Returns a log index since which the branch's seats and reservations have not changed. Nodes of a cluster with the
+     * same version show the same seats as taken, except for seats that become free as time passes. The version may
+     * decrease after a {@link #reload}. Only for the main loop's thread.
      */
     public long version(String branch) {
         return versions.of(branch);
@@ -313,7 +314,7 @@ public final class SeatMachine implements StateMachine {
         return versions.newest();
     }
 
-    /** Returns the version of the seats themselves, ignoring reservations. Only for the main loop's thread. */
+    /** Returns the seat catalogue's version, which ignores reservations. Only for the main loop's thread. */
     public long catalogueVersion() {
         return versions.catalogue();
     }
@@ -331,14 +332,12 @@ public final class SeatMachine implements StateMachine {
         return Micros.toInstant(published.applied().stampMicros());
     }
 
-    /** Returns when a {@code Tick} next has something to do. Thread-safe. */
+    /** Returns when the next {@code Tick} is due. Thread-safe. */
     public Optional<Instant> nextDue() {
         return published.nextDue();
     }
 
-    /**
-     * Returns when a {@code DropHistory} next has something to do, or empty if history is kept forever. Thread-safe.
-     */
+    /** Returns when the next {@code DropHistory} is due, or empty if history is kept forever. Thread-safe. */
     public Optional<Instant> nextDrop() {
         return published.nextDrop();
     }
@@ -379,13 +378,16 @@ public final class SeatMachine implements StateMachine {
     }
 
     /**
-     * Reads at most {@code max} past reservations of a user, highest number first. Must not be called on the main loop.
+     * Reads up to {@code max} of a user's past reservations, highest number first. Must not be called on the main loop.
      */
     public List<Reservation> pastOf(UserId user, int max) {
         return records.pastOf(user, max);
     }
 
-    /** Reads past reservations of all users, from the number {@code last} down. Must not be called on the main loop. */
+    /**
+     * Reads all users' past reservations in descending order, starting at {@code last}. Must not be called on the main
+     * loop.
+     */
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return records.pastUpTo(last, max);
     }

@@ -110,7 +110,7 @@ public final class UserRoles {
         return hearOfOwn.contains(user.value());
     }
 
-    /** Returns when the user last signed out everywhere, or empty if this node knows of no such sign-out. */
+    /** Returns when the user last signed out on all devices, or empty if this node has no record of that. */
     public Optional<Instant> signedOut(UserId user) {
         return Optional.ofNullable(signedOut.get(user.value()));
     }

@@ -6,9 +6,9 @@ import java.time.Instant;
 /**
  * An action that one user can perform through a link in a message.
  *
- * @param target the id of the reservation, or of the offered seat
- * @param moment the end of the reservation when the message was written, or the time when the user joined the waitlist
- * @param until the time at which the link expires
+ * @param target the id of the reservation or the offered seat
+ * @param moment the reservation's end time when the message was written, or when the user joined the waitlist
+ * @param until the link's expiry time
  */
 public record ActionLink(Action action, UserId user, int target, Instant moment, Instant until) {
 
@@ -18,7 +18,7 @@ public record ActionLink(Action action, UserId user, int target, Instant moment,
         TAKE_SEAT('t'),
         CHECK_IN('c'),
         GIVE_BACK('g'),
-        /** Extends the reservation by 30 minutes, or else by 15. */
+        /** Extends the reservation by 30 minutes, or by 15 if 30 is not possible. */
         STAY_LONGER('s'),
         LEAVE_WAITLIST('l'),
         ACCEPT_INVITATION('y'),

@@ -42,7 +42,7 @@ public final class ActionLinks {
         this.secret = secret;
     }
 
-    /** Returns the links for a message about this notice, starting with the action that most users want. */
+    /** Returns the action links for this notice's message, most popular action first. */
     public static List<ActionLink> of(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> ofOffer(notice);

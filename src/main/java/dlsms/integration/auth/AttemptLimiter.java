@@ -11,20 +11,19 @@ import java.util.function.LongSupplier;
 
 /**
  * Slows down password guessing and mass registration. Only failed sign-ins count, so a whole campus can sign in from
- * one address. At an address from which an account has been used before, failures by others can't lock out its owner:
- * every password from there is checked, but after many wrong ones the response is delayed. Thread-safe.
+ * one address. Other people's failures can't lock an owner out at an address that the account has used before: every
+ * password from that address is checked, but responses are delayed after many failures. Thread-safe.
  */
 public final class AttemptLimiter {
 
-    /** A length above that of any real student ID. All longer IDs share one key. */
+    /** An upper bound on the length of real student IDs. All longer IDs share one key. */
     private static final int STUDENT_ID_CHARS_MAX = 64;
 
     /** The maximum number of accounts or addresses in each table. A full table takes a few megabytes. */
     private static final int KEYS_MAX = 50_000;
 
     /**
-     * The delay of the response to a wrong password after many failures from an address that the account has used
-     * before.
+     * How long to delay a wrong-password response after many failures from an address that the account has used before.
      */
     public static final Duration LATE = Duration.ofSeconds(2);
 
@@ -38,7 +37,7 @@ public final class AttemptLimiter {
     private final Map<Object, Integer> underWay = new ConcurrentHashMap<>();
     private final Map<Limit, LongAdder> refused = new EnumMap<>(Limit.class);
 
-    /** The limits on attempts, with their names in docs/api/api.md. */
+    /** The attempt limits, named as in docs/api/api.md. */
     public enum Limit {
         /** Wrong passwords for one account from one address. */
         LOGIN_FAILURES("loginFailuresMax", 10, Duration.ofSeconds(30)),
@@ -230,8 +229,8 @@ public final class AttemptLimiter {
     }
 
     /**
-     * Records that a signed-in user has called from this address. The sign-in itself may have happened on another node
-     * or a day ago.
+     * Records that a signed-in user made a request from this address. The sign-in itself may have happened on another
+     * node or up to a day ago.
      */
     public void uses(String studentId, CallerAddress from) {
         var pair = Pair.of(studentId, from);

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Creates the secret file names in the URLs of users' calendars. The name changes when the user signs out everywhere or
- * sets a new password, so that a leaked URL stops working.
+ * Creates the secret file names in users' calendar URLs. The name changes when the user signs out everywhere or sets a
+ * new password, so that a leaked URL stops working.
  */
 public final class CalendarAddresses {
 
@@ -26,7 +26,7 @@ public final class CalendarAddresses {
         this.secret = secret.clone();
     }
 
-    /** Returns the secret file name of the user's calendar. */
+    /** Returns the user's secret calendar file name. */
     public String of(User user) {
         long since = user.standing().signedOut().map(Micros::of).orElse(0L);
         byte[] key = Hmac.of(secret, "calendar\n" + user.number() + "\n" + since);

@@ -29,7 +29,7 @@ final class CasAnswer {
     /** The prefix for names taken from an {@code attribute} element. No XML element name can start with it. */
     private static final String NAMED = "@";
 
-    /** Names of the open elements, the outermost first. */
+    /** The names of the open XML elements, outermost first. */
     private final Deque<String> open = new ArrayDeque<>();
 
     private final StringBuilder text = new StringBuilder();

@@ -58,8 +58,7 @@ public final class CasServer implements SignInCheck {
     }
 
     /**
-     * Returns the URL at which the CAS server issues a ticket for the named session without showing a form, and then
-     * redirects the browser to the page.
+     * Returns the CAS URL that issues a ticket for the named session without prompting, and then redirects to the page.
      */
     public URI session(String name, String page) {
         String service = site + SESSIONS + name + "?to=" + encoded(page);

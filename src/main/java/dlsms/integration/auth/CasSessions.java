@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public final class CasSessions {
 
-    /** The lifetime of a session name, which equals that of a token. */
+    /** A session name's lifetime, which is the same as a token's. */
     private static final Duration LIFETIME = Tokens.LIFETIME;
 
     private static final Pattern NAME = Pattern.compile("([0-9]{1,9})-([0-9]{1,12})-[0-9a-f]{64}");

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Issues and verifies tokens which state that a university sign-in service has authenticated a person. CreateSession
- * accepts them in place of an ID token, so all sign-in methods share one path to a session. They are signed with keys
+ * Issues and verifies tokens attesting that a university sign-in service has authenticated a person. CreateSession
+ * accepts them in place of an ID token, so all sign-in methods create sessions the same way. They are signed with keys
  * derived from the token secrets, so every node can verify them but they can't be used as API tokens. Thread-safe.
  */
 public final class ConfirmationTokens {
@@ -30,7 +30,7 @@ public final class ConfirmationTokens {
      */
     static final Duration LIFETIME = Duration.ofSeconds(60);
 
-    /** The lifetime for users who must type an account's password to link the account to their identity. */
+    /** The token lifetime when the user must enter an account's password to link it to their identity. */
     public static final Duration TYPING = Duration.ofMinutes(10);
 
     private static final String PURPOSE = "confirmation of a person by the university";
@@ -85,8 +85,8 @@ public final class ConfirmationTokens {
     }
 
     /**
-     * Returns the person in a confirmation token. Returns empty if the token has expired or the text is something else,
-     * such as an ID token.
+     * Returns the person in a confirmation token, or empty if the token has expired or is of another type, such as an
+     * ID token.
      */
     public Optional<Person> read(String text) {
         try {

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Creates and verifies the keys of screens and gates. These keys are not API tokens, so other methods don't accept
- * them. Signing a device's account out everywhere invalidates all its keys. Thread-safe.
+ * Creates and verifies device keys for screens and gates. These keys are not API tokens, so other API methods don't
+ * accept them. A global sign-out of a device's account invalidates all its keys. Thread-safe.
  */
 public final class DeviceKeys {
 
@@ -47,7 +47,7 @@ public final class DeviceKeys {
         return account.standing().signedOut().map(Instant::toString).orElse("");
     }
 
-    /** Returns the device for a key, or empty if the text is not a valid key of this kind. */
+    /** Returns the key's device, or empty if the input is not a valid key for this device type. */
     public Optional<Device> read(String typed, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
         String key = typed.strip();
         List<String> parts = SignedTexts.read(key);

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Creates and checks the codes with which users verify their email address. A code is derived from the cluster's
- * secret, the account, the address and the time, so every node can check it and none has to be stored. Thread-safe.
+ * Creates and checks email verification codes. A code is derived from the cluster's secret, the account, the address
+ * and the time, so every node can check it without storing anything. Thread-safe.
  */
 public final class EmailCodes {
 
@@ -60,7 +60,7 @@ public final class EmailCodes {
         this.wrong = new RateLimiter<>(nanoClock, Limit.WRONG.atOnce, Limit.WRONG.each, KEYS_MAX);
     }
 
-    /** Returns how long the account must wait because of this limit, or 0 if it needn't wait. */
+    /** Returns the account's remaining wait under this limit, or 0 if it is not rate-limited. */
     public long waitMillis(Limit limit, UserId user) {
         return limiter(limit).waitMillis(user);
     }

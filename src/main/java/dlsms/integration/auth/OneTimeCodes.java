@@ -28,7 +28,7 @@ public final class OneTimeCodes {
     /**
      * Creates a code. A repeated request gets the same code.
      *
-     * @param request the request id, or a random text
+     * @param request the request id, or a random string
      */
     public String code(String request, String studentId) {
         byte[] drawn = mac("one-time code\n" + request, studentId);

@@ -1,6 +1,6 @@
 package dlsms.integration.auth;
 
-/** The setting for who may sign in with a password stored by the library. */
+/** Controls who may sign in with a password stored by the library. */
 public enum PasswordUse {
     /** Everybody may use a password, and users can register their own accounts. */
     EVERYBODY,

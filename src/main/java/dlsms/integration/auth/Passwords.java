@@ -175,7 +175,7 @@ public final class Passwords implements AutoCloseable {
             return Optional.empty();
         }
         var done = new CompletableFuture<T>();
-        // Only a bounded number of priority tasks can overtake a task, so no task starves.
+        // Priority tasks can overtake other tasks only a bounded number of times, which prevents starvation.
         long order = tasks.getAndIncrement() + (lane == Lane.FIRST ? 0 : waitingMax);
         try {
             pool.execute(new Task(order, () -> {

@@ -83,7 +83,7 @@ public final class PresenceCodes {
         return scanned.write(List.of(place.branch(), place.area(), Long.toString(step(now))), "");
     }
 
-    /** Checks typed digits, a scanned code or a ticket against the screens of an area and of its branch. */
+    /** Checks typed digits, a scanned code or a ticket against the area's screens and the branch-wide screens. */
     public Check check(String code, Scope area, CallerAddress from, Instant now) {
         if (code.indexOf('.') < 0) {
             return checkDigits(Normalizer.normalize(code, Normalizer.Form.NFKC).replaceAll("[\\s-]", ""), area, now);

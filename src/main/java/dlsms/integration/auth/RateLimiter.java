@@ -46,7 +46,7 @@ public final class RateLimiter<K> {
         return spentUntil.size();
     }
 
-    /** A map of limited size that drops the least recently used key. Not thread-safe. */
+    /** A bounded LRU map. Not thread-safe. */
     static final class RecentKeys<K, V> extends LinkedHashMap<K, V> {
 
         private static final long serialVersionUID = 1;

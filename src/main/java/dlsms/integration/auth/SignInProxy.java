@@ -19,15 +19,15 @@ import java.util.regex.Pattern;
  * Browsers could reach a node directly and forge these headers, so each request must come from the proxy's address and
  * contain a secret. Thread-safe.
  *
- * @param addresses the addresses of the proxy
- * @param secrets the accepted secrets, of which the proxy sends one
- * @param signOut the proxy's sign-out URL, to which the page to return to is appended
+ * @param addresses the proxy's addresses
+ * @param secrets the accepted secrets; the proxy must send one of them
+ * @param signOut the proxy's sign-out URL, to which the return page is appended
  */
 public record SignInProxy(
         TrustedProxies addresses, List<String> secrets, UniversityClaims attributes, Optional<String> signOut)
         implements SignInCheck {
 
-    /** The path on this site that the proxy opens only to authenticated users. */
+    /** The path on this site for which the proxy requires authentication. */
     public static final String PAGE = "/sign-in/proxy";
 
     /** The header in which the proxy sends its secret. */

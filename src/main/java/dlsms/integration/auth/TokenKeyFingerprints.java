@@ -30,15 +30,15 @@ public final class TokenKeyFingerprints {
         return own.get();
     }
 
-    /** Returns this node's fingerprints as the text to send to other nodes. */
+    /** Encodes this node's fingerprints as a string for sending to other nodes. */
     public String encode() {
         return String.join(SEPARATOR, own());
     }
 
     /**
-     * Records the fingerprints that another node has sent.
+     * Records the fingerprints received from another node.
      *
-     * @param encoded the fingerprints as text, or empty to forget the node
+     * @param encoded the encoded fingerprints, or an empty string to remove the node
      */
     public void recordPeer(String node, String encoded) {
         if (encoded.isEmpty() || encoded.length() > TEXT_CHARS_MAX) {

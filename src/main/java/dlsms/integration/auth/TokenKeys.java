@@ -23,7 +23,7 @@ record TokenKeys(List<Key> keys, ConcurrentMap<String, TokenStatus.Valid> verifi
     private static final int PRINT_BYTES = 8;
 
     /**
-     * The text that is signed to compute a fingerprint. It is not a valid token, so its signature is safe to publish.
+     * The string that is signed to compute a fingerprint. It is not a valid token, so its signature is safe to publish.
      */
     private static final String PRINTED = "fingerprint of a dlsms token secret";
 

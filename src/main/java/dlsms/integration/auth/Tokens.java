@@ -32,7 +32,7 @@ public final class Tokens {
     /** The maximum length of a token. Longer tokens are rejected without being parsed. */
     public static final int TOKEN_CHARS_MAX = 8_192;
 
-    /** The capacity of the cache of verified tokens. The cache is cleared when it is full. */
+    /** The capacity of the verified-token cache. The cache is cleared when it is full. */
     static final int VERIFIED_MAX = 10_000;
 
     /** The claim that marks a user who signed in through the university. */

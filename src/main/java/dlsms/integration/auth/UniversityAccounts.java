@@ -45,7 +45,7 @@ public final class UniversityAccounts {
     private static final Logger LOG = LoggerFactory.getLogger(UniversityAccounts.class);
 
     /**
-     * The maximum age of a forced password entry. It allows for clock skew and for pages that the user must read before
+     * The maximum age of a forced re-authentication. Allows for clock skew and for pages that the user must read before
      * returning.
      */
     private static final Duration RECENT = Duration.ofMinutes(10);
@@ -90,9 +90,11 @@ public final class UniversityAccounts {
      */
     public enum PasswordAgain {
         NO,
-        /** Ask for the password. If the service can't, let the user choose an account instead. */
+        /** Prompt for the password. If the service doesn't support that, let the user choose an account instead. */
         IF_POSSIBLE,
-        /** Ask for the password. If the service can't, refuse the sign-in. Used for public computers. */
+        /**
+         * Prompt for the password. If the service doesn't support that, refuse the sign-in. Used for public computers.
+         */
         ALWAYS
     }
 
@@ -180,7 +182,7 @@ public final class UniversityAccounts {
         });
     }
 
-    /** @param signedIn when the user authenticated at the service, or null if the service doesn't say */
+    /** @param signedIn when the user authenticated at the service, or null if the service doesn't report it */
     private static void requireRecent(Date signedIn) throws Refused {
         if (signedIn != null && signedIn.toInstant().isBefore(Instant.now().minus(RECENT))) {
             throw new Refused("the service was told to ask for the password again, and did not");

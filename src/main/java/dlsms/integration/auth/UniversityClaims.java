@@ -55,10 +55,10 @@ public final class UniversityClaims {
     }
 
     /**
-     * Parses the claim mapping of any sign-in service.
+     * Parses the claim mapping for any sign-in service.
      *
      * @param usual the default mapping, which {@code text} overrides
-     * @param options the names of the options that an error about a missing claim points to
+     * @param options the option names to mention in missing-claim errors
      * @throws IllegalArgumentException if a part is invalid; the message names that part
      */
     public static UniversityClaims parse(String usual, String options, String text) {
@@ -98,13 +98,13 @@ public final class UniversityClaims {
         return Stream.concat(names().stream(), rights).collect(Collectors.toSet());
     }
 
-    /** What the service's claims say about granting a role. */
+    /** Whether the service's claims grant a role. */
     private enum Grant {
         YES,
         NO,
         /** The claim is missing. */
         NOTHING,
-        /** The claim is too long for the token, so the service only says where to fetch it. */
+        /** The claim is too long for the token, so the service sends only a reference to it. */
         LEFT_OUT
     }
 
@@ -117,7 +117,7 @@ public final class UniversityClaims {
                         .allMatch(grant -> grant == Grant.YES || grant == Grant.NO);
     }
 
-    /** Returns whether the claim with the student ID is present. */
+    /** Returns whether the student ID claim is present. */
     boolean nameSomebody(Map<String, Object> claims) {
         return !first(claims, names.get(STUDENT_ID)).isEmpty();
     }
@@ -198,7 +198,7 @@ public final class UniversityClaims {
             return Optional.of(Role.STAFF);
         }
         boolean isLeftOut = staff == Grant.LEFT_OUT || operator == Grant.LEFT_OUT;
-        // If the staff claim says no, the user loses the staff role even when the operator claim is missing.
+        // If the staff claim denies the role, the user loses it even when the operator claim is missing.
         boolean isMissing = staff == Grant.NOTHING || operator == Grant.NOTHING && !names.containsKey(STAFF);
         if (isLeftOut || isMissing) {
             logUnchanged("role", isLeftOut, studentId);

@@ -27,7 +27,7 @@ public record UniversityClient(
         scopes = List.copyOf(scopes);
     }
 
-    /** @throws IllegalArgumentException if {@code openid} is missing, without which no service sends an ID token */
+    /** @throws IllegalArgumentException if the {@code openid} scope, which is required for an ID token, is missing */
     public static List<String> scopes(String text) {
         List<String> scopes = List.of(text.strip().split("[ ,]+"));
         if (!scopes.contains("openid")) {

@@ -157,8 +157,8 @@ final class UniversityService {
     }
 
     /**
-     * Returns a key selector that accepts only the service's asymmetric keys, because only the service has their
-     * private parts.
+     * Returns a key selector that accepts only the service's asymmetric keys, because only the service has the private
+     * keys.
      */
     private JWSVerificationKeySelector<SecurityContext> keys(JWT token, String what) throws Exception {
         if (token.getHeader().getAlgorithm() instanceof JWSAlgorithm algorithm

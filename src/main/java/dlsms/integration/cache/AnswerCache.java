@@ -53,7 +53,7 @@ public final class AnswerCache<T> implements AutoCloseable {
      */
     public record Settings(Optional<RedisAddress> redis, CacheSettings settings) {}
 
-    /** Starts to connect to Redis without waiting. */
+    /** Starts connecting to Redis in the background. */
     public void start() {
         shared.ifPresent(SharedAnswers::start);
     }
@@ -92,7 +92,7 @@ public final class AnswerCache<T> implements AutoCloseable {
         return held;
     }
 
-    // Waits for another caller's computation of the same key. Computes its own if that answer is for another time.
+    // Waits for another caller's computation of the same key. Recomputes if that answer is not valid at {@code now}.
     private CompletableFuture<CachedAnswer<T>> join(
             CompletableFuture<CachedAnswer<T>> others, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
         return others.thenApply(Optional::of)
@@ -142,8 +142,8 @@ public final class AnswerCache<T> implements AutoCloseable {
         });
     }
 
-    // Returns the previous object if the new answer equals it, so that callers can skip encoding it again. Most changes
-    // don't affect what a list shows.
+    // Returns the previous instance if the new answer equals it, so that callers can skip re-encoding. This is common,
+    // because most changes don't affect a list's contents.
     private CachedAnswer<T> sameAsBefore(CacheKey key, CachedAnswer<T> answer) {
         return local.last(key)
                 .filter(answer.value()::equals)

@@ -3,7 +3,7 @@ package dlsms.integration.cache;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 
-/** Counters of the cache. Thread-safe. */
+/** The cache's counters. Thread-safe. */
 final class CacheCounters {
 
     final LongAdder localHits = new LongAdder();

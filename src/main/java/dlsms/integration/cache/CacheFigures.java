@@ -1,31 +1,30 @@
 package dlsms.integration.cache;
 
 /**
- * Statistics of the cache, for operators.
+ * Cache statistics, for operators.
  *
  * @param localHits answers found in this process
  * @param redisHits answers found in Redis
  * @param joined answers that were already being computed for another caller
  * @param misses answers that had to be computed
- * @param localBytes approximate memory of the answers in this process
- * @param redis statistics of Redis
+ * @param localBytes the in-process cache's approximate memory use
+ * @param redis the Redis statistics
  */
 public record CacheFigures(long localHits, long redisHits, long joined, long misses, long localBytes, Redis redis) {
 
     /**
-     * Statistics of Redis.
+     * Redis statistics.
      *
      * @param connected whether there is a connection
-     * @param readsBreaker the circuit breaker for lookups: 0 closed, 1 half open, 2 open
-     * @param storesBreaker the circuit breaker for writes, with the same values
+     * @param readsBreaker the circuit breaker state for lookups: 0 closed, 1 half open, 2 open
+     * @param storesBreaker the circuit breaker state for writes, with the same values
      * @param notAsked lookups skipped because Redis is unavailable, the breaker is open or the branch has just changed
      * @param errors failed commands, including timeouts
      * @param badValues invalid values under our keys
      * @param stores stored answers
-     * @param storesDropped answers that were not stored because they were too large or too many, or Redis was
-     *     unavailable
-     * @param unlinked deleted keys of older versions
-     * @param invalidationsHeard received invalidation messages for this cluster
+     * @param storesDropped writes skipped because of the size or concurrency limit, or because Redis was unavailable
+     * @param unlinked deleted obsolete keys
+     * @param invalidationsHeard invalidation messages received for this cluster
      */
     public record Redis(
             boolean connected,

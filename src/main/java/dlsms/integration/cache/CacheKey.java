@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * The key of a cached answer. Equal keys have equal answers, within the answers' period of validity.
+ * A cached answer's key. Equal keys have equal answers, within the answers' validity period.
  *
  * @param cluster the cluster's id, because log indexes of different clusters are unrelated
  * @param scope the data on which the answer depends; see {@link #branch}
@@ -18,18 +18,18 @@ public record CacheKey(String cluster, String scope, long version, String query)
     /** The scope of all branches: their seats and all reservations. */
     public static final String ALL = "*";
 
-    /** The scope of the seats themselves, without reservations. */
+    /** The scope for the seat catalogue, excluding reservations. */
     public static final String CATALOGUE = "@";
 
     private static final String PREFIX = "dlsms:";
     private static final int HASH_BYTES = 16;
 
-    /** The scope of one branch. The encoding ensures that it can't equal {@link #ALL} or {@link #CATALOGUE}. */
+    /** Returns a branch's scope. The encoding ensures that it can't equal {@link #ALL} or {@link #CATALOGUE}. */
     public static String branch(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("*", "%2A");
     }
 
-    /** The common prefix of a scope's keys in Redis. */
+    /** Returns the common prefix of a scope's Redis keys. */
     static String prefix(String cluster, String scope) {
         return PREFIX + cluster + ":" + scope + ":";
     }
@@ -39,7 +39,7 @@ public record CacheKey(String cluster, String scope, long version, String query)
         return prefix(cluster, scope) + "keys";
     }
 
-    /** The key in Redis. */
+    /** Returns the Redis key. */
     String text() {
         return prefix(cluster, scope) + version + ":" + hash(query);
     }

@@ -3,16 +3,15 @@ package dlsms.integration.cache;
 import java.time.Duration;
 
 /**
- * Limits of the cache.
+ * The cache's limits.
  *
- * @param timeout how long a caller waits for Redis before the answer is computed
- * @param settle if a branch changed more recently than this, Redis isn't used, because the branch may change again at
- *     once
+ * @param timeout how long a caller waits for Redis before computing the answer
+ * @param settle how long Redis is bypassed after a branch changes, because further changes are likely
  * @param ttl the lifetime of answers in Redis
- * @param localBytesMax the approximate memory for answers in this process. An answer larger than an eighth of it isn't
- *     stored; a list of 20,000 seats is smaller
- * @param answerBytesMax the largest answer that is written to Redis or read from it
- * @param storesMax the maximum number of concurrent writes to Redis; further ones are skipped
+ * @param localBytesMax the in-process cache's approximate memory limit. Answers larger than an eighth of it aren't
+ *     stored; a list of 20,000 seats still fits
+ * @param answerBytesMax the maximum size of an answer written to or read from Redis
+ * @param storesMax the maximum number of concurrent Redis writes; further writes are skipped
  */
 public record CacheSettings(
         Duration timeout, Duration settle, Duration ttl, long localBytesMax, int answerBytesMax, int storesMax) {

@@ -3,11 +3,11 @@ package dlsms.integration.cache;
 import java.time.Instant;
 
 /**
- * An answer with the version of the state from which it was computed, and the time for which it is valid.
+ * An answer with its state version and validity period.
  *
- * @param version version of the state
- * @param from first moment at which it is valid
- * @param until first moment at which it is no longer valid
+ * @param version the version of the state from which the answer was computed
+ * @param from the start of the validity period, inclusive
+ * @param until the end of the validity period, exclusive
  */
 public record CachedAnswer<T>(T value, long version, Instant from, Instant until) {
 

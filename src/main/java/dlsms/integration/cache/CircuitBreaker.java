@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Stops calls to a service that fails. After {@link #FAILURES_MAX} consecutive failures no calls are made for a while
- * (open). Then a single call is tried (half open): if it succeeds, calls continue; otherwise the next pause is twice as
- * long. Thread-safe.
+ * Stops calls to a failing service. After {@link #FAILURES_MAX} consecutive failures, calls are blocked for a while
+ * (open). Then a single trial call is allowed (half open): if it succeeds, calls resume; otherwise the backoff doubles.
+ * Thread-safe.
  */
 final class CircuitBreaker {
 
@@ -40,7 +40,7 @@ final class CircuitBreaker {
         if (nanos.getAsLong() - nextTryNanos < 0) {
             return false;
         }
-        // If the outcome of this call is never reported, another one is allowed after the pause.
+        // If this trial call's outcome is never reported, another trial is allowed after the backoff.
         state = State.HALF_OPEN;
         nextTryNanos = nanos.getAsLong() + pauseNanos;
         return true;

@@ -20,18 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes keys of older versions from Redis and informs the other nodes. This only saves memory and isn't needed for
- * correct answers. The work runs on a background thread and is retried after failures.
+ * Deletes obsolete keys from Redis and notifies the other nodes. This only saves memory and isn't needed for
+ * correctness. The work runs on a background thread and is retried after failures.
  */
 final class Invalidator implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Invalidator.class);
 
-    /** The maximum number of pending scopes. The keys of further scopes are left to expire. */
+    /** The maximum number of pending scopes. Beyond this limit, obsolete keys are left to expire. */
     static final int SCOPES_MAX = 10_000;
 
     /**
-     * Changes of a scope within this time are combined, because a busy cluster commits dozens of batches in a second.
+     * Changes to a scope within this interval are coalesced, because a busy cluster commits dozens of batches per
+     * second.
      */
     private static final Duration BATCH_DELAY = Duration.ofMillis(50);
 

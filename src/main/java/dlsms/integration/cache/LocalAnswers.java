@@ -32,7 +32,7 @@ final class LocalAnswers<T> {
 
     private record Held<T>(long version, CachedAnswer<T> answer, long bytes) {}
 
-    /** Returns the answer if it is stored and valid at that time. */
+    /** Returns the cached answer if it is valid at {@code now}. */
     synchronized Optional<CachedAnswer<T>> get(CacheKey key, Instant now) {
         return Optional.ofNullable(byUse.get(Question.of(key)))
                 .filter(held -> held.version() == key.version())
@@ -63,7 +63,7 @@ final class LocalAnswers<T> {
         }
     }
 
-    /** Drops a scope's answers of versions earlier than {@code before}. */
+    /** Evicts a scope's answers whose version is lower than {@code before}. */
     synchronized void drop(String scope, long before) {
         byUse.entrySet().removeIf(entry -> {
             boolean goes =

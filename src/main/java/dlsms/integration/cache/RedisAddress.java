@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The address of Redis in the form {@code redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]}, or {@code rediss://…} for
- * TLS. {@link #toString} never includes the password.
+ * A Redis address in the form {@code redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]}, or {@code rediss://…} for TLS.
+ * {@link #toString} never includes the password.
  */
 public final class RedisAddress {
 

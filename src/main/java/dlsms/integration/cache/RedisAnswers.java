@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Answers in Redis, shared by all nodes. If Redis has a problem, a look-up finds nothing within the timeout, and writes
- * are skipped. A separate thread encodes the answers to store. Thread-safe.
+ * Stores answers in Redis, shared by all nodes. If Redis fails, lookups return a miss within the timeout, and writes
+ * are skipped. Answers are encoded on a separate thread. Thread-safe.
  */
 final class RedisAnswers implements AutoCloseable {
 
@@ -27,7 +27,7 @@ final class RedisAnswers implements AutoCloseable {
      */
     private static final int STORE_TIMEOUTS = 10;
 
-    /** The connection is replaced after every run of this many consecutive failures. */
+    /** The connection is replaced each time this many consecutive failures occur. */
     private static final int RENEW_AFTER_FAILURES = CircuitBreaker.FAILURES_MAX + 2;
 
     private final RedisLink link;
@@ -87,7 +87,7 @@ final class RedisAnswers implements AutoCloseable {
     }
 
     /**
-     * Stores an answer if that is possible now.
+     * Stores an answer on a best-effort basis.
      *
      * @param value encodes the answer; called on a background thread, and only if needed
      */
@@ -139,8 +139,8 @@ final class RedisAnswers implements AutoCloseable {
             stores.succeeded();
             counter.ifPresent(LongAdder::increment);
         } else if (isOfAnotherType(error.get())) {
-            // Another program has replaced our index by a value of another type. SET ignores the type, but commands on
-            // the index fail.
+            // Another program has overwritten our index with a value of another type, so index commands fail while SET
+            // still works.
             stores.succeeded();
             counters.badValues.increment();
             link.commands().ifPresent(commands -> commands.unlink(CacheKey.index(key.cluster(), key.scope())));

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections to Redis, one for commands and one for messages. Redis may be unavailable at the start and at any
- * later time. Nothing waits for it, and no commands are queued meanwhile, because they would be useless later.
+ * Two Redis connections, one for commands and one for pub/sub. Redis may be unavailable at startup or at any later
+ * time. During an outage, calls don't block and commands are not queued, because they would be stale later.
  * Thread-safe.
  */
 final class RedisLink implements AutoCloseable {
@@ -117,8 +117,8 @@ final class RedisLink implements AutoCloseable {
     }
 
     /**
-     * Replaces the connections when Redis hasn't answered for a long time. If its machine failed suddenly, the old
-     * connections still seem to be open. Does nothing while new ones are being established.
+     * Replaces the connections when Redis hasn't responded for a long time, because connections to a crashed host still
+     * appear open. Does nothing while new connections are being established.
      */
     void renew() {
         thread.execute(() -> {
@@ -169,8 +169,8 @@ final class RedisLink implements AutoCloseable {
         subscribe(made);
     }
 
-    // Subscribes to the channel, and repeats that periodically. Subscribing is idempotent, so this repairs a refused or
-    // lost subscription whatever the cause.
+    // Subscribes to the channel, and resubscribes periodically. Subscribing is idempotent, so this restores a refused
+    // or lost subscription whatever the cause.
     private void subscribe(StatefulRedisPubSubConnection<String, byte[]> connection) {
         connection
                 .async()

@@ -1,6 +1,6 @@
 package dlsms.integration.cache;
 
-/** A command to Redis failed. Never leaves this package. */
+/** Thrown when a Redis command fails. Never propagates outside this package. */
 final class RedisTroubleException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

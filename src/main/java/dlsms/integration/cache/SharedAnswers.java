@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The answers that nodes share through Redis, as objects instead of bytes. The key alone determines the right answer,
- * so no failure of Redis can cause a wrong one. Thread-safe, but must not be used on the main loop.
+ * A typed view of the answers that nodes share through Redis. The key alone determines the correct answer, so a Redis
+ * failure can't cause a wrong answer. Thread-safe, but must not be used on the main loop.
  */
 final class SharedAnswers<T> implements AutoCloseable {
 
@@ -26,7 +26,7 @@ final class SharedAnswers<T> implements AutoCloseable {
     private final BiConsumer<String, Long> changed;
     private final AtomicReference<Optional<SignedAnswerCodec>> signedCodec = new AtomicReference<>(Optional.empty());
 
-    /** The address of Redis and the limits for using it. */
+    /** The Redis address and the cache limits. */
     record RedisSettings(RedisAddress redis, CacheSettings settings) {}
 
     /** @param changed receives each changed scope with the index of the change; must be quick */
@@ -46,7 +46,7 @@ final class SharedAnswers<T> implements AutoCloseable {
         this.invalidator = new Invalidator(link, () -> cluster.get().map(Cluster::id), counters);
     }
 
-    /** Starts to connect without waiting. */
+    /** Starts connecting in the background. */
     void start() {
         link.start();
     }
@@ -63,13 +63,13 @@ final class SharedAnswers<T> implements AutoCloseable {
         return is;
     }
 
-    /** Returns the answer; empty if none is valid at that time, or Redis is too slow. */
+    /** Returns the answer, or empty if no cached answer is valid at {@code now} or Redis times out. */
     CompletableFuture<Optional<CachedAnswer<T>>> get(CacheKey key, Instant now) {
         return redis.get(key.text())
                 .thenApply(bytes -> bytes.flatMap(some -> open(key, some)).filter(answer -> answer.holdsAt(now)));
     }
 
-    /** Stores an answer for the other nodes, if that is possible now, without waiting. */
+    /** Stores an answer for the other nodes, asynchronously and on a best-effort basis. */
     void put(CacheKey key, CachedAnswer<T> answer) {
         signedCodec()
                 .ifPresent(made -> redis.put(key, () -> {
@@ -89,7 +89,7 @@ final class SharedAnswers<T> implements AutoCloseable {
             T value = codec.decode(answer.value());
             return Optional.of(new CachedAnswer<>(value, answer.version(), answer.from(), answer.until()));
         } catch (IllegalArgumentException e) {
-            // The value comes from a node of another release, so the answer is computed again.
+            // The value was written by a node running another release, so treat it as a cache miss.
             counters.badValues.increment();
             return Optional.empty();
         }

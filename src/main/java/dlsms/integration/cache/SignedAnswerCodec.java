@@ -12,10 +12,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encodes answers for Redis with a MAC over key and value, whose secret only the cluster's nodes know. So values that
- * were damaged, forged or copied from another key (for example of an older version) are rejected. Thread-safe.
+ * Encodes answers for Redis with a MAC over key and value, using a secret known only to the cluster's nodes. This
+ * rejects values that were corrupted, forged or copied from another key, such as an older version's. Thread-safe.
  *
- * <p>The format: version (1 byte), from and until (seconds 8, nanoseconds 4, each), length of the query (4), query,
+ * <p>The format: version (1 byte), from and until (each 8 for seconds and 4 for nanoseconds), query length (4), query,
  * answer, MAC (32).
  */
 final class SignedAnswerCodec {
@@ -29,7 +29,8 @@ final class SignedAnswerCodec {
     private final SecretKeySpec secret;
 
     /**
-     * @param clusterSecret the MAC key is derived from this secret, so that MACs reveal nothing about the key of tokens
+     * @param clusterSecret the secret from which the MAC key is derived, so that MACs reveal nothing about the token
+     *     key
      */
     SignedAnswerCodec(byte[] clusterSecret) {
         var from = new SecretKeySpec(clusterSecret, ALGORITHM);
@@ -46,7 +47,7 @@ final class SignedAnswerCodec {
         return value.put(mac(key, value.array(), value.position())).array();
     }
 
-    /** Returns an empty result if the value was not written by a node of the cluster for this key. */
+    /** Decodes a value. Returns empty unless a cluster node wrote it for this key. */
     Optional<CachedAnswer<byte[]>> open(CacheKey key, byte[] bytes) {
         int length = bytes.length - MAC_BYTES;
         if (length < HEAD_BYTES || bytes[0] != FORMAT || !hasMac(key, bytes, length)) {

@@ -17,7 +17,7 @@ final class StableScopes {
     private final LongSupplier nanos;
     private final ConcurrentHashMap<String, Since> scopes = new ConcurrentHashMap<>();
 
-    /** @param after how long a version must have been the newest for its scope to count as stable */
+    /** @param after how long a scope must stay unchanged to count as stable */
     StableScopes(Duration after, LongSupplier nanos) {
         this.afterNanos = after.toNanos();
         this.nanos = nanos;
@@ -25,7 +25,10 @@ final class StableScopes {
 
     private record Since(long version, long nanos) {}
 
-    /** Returns whether the key's version has been its scope's newest for long enough, as far as this process knows. */
+    /**
+     * Returns whether the key's scope has stayed at this version long enough to be stable, as far as this process
+     * knows.
+     */
     boolean is(CacheKey key) {
         long now = nanos.getAsLong();
         if (scopes.size() >= SCOPES_MAX) {

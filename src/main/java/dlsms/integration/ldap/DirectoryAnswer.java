@@ -32,7 +32,7 @@ public sealed interface DirectoryAnswer {
      */
     record Silent(String why) implements DirectoryAnswer {}
 
-    /** The password was not checked, because another wrong one might make the directory lock the account. */
+    /** The password was not checked, because one more failure might make the directory lock the account. */
     record TooManyWrong(Duration pause) implements DirectoryAnswer {}
 
     /** Too many requests are already waiting for the directory. */

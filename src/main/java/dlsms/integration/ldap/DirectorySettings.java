@@ -68,7 +68,7 @@ public record DirectorySettings(Servers servers, People people, Details details,
     /** The method for finding a person's directory entry. */
     public sealed interface People {}
 
-    /** Binds with a name built from the typed ID, and then asks the directory which entry that is. */
+    /** Binds with a name built from the typed ID, and then asks the directory which entry is bound. */
     public record ByLogin(String login) implements People {
 
         /** @param login a template such as {@code uid={},ou=people,dc=example,dc=org} or {@code {}@example.org} */
@@ -138,10 +138,10 @@ public record DirectorySettings(Servers servers, People people, Details details,
     /**
      * The attributes and groups that map to account fields and roles.
      *
-     * @param id the attribute with the student ID, or empty to let {@link PersonReader} choose it
+     * @param id the student ID attribute, or empty to let {@link PersonReader} choose it
      * @param group the attribute with the user's group for booking rules
-     * @param staff the DN of the group of library staff
-     * @param operator the DN of the group of operators
+     * @param staff the staff group's DN
+     * @param operator the operator group's DN
      * @param nested whether members of nested groups count too; only Active Directory supports this
      */
     public record Details(
@@ -152,9 +152,9 @@ public record DirectorySettings(Servers servers, People people, Details details,
             boolean nested) {}
 
     /**
-     * The limit on wrong passwords per account that are sent to the directory, so that it doesn't lock the account.
+     * The per-account limit on wrong passwords sent to the directory, which prevents account lockouts.
      *
-     * @param pause the time without a wrong password after which the count is reset, as in a directory's lockout policy
+     * @param pause how long after the last wrong password the count is reset, as in a directory's lockout policy
      */
     public record Budget(int passwordsMax, Duration pause) {}
 

@@ -17,10 +17,7 @@ import java.util.Optional;
 /** Finds people's directory entries. A name that matches more than one entry is an error. */
 final class PersonEntries {
 
-    /**
-     * The Active Directory attribute with an entry's domain and account name, as {@code DOMAIN
-     * ame}.
-     */
+    /** The Active Directory attribute with an entry's domain and account name, as {@code DOMAIN\name}. */
     static final String PRINCIPAL = "msDS-PrincipalName";
 
     private static final String ENTRY = "dn:";

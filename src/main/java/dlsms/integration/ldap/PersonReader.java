@@ -29,8 +29,8 @@ final class PersonReader {
     private static final String OBJECT_GUID = "objectGUID";
 
     /**
-     * The attributes with an id that is never reused, in order of preference. FreeIPA has the last three and 389
-     * Directory Server the last two, some only after an upgrade. The fixed order keeps a person's id stable.
+     * The permanent id attributes, in order of preference. FreeIPA has the last three and 389 Directory Server the last
+     * two, some only after an upgrade. The fixed order keeps a person's id stable.
      */
     private static final List<String> SUBJECTS = List.of(OBJECT_GUID, "ipaUniqueID", "nsUniqueId", "entryUUID");
 

@@ -44,7 +44,7 @@ final class SignInRefusal {
     }
 
     /**
-     * Returns the fault in the password policy control, if any. Even a successful bind may have one, because a
+     * Returns the error in the password policy control, if any. Even a successful bind may report an error, because a
      * directory accepts an expired password so that it can be changed.
      */
     static Optional<AccountFault> byPolicy(LDAPResult result) {

@@ -3,12 +3,13 @@ package dlsms.integration.ldap;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Counts the wrong passwords of each account across the cluster. */
+/** Counts wrong passwords per account across the cluster. */
 public interface WrongPasswords {
 
     /**
      * Counts an attempt before its password is checked, so that concurrent attempts can't exceed the limit. The attempt
-     * is not counted if there have already been {@code max} attempts with no gap of {@code pause}.
+     * is not counted if there have already been {@code max} attempts, each less than {@code pause} after the previous
+     * one.
      *
      * @return how long to wait, or zero if the password may be checked
      */

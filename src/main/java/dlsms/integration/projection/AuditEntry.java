@@ -30,10 +30,10 @@ public record AuditEntry(
         String reason,
         int otherSeat) {
 
-    /** The fields of an account that an erasure removes from the audit log, with or without PostgreSQL. */
+    /** The account fields that erasure removes from the audit log, with or without PostgreSQL. */
     static final List<String> PERSONAL = List.of("student_id", "name", "card", "email", "language", "messages");
 
-    /** Returns the number of the record that has changed. */
+    /** Returns the changed record's number. */
     public Optional<Integer> record() {
         return number(latest(), "id");
     }
@@ -44,7 +44,7 @@ public record AuditEntry(
         return number(record, isAccount(record) ? "id" : "user_id");
     }
 
-    /** Returns the seat that the event is about; for a move it is the new one. */
+    /** Returns the seat that the event is about; for a move, the destination seat. */
     public Optional<Integer> seat() {
         if (otherSeat != 0 && before.isPresent()) {
             return Optional.of(otherSeat);
@@ -73,7 +73,7 @@ public record AuditEntry(
         return number(record, record.has("apply_until_at") ? "id" : "allocation_id");
     }
 
-    /** Returns the seat that somebody had before a move. */
+    /** Returns the source seat of a move. */
     public Optional<Integer> previousSeat() {
         if (otherSeat == 0) {
             return Optional.empty();
@@ -81,9 +81,7 @@ public record AuditEntry(
         return before.isPresent() ? number(latest(), "seat_id") : Optional.of(otherSeat);
     }
 
-    /**
-     * Returns the row without the personal data of erased users, as PostgreSQL has it once the erasure is projected.
-     */
+    /** Returns the row without erased users' personal data, matching PostgreSQL once the erasure is projected. */
     public AuditEntry without(Predicate<Integer> erased) {
         boolean isAboutErased = person().filter(erased).isPresent();
         UnaryOperator<String> cleaned = isAboutErased ? AuditEntry::impersonal : UnaryOperator.identity();
@@ -120,7 +118,7 @@ public record AuditEntry(
                 .map(JsonElement::getAsInt);
     }
 
-    /** Returns a text that lists the changed fields, or all fields of a new record. */
+    /** Returns a string that lists the changed fields, or all fields of a new record. */
     public String text() {
         JsonObject old = before.map(AuditEntry::json).orElseGet(JsonObject::new);
         JsonObject now = after.map(AuditEntry::json).orElseGet(JsonObject::new);

@@ -18,7 +18,7 @@ final class AuditSeals {
     private static final String NEWEST =
             "SELECT coalesce(max(number), 0) FROM projection.audit_log WHERE cluster = :cluster";
 
-    /** Selects all rows caused by the given users, and all rows of the log entries that concern them. */
+    /** Selects all rows caused by the given users, and all rows from log entries that concern them. */
     private static final String OF_USER = "SELECT number, seal, " + AuditSeal.COLUMNS + """
              FROM projection.audit_log WHERE cluster = :cluster AND number IS NOT NULL AND (
                 actor_user_id = ANY(:users) OR log_index IN (
@@ -78,12 +78,12 @@ final class AuditSeals {
         return Optional.of(new Sealed(number, seal.of(number, AuditSeal.texts(row))));
     }
 
-    /** Returns the numbers of the rows about these users whose seals are intact. */
+    /** Returns the row numbers of these users' rows that have intact seals. */
     List<Long> soundOf(List<Integer> users) {
         return sound(handle.createQuery(OF_USER).bind("cluster", cluster).bindArray("users", Integer.class, users));
     }
 
-    /** Returns the numbers of the query's rows whose seals are intact. */
+    /** Returns the row numbers of the selected rows that have intact seals. */
     List<Long> sound(Query rows) {
         return rows
                 .map((row, context) -> seal.isSound(row) ? Optional.of(row.getLong("number")) : Optional.<Long>empty())

@@ -6,10 +6,10 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Converts values to a form that PostgreSQL accepts, so that no content of a record can stop the projector. */
+/** Converts values to a form that PostgreSQL accepts, so that record contents can never stall the projector. */
 final class Cells {
 
-    /** The earliest storable time. Client tools fail outside the years 1 to 9999, and PostgreSQL not far beyond. */
+    /** The earliest storable time. Client tools support only the years 1 to 9999; PostgreSQL also has limits. */
     private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
 
     private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");

@@ -116,7 +116,7 @@ final class Delta {
         return found;
     }
 
-    /** Returns the number below which all reservations are deleted, or 0 if there is no such deletion. */
+    /** Returns the number below which all reservations are deleted, or 0 if this batch has no range deletion. */
     int reservationsFrom() {
         return reservationsFrom;
     }

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** An event in the form of the audit log: its name, and the data before and after as JSON. */
+/** An event in audit log format: its name, and the before and after data as JSON. */
 record EventText(String name, Optional<String> before, Optional<String> after) {
 
     static EventText of(SeatEvent event) {

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Checks that the tables audit_log and notifications contain each event of the outbox exactly once. Gaps that the audit
- * log records are skipped. Confined to one thread and one transaction.
+ * Checks that the tables audit_log and notifications contain each outbox event exactly once. Gaps recorded in the audit
+ * log are skipped. Confined to one thread and one transaction.
  */
 final class HistoryCheck {
 

@@ -39,7 +39,7 @@ final class HistoryWriter {
     private static final String FORGET_ACTOR =
             "UPDATE projection.audit_log SET actor = '' WHERE cluster = :cluster AND actor_user_id = ANY(:users)";
 
-    /** Clears the reasons that staff gave, which may identify the user. A reason is on every row of its log entry. */
+    /** Clears staff-entered reasons, which may identify the user. A log entry's reason is repeated in all its rows. */
     private static final String FORGET_REASONS = """
             UPDATE projection.audit_log SET reason = '' WHERE cluster = :cluster AND reason <> '' AND log_index IN (
                 SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND reason <> '' AND (

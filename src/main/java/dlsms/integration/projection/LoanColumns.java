@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the columns of loans and allocations. */
+/** Defines the columns of the loan and allocation tables. */
 final class LoanColumns {
 
     static final List<Column<LoanPlace>> LOAN_PLACE = List.of(

@@ -11,9 +11,8 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Anonymizes the audit log rows that are older than {@code keep_names_days}, and deletes the notifications of that
- * time. The events remain, as do the names of staff who changed seats, rules and settings. Confined to one thread and
- * one transaction.
+ * Anonymizes audit log rows older than {@code keep_names_days}, and deletes equally old notifications. The events
+ * remain, as do the names of staff who changed seats, rules and settings. Confined to one thread and one transaction.
  */
 final class OldNames {
 
@@ -27,7 +26,7 @@ final class OldNames {
             SELECT number, nameless_index FROM projection.clusters WHERE names_dropped_before IS NOT NULL
             ORDER BY number FOR NO KEY UPDATE""";
     /**
-     * Selects the next rows and whether they have expired. Gap rows are skipped: their time is when they were noticed.
+     * Selects the next rows and whether they have expired. Skips gap rows, whose time stamp is only the detection time.
      */
     private static final String NEXT = """
             SELECT log_index, at < (SELECT names_dropped_before FROM projection.clusters WHERE number = :cluster)
@@ -69,7 +68,7 @@ final class OldNames {
 
     private record Row(long index, boolean isOld) {}
 
-    /** Returns the latest cutoff time of these entries' name deletions, if they have any. */
+    /** Returns the latest name-deletion cutoff in these entries, if any. */
     static Optional<Instant> droppedBefore(List<OutboxEntry> entries) {
         return entries.stream()
                 .flatMap(entry -> entry.events().stream())

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Searches the node's outbox as a substitute for the audit log when PostgreSQL is not used. Reads the disk. */
 public final class OutboxSearch {
 
-    /** The disk is read in pieces of this size. One entry of an import has hundreds of events. */
+    /** The chunk size for disk reads. A single import entry has hundreds of events. */
     private static final long PIECE_BYTES = 128 << 10;
 
     private final Outbox outbox;
@@ -41,9 +41,9 @@ public final class OutboxSearch {
     }
 
     /**
-     * Returns the matching events, the newest first.
+     * Returns the matching events, newest first.
      *
-     * @param applied the newest entry of the node's state
+     * @param applied the node's last applied log index
      * @param erased the users whose names are neither searched nor returned
      */
     public List<AuditEntry> find(AuditQuery query, long applied, Predicate<Integer> erased) {
@@ -68,7 +68,7 @@ public final class OutboxSearch {
         return PersonalAudit.Rows.of(found, rowsMax, oldest == dropped);
     }
 
-    /** Finds the last index before a time by bisection, because stamps rise with the index. */
+    /** Finds the last index before a time by binary search, which works because time stamps increase with the index. */
     private long lastBefore(Instant time, long oldest, long newest) {
         long low = oldest;
         long high = newest;
@@ -87,7 +87,7 @@ public final class OutboxSearch {
         return outbox.after(after, 1, Long.MAX_VALUE).entries().stream().findFirst();
     }
 
-    /** Returns the entries from {@code last} down to {@code after + 1}. A piece is read only when it is needed. */
+    /** Returns the entries from {@code last} down to {@code after + 1}. Chunks are read lazily. */
     private Stream<OutboxEntry> newestFirst(long after, long last) {
         if (last <= after) {
             return Stream.empty();
@@ -170,7 +170,7 @@ public final class OutboxSearch {
                 otherSeat(entry.events(), ordinal));
     }
 
-    /** A move is two events in a row: the old reservation ends, and the new one is added. */
+    /** A move consists of two consecutive events: the old reservation ends, and the new reservation is added. */
     private static int otherSeat(List<SeatEvent> events, int ordinal) {
         return events.get(ordinal)
                 .changed()

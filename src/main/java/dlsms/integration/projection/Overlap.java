@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Identifies the overlapping reservations after PostgreSQL has reported a violation of its exclusion constraint.
+ * Identifies the overlapping reservations after PostgreSQL reports an exclusion constraint violation.
  *
- * @param epoch the epoch of the existing rows
+ * @param epoch the existing rows' epoch
  * @param building the epoch being rebuilt, or empty if no rebuild was running
  * @param written the reservations that were being written
  */
@@ -24,7 +24,7 @@ record Overlap(long epoch, Optional<Long> building, Collection<Reservation> writ
 
     private static final int NAMED_MAX = 20;
 
-    /** Describes the first written reservation that overlaps another written one or an existing row. */
+    /** Describes the first reservation in the batch that overlaps another in the batch or an existing row. */
     String rows(Database database) {
         List<Reservation> blocking = written.stream()
                 .filter(reservation -> reservation.status().blocks())

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * An audit log row as its subject may read it, without data about other people.
+ * An audit log row as shown to the user it concerns, without data about other people.
  *
  * @param text the change; empty if the record belongs to somebody else
- * @param reason the reason given by staff; empty if there was none, or if it may be about somebody else
+ * @param reason the reason given by staff; empty if staff gave no reason, or if it may be about somebody else
  */
 public record PersonalAudit(Instant at, String event, By by, String text, String reason) {
 
@@ -113,7 +113,7 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
         return of(user, at, actor, change, Optional.ofNullable(row.getString("message")));
     }
 
-    /** Returns the rows of an entry of the outbox that {@link #find} would find in PostgreSQL. */
+    /** Returns the rows {@link #find} would return from PostgreSQL for this outbox entry. */
     static List<PersonalAudit> of(OutboxEntry entry, UserId user) {
         return entry.events().stream()
                 .filter(event -> entry.actor().user().equals(user) || concerns(event, user))

@@ -7,9 +7,7 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/**
- * Reads and updates the {@link Position} row. Progress is made by compare-and-set, so only one of two writers succeeds.
- */
+/** Reads and updates the {@link Position} row. Updates use compare-and-set, so only one concurrent writer succeeds. */
 final class Positions {
 
     private static final String READ = """
@@ -83,7 +81,7 @@ final class Positions {
                 rebuilding);
     }
 
-    /** Creates the position before the first entry, unless one exists. */
+    /** Creates the position row, pointing before the first entry, unless the row already exists. */
     static void begin(Handle handle, String clusterId) {
         handle.createUpdate(NAME).bind("id", clusterId).execute();
         handle.createUpdate(BEGIN).bind("id", clusterId).execute();

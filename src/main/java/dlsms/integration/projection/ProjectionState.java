@@ -14,7 +14,7 @@ public enum ProjectionState {
     AWAY,
     /** The database holds another cluster's rows. This state raises an alarm. */
     REFUSED,
-    /** The database found overlapping reservations of one seat. This raises an alarm, and only a rebuild clears it. */
+    /** The database found overlapping reservations for a seat. This raises an alarm, and only a rebuild clears it. */
     STOPPED;
 
     /** Returns whether an operator must intervene. */

@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes committed events to PostgreSQL while this node leads, each exactly once and in order. Each transaction writes
- * both rows and position, and begins with a compare-and-set of the position. So if two nodes believe that they lead,
- * only one succeeds. After any failure the position is read again, because it shows what was committed. Runs on a
- * thread of its own.
+ * Writes committed events to PostgreSQL, exactly once and in order, while this node is the leader. Each transaction
+ * begins with a compare-and-set on the position and then writes the rows, so if two nodes both believe they are the
+ * leader, only one succeeds. After any failure the position is reread to find out what was committed. Runs on its own
+ * thread.
  */
 final class Projector implements AutoCloseable {
 
@@ -27,7 +27,7 @@ final class Projector implements AutoCloseable {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** After this many transactions some rows of old epochs are deleted, even if more entries wait. */
+    /** After this many transactions, some rows from old epochs are deleted, even if more entries are pending. */
     private static final int BATCHES_PER_SWEEP = 16;
 
     private final Tools tools;
@@ -65,10 +65,10 @@ final class Projector implements AutoCloseable {
             String problem) {}
 
     /**
-     * Records that PostgreSQL rejected overlapping reservations of one seat. Only a rebuild can continue.
+     * Records that PostgreSQL rejected overlapping reservations for a seat. Only a rebuild can resume the projection.
      *
      * @param epoch the epoch that readers see
-     * @param building the epoch that a rebuild was writing; a new request for a rebuild removes it from the position
+     * @param building the epoch that a rebuild was writing; a new rebuild request removes it from the position
      */
     private record Stop(long epoch, Optional<Long> building, String problem) {
 
@@ -218,7 +218,7 @@ final class Projector implements AutoCloseable {
             return true;
         }
         projecting(batch.entries().stream().findFirst().map(OutboxEntry::stamp));
-        // Entries without events move the position too, but only once in each poll interval.
+        // Entries without events also advance the position, but at most once per poll interval.
         if (!batch.entries().isEmpty() || batch.through() > position.applied() && isTimeToMove()) {
             commit(position, batch);
             if (++batches % BATCHES_PER_SWEEP == 0) {

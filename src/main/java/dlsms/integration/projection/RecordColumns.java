@@ -160,7 +160,7 @@ final class RecordColumns {
 
     private RecordColumns() {}
 
-    /** Appends the columns for texts and flags that came after level 1. */
+    /** Appends the columns for the text fields and flags added after level 1. */
     private static List<Column<User>> withProfile(List<Column<User>> columns) {
         Stream<Column<User>> texts = ProfileField.ADDED.stream()
                 .map(field ->

@@ -29,7 +29,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
-/** The PostgreSQL table of one kind of record: its SQL, and its rows as JSON for the audit log and as text. */
+/**
+ * The PostgreSQL table for one record type. Provides the table's SQL, and formats rows as text or as audit log JSON.
+ */
 final class RecordTable {
 
     static final RecordTable USERS = new RecordTable("users", User.class, RecordColumns.USERS);
@@ -47,7 +49,7 @@ final class RecordTable {
     static final RecordTable ALLOCATIONS = new RecordTable("allocations", Allocation.class, LoanColumns.ALLOCATION);
     static final RecordTable APPLICATIONS = new RecordTable("applications", Application.class, LoanColumns.APPLICATION);
 
-    /** All tables, each listed after the tables to which its rows refer. */
+    /** All tables in dependency order, referenced tables first. */
     static final List<RecordTable> ALL = List.of(
             USERS,
             SEATS,

@@ -62,8 +62,8 @@ final class RowWriter {
         return rows;
     }
 
-    // Reservations must not overlap even briefly within the transaction. So this first writes those that no longer
-    // occupy a seat, then deletes the moved ones, and only then writes the others.
+    // Writes reservations so that they never overlap, even briefly within the transaction: first writes the
+    // reservations that no longer occupy a seat, then deletes the moved reservations, and finally writes the rest.
     private void writeReservations(Collection<StateRecord> reservations, Collection<Integer> moved) {
         var byBlocking = reservations.stream().collect(Collectors.partitioningBy(RowWriter::blocks));
         write(byBlocking.get(false));

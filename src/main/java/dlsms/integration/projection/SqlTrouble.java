@@ -6,7 +6,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
- * An error from PostgreSQL or its driver, with a text that contains no row data.
+ * An error from PostgreSQL or its driver, with a message that contains no row data.
  *
  * @param state the SQLSTATE
  * @param detail the server's detail message, which may contain row data; used only for alarms
@@ -25,7 +25,7 @@ record SqlTrouble(String state, String text, Optional<String> detail) {
         return Optional.empty();
     }
 
-    // Extracts the server's own message, because the message of a failed batch contains the values of its rows.
+    // Extracts the server's own message, because a failed batch's message contains row values.
     private static SqlTrouble of(SQLException error) {
         for (Throwable each = error; each != null; each = each.getCause()) {
             if (each instanceof PSQLException server && server.getServerErrorMessage() != null) {
@@ -44,7 +44,7 @@ record SqlTrouble(String state, String text, Optional<String> detail) {
                         Optional.empty());
     }
 
-    /** Returns whether the exclusion constraint rejected overlapping reservations of one seat. */
+    /** Returns whether the exclusion constraint rejected overlapping reservations for a seat. */
     boolean isOverlap() {
         return state.equals(EXCLUSION_VIOLATION);
     }

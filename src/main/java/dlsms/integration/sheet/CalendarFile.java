@@ -13,7 +13,9 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 
-/** Writes iCalendar files (.ics), such as the feeds that phones subscribe to. Escapes special characters in texts. */
+/**
+ * Writes iCalendar files (.ics), such as the feeds that phones subscribe to. Escapes special characters in text values.
+ */
 public final class CalendarFile {
 
     /** The suggested refresh interval. Most phones refresh less often. */
@@ -37,8 +39,8 @@ public final class CalendarFile {
     }
 
     /**
-     * Returns a sequence number that increases with time. It can't be a count of changes, because a reservation doesn't
-     * record that its place was renamed. The range covers the longest time from a reservation's creation to its end.
+     * Returns a sequence number that increases with time. A change counter wouldn't work, because renaming a place
+     * doesn't change its reservations. The value range covers a reservation's maximum lifetime.
      */
     public static int revision(Instant created, Instant now) {
         long age = java.time.Duration.between(created, now).toMillis() / REVISION_MILLIS;

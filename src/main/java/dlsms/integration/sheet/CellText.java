@@ -9,7 +9,7 @@ final class CellText {
 
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}]+");
 
-    /** Matches invisible characters that have no meaning. Joiners of letters and emojis are not included. */
+    /** Matches meaningless invisible characters. Letter and emoji joiners are excluded. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\x{ad}\\x{200b}\\x{2060}\\x{feff}]");
 
     /** Matches {@code ="..."}, which some programs write so that spreadsheets don't treat an ID as a number. */
@@ -45,7 +45,7 @@ final class CellText {
         return text.startsWith("'") && FORMULA.matcher(text).matches() ? text.substring(1) : text;
     }
 
-    /** Escapes a text so that spreadsheets don't evaluate it as a formula. {@link #read} reverses the escaping. */
+    /** Escapes a string so that spreadsheets don't evaluate it as a formula. {@link #read} reverses the escaping. */
     static String written(String text) {
         String safe = FORMULA_INSIDE.matcher(text).replaceAll("$1" + WORD_JOINER);
         return FORMULA.matcher(safe).matches() ? "'" + safe : safe;

@@ -92,9 +92,9 @@ final class CsvRows {
     }
 
     /**
-     * Detects UTF-16 without a byte order mark. In Western text, every second byte is then zero.
+     * Detects UTF-16 without a byte order mark, by checking whether every second byte is zero, as in Western text.
      *
-     * @param at the position of the first such byte
+     * @param at the position of the first byte to check
      */
     private static Optional<Text> unmarked(byte[] file, Charset charset, int at) {
         int zeros = 0;

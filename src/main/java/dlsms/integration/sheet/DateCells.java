@@ -47,7 +47,7 @@ public final class DateCells {
             NAME + "[-/ ]?\\s*" + DAY + "[-/, ]+" + YEAR,
             "(?<year>[0-9]{4})[-/ ]" + NAME + "[-/ ](?<day>[0-9]{1,2})");
 
-    /** The patterns for a partial date. One end of a range may omit the parts that the other end contains. */
+    /** The patterns for a partial date. One end of a range may omit parts given at the other end. */
     private static final List<Pattern> PARTS = patterns(
             "(?<day>[0-9]{1,2})(?:st|nd|rd|th|\\.|日|号)?",
             "(?<day>[0-9]{1,2})\\.\\s*(?<month>[0-9]{1,2})\\.?",
@@ -103,9 +103,7 @@ public final class DateCells {
         }
     }
 
-    /**
-     * Determines the order of day and month for a whole column. One date with a number above 12 is enough to decide it.
-     */
+    /** Infers the day/month order for a whole column. A single date with a number above 12 is enough to decide it. */
     public static Order order(List<String> cells) {
         List<Order> orders = cells.stream()
                 .flatMap(cell -> SLASHES.matcher(clean(cell)).results())
@@ -128,7 +126,7 @@ public final class DateCells {
                 .replaceAll("");
     }
 
-    /** Parses a date whose order of day and month is unknown. */
+    /** Parses a date whose day/month order is unknown. */
     public static Optional<LocalDate> date(String cell) {
         return date(cell, Order.UNKNOWN);
     }
@@ -231,7 +229,7 @@ public final class DateCells {
     }
 
     /**
-     * Fills in the missing parts of one end of a range from the other end.
+     * Completes a range's partial start or end date using the other date.
      *
      * @param years the number of years to add if the date doesn't fit otherwise
      */

@@ -63,7 +63,7 @@ final class DayNames {
 
     private DayNames() {}
 
-    /** A date text split into the date itself and its weekday, if any. */
+    /** A date string split into the date itself and its weekday, if any. */
     record Split(String date, Optional<DayOfWeek> weekday) {}
 
     private static int longestFirst(String one, String other) {

@@ -40,15 +40,12 @@ public final class HolidayFile {
     /** Matches trailing whitespace, except before a continuation line, where it is part of the text. */
     private static final Pattern TRAILING_BLANKS = Pattern.compile("[ \\t]+(?=\\r?\\n[^ \\t])");
 
-    /**
-     * The supported recurrence frequencies. Events with other frequencies repeat within a day, so they can't be all-day
-     * events.
-     */
+    /** The supported recurrence frequencies. All other frequencies are sub-daily and can't apply to all-day events. */
     private static final Set<Frequency> FREQUENCIES =
             Set.of(Frequency.DAILY, Frequency.WEEKLY, Frequency.MONTHLY, Frequency.YEARLY);
 
     private final List<VEvent> events;
-    // The dates of overridden occurrences of recurring events, by UID.
+    // The dates of each recurring event's overridden occurrences, by UID.
     private final Map<String, Set<LocalDate>> exceptions = new HashMap<>();
     private final boolean marksHolidays;
     private final Window window;
@@ -195,7 +192,7 @@ public final class HolidayFile {
     }
 
     /**
-     * Returns the start days of all occurrences of an event, taking recurrence rules, extra dates and exceptions into
+     * Returns the start date of each event occurrence, taking recurrence rules, extra dates and exceptions into
      * account.
      */
     private Set<LocalDate> begins(VEvent event, LocalDate first) {

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The probable kind of a day in a holiday calendar. Libraries stay open on many days that such calendars list. */
+/** The likely type of a holiday calendar entry. Such calendars also list many days on which libraries stay open. */
 public enum HolidayGuess {
     /** A public holiday, or an event whose title says that something is closed. */
     HOLIDAY,
     /** A holiday only in some regions of the country. */
     REGIONAL,
-    /** A day that people commemorate or celebrate but on which they work. */
+    /** A day of commemoration or celebration that is still a working day. */
     OBSERVANCE,
     /** A weekend day on which people work, in exchange for another day off. */
     WORKDAY,
@@ -43,10 +43,7 @@ public enum HolidayGuess {
             "^(?:public|bank|national|federal|gesetzlicher|statutory|legal)?\\s*(?:holiday|feiertag)\\b|法定节假日|公共假[日期]",
             Pattern.CASE_INSENSITIVE);
 
-    /**
-     * Matches the descriptions of observances. Google's descriptions explain how to hide these days, in the calendar's
-     * language.
-     */
+    /** Matches observance descriptions, including Google's localized instructions for hiding observances. */
     private static final Pattern IS_OBSERVANCE = Pattern.compile(
             "^(?:observance|gedenktag|season)\\b|to hide observances|google (?:calendar|kalender|日历)|节气|纪念日",
             Pattern.CASE_INSENSITIVE);
@@ -119,7 +116,7 @@ public enum HolidayGuess {
         return days >= LONG_DAYS ? LONG : HOLIDAY;
     }
 
-    /** Returns the holiday or workday marker that Apple's calendars of Chinese holidays put on events. */
+    /** Returns the event's holiday or workday marker, as used in Apple's Chinese holiday calendars. */
     static Optional<String> mark(VEvent event) {
         return Optional.ofNullable(event.getExperimentalProperty("X-APPLE-SPECIAL-DAY"))
                 .map(RawProperty::getValue)

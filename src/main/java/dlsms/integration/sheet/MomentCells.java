@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the date-time cells of one table, either as a program exported them or as a spreadsheet saved them again.
- * Drops seconds, as spreadsheets do, so that both versions of a file give the same result. Not thread-safe.
+ * Parses a table's date-time cells, either as originally exported or as re-saved by a spreadsheet. Drops seconds, as
+ * spreadsheets do, so that both versions of a file give the same result. Not thread-safe.
  */
 public final class MomentCells {
 
@@ -37,7 +37,7 @@ public final class MomentCells {
     private final DateCells.Order order;
     private final Map<String, Optional<LocalDate>> dates = new HashMap<>(); // cache: the same dates recur often
 
-    /** @param cells all cells that contain a date, from which the order of day and month is inferred */
+    /** @param cells all date cells, used to infer the day/month order */
     public MomentCells(List<String> cells) {
         this.order = DateCells.order(cells.stream()
                 .map(cell -> cell.replaceFirst("[ T,]+[0-9]{1,2}:.*", ""))
@@ -111,10 +111,7 @@ public final class MomentCells {
         return new Moment(date, minutes, Optional.empty());
     }
 
-    /**
-     * Parses a date. Returns empty if the cell is not a date, or if the table doesn't resolve the order of its day and
-     * month.
-     */
+    /** Parses a date. Returns empty if the cell is not a date, or if its day/month order is ambiguous in this table. */
     public Optional<LocalDate> date(String cell) {
         return dates.computeIfAbsent(cell, text -> DateCells.date(text, order));
     }

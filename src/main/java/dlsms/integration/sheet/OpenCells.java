@@ -60,8 +60,8 @@ public final class OpenCells {
             Pattern.CASE_INSENSITIVE);
 
     /**
-     * A start before this time probably means the afternoon on a 12-hour clock. {@link #LATE_MORNING} is the threshold
-     * for an end.
+     * A start time earlier than this is probably a p.m. time on a 12-hour clock. {@link #LATE_MORNING} is the
+     * equivalent threshold for end times.
      */
     private static final int MORNING = ClockTime.minutes("6:00").orElseThrow();
 

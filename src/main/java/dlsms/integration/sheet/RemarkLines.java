@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Recognizes footer lines that are not data rows of a table, such as totals, page numbers, the author and the date. */
+/** Recognizes a table's footer lines, such as totals, page numbers, the author and the date. */
 public final class RemarkLines {
 
-    /** Matches the label of a total, in any column. The label must fill the whole cell, so that names don't match. */
+    /** Matches a label such as "Total" in any column. The label must fill the whole cell, so that names don't match. */
     private static final Pattern TOTAL = words(
             "(?:grand[ -]?|sub[ -]?)?totals?|summen?|zwischensumme|gesamt(?:zahl|summe)?|insgesamt|anzahl"
                     + "|合计|总计|总数|小计|共计|人数|總計|合計",
@@ -34,7 +34,7 @@ public final class RemarkLines {
 
     private static final Pattern LETTER = Pattern.compile("[\\p{L}\\p{N}]");
 
-    /** Matches a count in the key column next to the label of a total. */
+    /** Matches a count in the key column of a totals row. */
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,5}");
 
     private static final Pattern NUMBER =

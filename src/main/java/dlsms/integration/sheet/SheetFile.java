@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The result of reading a spreadsheet or CSV file. */
 public sealed interface SheetFile {
 
-    /** The maximum number of skipped rows that are listed individually. Further ones are only counted. */
+    /** The maximum number of skipped rows to list individually. The rest are only counted. */
     int NOTES_NAMED_MAX = 3;
 
     /**
@@ -73,8 +73,8 @@ public sealed interface SheetFile {
      * A data row.
      *
      * @param row the row number as a spreadsheet shows it, starting at 1
-     * @param cells the cell texts by column name, including empty ones
-     * @param others the non-empty texts of unknown columns, by title
+     * @param cells the cell values by column name, including empty values
+     * @param others the non-empty values in unknown columns, by title
      */
     record Line(int row, Map<String, String> cells, Map<String, String> others) {
 

@@ -28,7 +28,7 @@ public final class SheetReader {
     private final List<Column> needed;
     private final Set<String> leftOut; // titles of ignored columns
 
-    /** @param needed the columns of which a table must have at least one */
+    /** @param needed a table must have at least one of these columns */
     public SheetReader(List<Column> known, Column... needed) {
         this(known, List.of(needed), Set.of());
     }
@@ -92,7 +92,7 @@ public final class SheetReader {
     }
 
     /**
-     * Returns the table of the best sheet. Fails if several sheets match equally well, such as this year's and last
+     * Returns the best-matching sheet's table. Fails if several sheets match equally well, such as this year's and last
      * year's.
      */
     private SheetFile onlyOne(Header best, List<Header> headers) {

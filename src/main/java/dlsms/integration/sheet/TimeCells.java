@@ -38,8 +38,8 @@ public final class TimeCells {
     private static final Pattern SERIAL_TIME = Pattern.compile("([3-7][0-9]{4})(\\.[0-9]+)");
 
     /**
-     * Matches a time written as a fraction of a day. Excludes values such as 0.30: programs don't write trailing zeros,
-     * so a person typed it to mean 00:30.
+     * Matches a time written as a fraction of a day. Excludes values with trailing zeros such as 0.30, which must have
+     * been typed by hand to mean 00:30.
      */
     private static final Pattern PART_OF_DAY = Pattern.compile("[01]|0\\.[0-9]*[1-9]|[01]\\.0+");
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Detects which Western encoding a text uses: Windows, Excel for Mac, or Excel's "CSV (MS-DOS)". A wrong encoding shows
- * up as symbols or capital letters inside words.
+ * Detects a file's Western encoding: Windows, Excel for Mac, or Excel's "CSV (MS-DOS)". A wrong encoding shows up as
+ * symbols or capital letters inside words.
  */
 final class WesternEncodings {
 

@@ -29,7 +29,7 @@ final class XlsxCell {
     private static final Pattern TIME = Pattern.compile("[hms]", Pattern.CASE_INSENSITIVE);
 
     /**
-     * The ids of the built-in date formats of Chinese, Japanese and Korean Excel, which workbooks don't define
+     * The built-in date format ids in Chinese, Japanese and Korean Excel. Workbooks don't define these formats
      * explicitly.
      */
     private static final Set<Integer> EASTERN_DATES = Set.of(27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58);
@@ -65,7 +65,7 @@ final class XlsxCell {
         return TIME.matcher(format).find() ? time(exact) : number(exact, format);
     }
 
-    /** Returns the part of the cell's format for positive numbers. */
+    /** Returns the positive-number section of the cell's format. */
     private static String format(Cell cell) {
         Optional<Integer> number = Optional.ofNullable(cell.getDataFormatId());
         if (number.filter(EASTERN_DATES::contains).isPresent()) {

@@ -9,17 +9,15 @@ public sealed interface AccountCommand extends SeatCommand.SinceTwo, SeatCommand
     /** The maximum number of accounts in one command. */
     int ACCOUNTS_MAX = 200;
 
-    /** Sets after how many months without use the end of an account is announced. 0 means unused accounts are kept. */
+    /** Sets the months of inactivity after which an account's expiry is announced. 0 means unused accounts are kept. */
     record SetUnusedMonths(int months) implements AccountCommand {}
 
-    /**
-     * Records a use of these accounts, which cancels an announced end. Staff also use this command to keep accounts.
-     */
+    /** Marks these accounts as used, cancelling any announced expiry. Staff also use this command to keep accounts. */
     record NoteUse(List<UserId> users) implements AccountCommand {}
 
     /** Announces that these accounts will end after the given number of days. */
     record EndAccounts(List<UserId> users, int days) implements AccountCommand {}
 
-    /** Takes the due step for each account: announces or cancels its end, or erases and removes it. */
+    /** Performs each account's due step: announces or cancels its expiry, or erases and removes it. */
     record ReviewAccounts(List<UserId> users) implements AccountCommand {}
 }

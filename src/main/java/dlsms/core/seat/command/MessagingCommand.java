@@ -13,10 +13,10 @@ import java.util.Optional;
 public sealed interface MessagingCommand extends SeatCommand.SinceTwo, SeatCommand.ForOperators {
 
     /**
-     * Queues the messages for the notices after the position {@code after}.
+     * Queues the messages for the notices that follow position {@code after}.
      *
-     * @param after the expected position of the queue; empty if no messages were ever created. If the actual position
-     *     differs, another leader was faster, and the command changes nothing
+     * @param after the expected queue position; empty if no messages were ever created. If the actual position differs,
+     *     another leader has already advanced it, and the command has no effect
      * @param progress the new position, or empty to resend the messages regardless of the position
      * @param affected the users affected by staff actions, including users who get no message
      */

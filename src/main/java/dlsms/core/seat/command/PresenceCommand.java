@@ -14,7 +14,7 @@ import java.util.Optional;
 public sealed interface PresenceCommand extends SeatCommand.SinceTwo {
 
     /**
-     * Reports that the user scanned the code of a screen.
+     * Reports that the user scanned a screen's code.
      *
      * @param time the time of the scan
      * @param recent the user's newest reservations. Some may have been released since the scan
@@ -32,7 +32,7 @@ public sealed interface PresenceCommand extends SeatCommand.SinceTwo {
     /** Reports that a checked-in user's seat is empty. */
     record ReportEmpty(SeatId seat, Optional<Proof> proof) implements PresenceCommand, SeatCommand.OfSeat {}
 
-    /** Reports that a screen of a branch or an area is online, so check-in there requires a code. */
+    /** Reports that a screen in a branch or area is online, so check-in there requires a code. */
     record SeeScreen(Scope place) implements PresenceCommand, SeatCommand.ForStaff {}
 
     /** Reports that all screens of an area are offline, so check-in there requires no code. */

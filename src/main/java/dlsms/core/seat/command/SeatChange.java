@@ -18,14 +18,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A change of a seat. Absent fields stay unchanged.
+ * An update to a seat. Absent fields stay unchanged.
  *
  * @param features the features to add (true) or remove (false)
- * @param closing the new closure; a period of zero length reopens the seat
+ * @param closing the new closure; a zero-length period reopens the seat
  * @param position the position on the floor plan; {@link SeatDetails.Position#NONE} removes the seat from the plan
  * @param retired true closes the seat and hides it from lists; false shows it in lists again
  * @param area the new area, in the same branch
- * @param texts the new texts by field; an empty text clears the field
+ * @param texts the new text field values; an empty string clears the field
  */
 public record SeatChange(
         Optional<String> label,
@@ -52,7 +52,7 @@ public record SeatChange(
         return new Builder();
     }
 
-    /** Returns a copy in which {@code names} has replaced the typed area name with the stored one. */
+    /** Returns a copy with the area name resolved to its stored spelling by {@code names}. */
     public SeatChange at(UnaryOperator<String> names) {
         return new SeatChange(
                 label,

@@ -39,7 +39,10 @@ public sealed interface SeatCommand {
         return Level.ZERO;
     }
 
-    /** Returns the command reduced to what a cluster at this level can store. Explicit requests are never dropped. */
+    /**
+     * Returns the command without the data that a cluster at this level can't store. Explicitly requested changes are
+     * never dropped.
+     */
     default SeatCommand storedAt(Level level) {
         return this;
     }
@@ -73,7 +76,7 @@ public sealed interface SeatCommand {
     /** A command that only staff may issue. */
     interface ForStaff {}
 
-    /** A command that administers the cluster, which operators as well as staff may issue. */
+    /** A cluster administration command, which both operators and staff may issue. */
     interface ForOperators {}
 
     /** A command about one reservation. */
@@ -437,9 +440,9 @@ public sealed interface SeatCommand {
     sealed interface OwnMessages extends SinceTwo {}
 
     /**
-     * Changes a user's email address, language or choice of message channels.
+     * Changes a user's email address, language or preferred message channels.
      *
-     * @param texts values for the fields in {@link ProfileField#WRITING}. Choices of channels are merged with the
+     * @param texts values for the fields in {@link ProfileField#WRITING}. Channel preferences are merged with the
      *     existing ones
      */
     record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) implements OwnMessages {}
@@ -462,7 +465,7 @@ public sealed interface SeatCommand {
     /**
      * Raises the cluster to {@code level}, which all members support.
      *
-     * @param asOf the log index up to which the leader knew that no operator holds the upgrade
+     * @param asOf the log index up to which the leader knew that no upgrade hold was set
      */
     record RaiseLevel(Level level, long asOf) implements SeatCommand, ForStaff {}
 

@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A change of an account. Absent fields stay unchanged.
+ * An update to an account. Absent fields stay unchanged.
  *
- * @param texts the new texts by field; an empty text clears the field
+ * @param texts the new text field values; an empty string clears the field
  * @param flags the flags to set (true) or clear (false)
  * @param forgive whether to clear the user's no-shows and any resulting suspension
  * @param branches the branches in which the user has staff rights
- * @param studentId the ID with which the user signs in
- * @param unlink whether to remove the links to identities at the university, which also signs the user out
+ * @param studentId the user's sign-in ID
+ * @param unlink whether to unlink all university identities, which also signs the user out
  */
 public record UserChange(
         Optional<String> name,
@@ -102,7 +102,7 @@ public record UserChange(
         return new UserChange(name, role, texts, flags, forgive, names, studentId, unlink);
     }
 
-    /** Returns a copy that also removes the links to identities at the university. */
+    /** Returns a copy that also unlinks all university identities. */
     public UserChange unlinked() {
         return new UserChange(name, role, texts, flags, forgive, branches, studentId, true);
     }

@@ -6,9 +6,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;
 
-/**
- * Determines the next expiry step for an account. The leader uses it to propose a review, and all nodes to apply it.
- */
+/** Determines an account's next expiry step. Used by the leader to propose a review, and by all nodes to apply it. */
 public final class AccountReview {
 
     /** The notice period before an unused account ends. */

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Collection;
 
 /**
- * The numbers of accounts and seats, and their limits.
+ * The account and seat counts, and their limits.
  *
  * @param usersExpected the number of new accounts expected within {@link #AHEAD}
  */
@@ -18,7 +18,7 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
     private static final Duration AHEAD = Duration.ofDays(60);
     private static final Duration YEAR = Duration.ofDays(365);
 
-    /** Accounts created in the library's first weeks are its initial import, and say nothing about growth. */
+    /** Accounts created in this initial period count as the initial import and are excluded from growth estimates. */
     private static final Duration BEGINNING = Duration.ofDays(30);
 
     private static final int NEARLY_FULL_PERCENT = 90;

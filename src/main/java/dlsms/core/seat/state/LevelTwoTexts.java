@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The texts that {@link StateHash} hashes up to level 2. They are what {@code toString()} returned in release b6fc068.
- * Never change them, not even when a class or a field is renamed or added.
+ * The strings that {@link StateHash} hashes up to level 2. They match the {@code toString()} output of release b6fc068.
+ * Never change them, even when a class or field is renamed or added.
  */
 final class LevelTwoTexts {
 

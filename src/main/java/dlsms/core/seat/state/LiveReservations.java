@@ -97,7 +97,7 @@ final class LiveReservations {
         return openByDue.first().map(live -> Micros.toInstant(queuedUntil(live)));
     }
 
-    /** Removes and returns the completed reservations that no reservation made from {@code now} on can overlap. */
+    /** Removes and returns the completed reservations that new reservations can no longer overlap as of {@code now}. */
     List<Reservation> forget(Instant now, int max) {
         List<LiveReservation> old = completedByEnd.values(Long.MIN_VALUE, Micros.of(now) - keptMicros, max);
         if (old.isEmpty()) {

@@ -120,8 +120,8 @@ public final class LoanBook {
     }
 
     /**
-     * Precomputes a small part of a draw order, as soon as one member of staff has entered the public number. A busy
-     * node then has the order ready for the draw, which doesn't delay reservations. No result depends on this call.
+     * Precomputes a small part of a draw order, once a member of staff has entered the public number. This spreads out
+     * the work, so that the draw doesn't delay reservations on a busy node. Results don't depend on this call.
      */
     public void prepareOrders() {
         Map.Entry<Integer, String> next = unordered.firstEntry();
@@ -183,7 +183,8 @@ public final class LoanBook {
     }
 
     /**
-     * Returns up to {@code max} loans after that number. Avoids streaming a tail map, which would first count it all.
+     * Returns up to {@code max} loans after {@code number}. Doesn't stream a tail map, which would first compute its
+     * size.
      */
     public List<Loan> loansAfter(int number, int max) {
         return Stream.iterate(loans.higherEntry(number), Objects::nonNull, last -> loans.higherEntry(last.getKey()))
@@ -239,7 +240,7 @@ public final class LoanBook {
                                 && allocations.get(each.allocation()).isRunning(now));
     }
 
-    /** Returns all records. Each refers only to records before it. */
+    /** Returns all records in dependency order: each refers only to earlier records. */
     public Stream<LoanRecord> all() {
         return Stream.of(places(), allocations(), loans(), applications()).flatMap(Collection::stream);
     }

@@ -62,9 +62,7 @@ public final class PlaceNames {
         return branches.find(typed).isPresent();
     }
 
-    /**
-     * Returns the details of a branch or an area, including its display names. They are empty if staff have set none.
-     */
+    /** Returns a branch's or area's details, including its display names, or empty details if staff have set none. */
     public PlaceDetails detailsOf(Scope place) {
         return details.get(place).orElseGet(() -> PlaceDetails.none(0, place));
     }
@@ -116,7 +114,7 @@ public final class PlaceNames {
                 .orElseGet(() -> TypedText.clean(typed));
     }
 
-    /** Returns whether staff have made any settings for the area, even if it currently has no seats. */
+    /** Returns whether the area has any settings, even if it currently has no seats. */
     public boolean isSet(Scope area) {
         return allSet().anyMatch(each -> each.scope().branch().equals(area.branch())
                 && each.scope().area().equals(area.area()));

@@ -42,7 +42,7 @@ public record Retention(int days, int next, KeptNames names) {
         return new Retention(days, event.next(), names);
     }
 
-    /** Removes the records that the event deletes from memory, and returns the retention state after the event. */
+    /** Evicts the event's deleted records from memory, and returns the new retention state. */
     Retention after(NamesEvent event, LiveReservations live, WaitlistIndex waitlist) {
         return switch (event) {
             case NamesEvent.NamesKept kept -> with(new KeptNames(kept.days(), names.droppedBefore()));

@@ -120,7 +120,7 @@ public final class RuleBook {
         return latest.get();
     }
 
-    /** Returns the day of the moment in the scope's time zone. */
+    /** Returns the local date of {@code moment} in the scope's time zone. */
     public LocalDate day(Scope scope, Instant moment) {
         return calendars.get().at(scope.of("")).day(moment);
     }

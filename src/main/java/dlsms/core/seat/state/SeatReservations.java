@@ -25,7 +25,7 @@ final class SeatReservations {
     /** Each run holds at least one reservation. */
     private final Run[] runs;
 
-    /** The first start of each run, so that a search reads only this array. */
+    /** The start time of each run's first reservation, so that a search reads only this array. */
     private final long[] firstStarts;
 
     private SeatReservations(Run[] runs, long[] firstStarts) {
@@ -33,7 +33,7 @@ final class SeatReservations {
         this.firstStarts = firstStarts;
     }
 
-    /** A sorted array of reservations. The starts have their own array, so that a search reads adjacent memory. */
+    /** A sorted array of reservations. Start times are kept in a separate array for memory locality. */
     private record Run(long[] starts, LiveReservation[] reservations) {
 
         int size() {
@@ -208,7 +208,10 @@ final class SeatReservations {
         return from(at, runs[at].floor(micros) + 1);
     }
 
-    /** Returns the reservation at an index of a run or, if the index is past the end, the first one of the next run. */
+    /**
+     * Returns the reservation at this index in a run or, if the index is past the end, the next run's first
+     * reservation.
+     */
     private Optional<LiveReservation> from(int at, int place) {
         if (place < runs[at].size()) {
             return Optional.of(runs[at].reservations()[place]);

@@ -145,7 +145,7 @@ public final class SeatState {
 
     /**
      * Finds the user with a student ID: by exact match, or else by {@linkplain TypedText normalized match}. The oldest
-     * release allowed several IDs that normalize to the same text; for those, only an exact match counts.
+     * release allowed several IDs with the same normalized form; such IDs must match exactly.
      */
     public Optional<User> userByStudentId(String studentId) {
         return users.byStudentId(studentId);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Holds values in the order of their keys, in arrays. A key is a number and an id. Not thread-safe. */
+/** An array-backed map sorted by key. A key consists of a number and an id. Not thread-safe. */
 final class SortedArray<V> {
 
     private static final int CAPACITY_MIN = 4;
@@ -21,7 +21,7 @@ final class SortedArray<V> {
     int floor(long number, int id) {
         int low = -1;
         int high = size() - 1;
-        // New keys are often the greatest ones, so the search looks at the end first.
+        // New keys are often the largest, so the search probes the last element first.
         for (int middle = high; low < high; middle = (low + high + 1) >> 1) {
             if (numbers[middle] < number || numbers[middle] == number && ids[middle] <= id) {
                 low = middle;

@@ -17,7 +17,7 @@ final class SpelledNames {
     private final TreeMap<String, TreeMap<String, TreeSet<SeatId>>> byKey = new TreeMap<>();
     private final TreeMap<String, String> keys = new TreeMap<>(); // caches normalized names, which are slow to compute
 
-    /** @param before the name that the seat had so far, or empty if the seat is new */
+    /** @param before the seat's previous branch or area name, or empty if the seat is new */
     void put(Optional<String> before, String name, SeatId seat) {
         if (before.equals(Optional.of(name))) {
             return;

@@ -17,7 +17,7 @@ public final class Timetable {
 
     static final Timetable EMPTY = new Timetable(new TreeMap<>(), 0);
 
-    /** The number of seats that are copied when one of them has changed. */
+    /** The number of seats per page. Changing one seat copies its whole page. */
     private static final int PAGE_SEATS = 64;
 
     /**

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The setting that makes unused accounts expire. It is stored with the details of the library.
+ * The expiry setting for unused accounts. It is stored with the library's details.
  *
- * @param months the months without use after which the end of an account is announced
- * @param since when the recording of uses began. Every account counts as used at that time
+ * @param months the months of inactivity after which an account's expiry is announced
+ * @param since when usage tracking began. Every account counts as used at that time
  */
 public record UnusedAccounts(int months, Instant since) {
 
-    /** The minimum setting. Fewer months would end the accounts of students during their vacation. */
+    /** The minimum setting. A shorter period would expire students' accounts during vacations. */
     public static final int MONTHS_MIN = 3;
 
     public static final int MONTHS_MAX = 120;

@@ -24,7 +24,7 @@ public final class UserTable {
     private final TreeMap<String, List<User>> byStudentId = new TreeMap<>(); // keyed by the normalized ID
     private final Map<ExternalIdentity, UserId> byIdentity = new LinkedHashMap<>();
 
-    // Keyed by the hash of the normalized text, which takes a fifth of the memory of a map of strings.
+    // Keyed by the normalized value's hash, which uses 80% less memory than string keys.
     private final NumberMap<UserId> byCard = new NumberMap<>();
     private final NumberMap<UserId> byEmail = new NumberMap<>();
 

@@ -136,7 +136,7 @@ public final class WaitlistIndex {
                 .flatMap(this::get);
     }
 
-    /** Returns the first waiting entry for the seat that is for any time, or for a moment within {@code freed}. */
+    /** Returns the seat's first waiting entry that requests any time, or a moment within {@code freed}. */
     public Optional<WaitlistEntry> oldestFitting(Seat seat, Slot freed, Predicate<WaitlistEntry> who) {
         Predicate<WaitlistId> ids = id -> who.test(entries.get(id));
         return waitingFor(seat)

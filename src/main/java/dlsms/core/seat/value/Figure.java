@@ -3,7 +3,7 @@ package dlsms.core.seat.value;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A statistic in the totals of an area and a day. Each figure is a series of amounts with integer keys. */
+/** A statistic in an area's daily totals. Each figure is a series of amounts with integer keys. */
 public enum Figure {
     /** Counts the reservations that begin on the day, whatever their outcome. The key is 0. */
     RESERVATIONS(1),
@@ -18,8 +18,7 @@ public enum Figure {
     /** Counts the check-ins that were more than a given number of minutes late. The key is that number. */
     LATE_CHECK_INS(6),
     /**
-     * Sums the seconds that a shorter check-in deadline would have freed on no-shows. The key is that deadline in
-     * minutes.
+     * Sums the no-show seconds that a shorter check-in deadline would have freed. The key is that deadline in minutes.
      */
     FREED_SECONDS(7),
     /** Sums the seconds for which seats were kept for no-shows. The key is 0. */
@@ -34,9 +33,7 @@ public enum Figure {
     RESERVED_CHANGES(12),
     /** The changes in the number of used seats. The key is the minute of the day. */
     USED_CHANGES(13),
-    /**
-     * Counts the reservations that were not cancelled, which shows that a seat was open. The key is the seat's number.
-     */
+    /** Counts non-cancelled reservations, as evidence that a seat was open. The key is the seat's number. */
     SEATS(14),
     /** Counts the waitlist users who were notified of a free seat. The key is their waiting time in minutes. */
     WAITS(15);

@@ -6,6 +6,6 @@ public enum MessageChannel {
     MAIL,
     /** A push notification to the user's phones and computers. */
     PHONE,
-    /** An HTTP request to a system of the university. */
+    /** An HTTP request to a university system. */
     WEBHOOK
 }

@@ -7,6 +7,6 @@ public enum MessagePriority {
     /** The recipient has to answer within hours or days. */
     DEADLINE,
     USUAL,
-    /** Thousands get such a message at once, and nobody has to answer it. */
+    /** A message that goes to thousands of recipients at once and needs no response. */
     BULK
 }

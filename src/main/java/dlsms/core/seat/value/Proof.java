@@ -2,11 +2,11 @@ package dlsms.core.seat.value;
 
 import java.util.Locale;
 
-/** The way in which a user proved to be in the library. The constant names are stored on disk and appear in the API. */
+/** How a user proved their presence in the library. The constant names are stored on disk and appear in the API. */
 public enum Proof {
     /** The request came from the library's network. */
     NETWORK,
-    /** The user has scanned or typed the code of a screen. */
+    /** The user scanned or typed the code shown on a screen. */
     CODE,
     /** Staff have checked the user in. */
     DESK,

@@ -1,6 +1,6 @@
 package dlsms.core.seat.value;
 
-/** A 64-bit hash of a sequence of numbers and texts that is the same in every process. It is not cryptographic. */
+/** A 64-bit hash of a sequence of numbers and strings that is stable across processes. It is not cryptographic. */
 public final class StableHash {
 
     private static final long FACTOR = 0x9E3779B97F4A7C15L;

@@ -12,7 +12,7 @@ public interface TextField extends VersionedField {
         return rule().field();
     }
 
-    /** Returns why the text is invalid, if it is. An empty text is valid. */
+    /** Returns an error message if the value is invalid. An empty value is valid. */
     default Optional<String> problem(String text) {
         return rule().problem(text);
     }

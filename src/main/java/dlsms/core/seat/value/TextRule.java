@@ -68,12 +68,12 @@ public enum TextRule {
         return max;
     }
 
-    /** Returns an error message if the text is invalid. An empty text is valid. */
+    /** Returns an error message if the input is invalid. An empty string is valid. */
     public Optional<String> problem(String text) {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        // A code point takes at most two chars, so a text of more than 2 * max chars is too long without counting.
+        // A code point takes at most two chars, so longer strings can be rejected without counting code points.
         if (text.length() > 2 * max || sizeOf(text) > max) {
             return Optional.of(field + " is longer than " + max + " " + unit());
         }
@@ -81,7 +81,7 @@ public enum TextRule {
     }
 
     /**
-     * Like {@link #problem}, but also rejects blank texts, short passwords, and branch or area names that cannot be
+     * Like {@link #problem}, but also rejects blank strings, short passwords, and branch or area names that cannot be
      * used in a URL path.
      */
     public Optional<String> problemIfRequired(String text) {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public final class TypedText {
 
-    /** Longer texts cannot be valid names, so they are not normalized. */
+    /** Longer strings cannot be valid names, so they are not normalized. */
     private static final int CHARS_MAX = 1_000;
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Cc}\\x{fe00}-\\x{fe0f}\\x{34f}&&[^\\s]]");
@@ -36,7 +36,7 @@ public final class TypedText {
         if (clean.length() > CHARS_MAX) {
             return clean;
         }
-        // Most IDs are already in key form, so the key shares their string and needs no extra memory.
+        // Most IDs are already in key form, so the key reuses the same string instance and needs no extra memory.
         String upper = clean.toUpperCase(Locale.ROOT);
         return isPlain(upper) ? upper : normalize(upper);
     }

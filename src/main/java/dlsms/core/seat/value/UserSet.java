@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** An immutable set of users, with one bit for each account's number. */
+/** An immutable set of users, stored as a bitset indexed by account number. */
 public final class UserSet {
 
     public static final UserSet EMPTY = new UserSet(new BitSet());

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A field that exists from a certain level on. */
+/** A field that requires a minimum cluster level. */
 public interface VersionedField extends NamedField {
 
     /** Returns the lowest level at which the field can be set. Nodes of lower levels don't know the field. */
