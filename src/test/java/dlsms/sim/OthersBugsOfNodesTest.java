@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class OthersBugsOfNodesTest {
 
-    // Fails with COMMITTED_ON_MAJORITY if SimulatedDisk.write defers the log batch until the next sync.
+    // Verified to fail with COMMITTED_ON_MAJORITY if SimulatedDisk.write defers the log batch until the next sync.
     @Test
     void bug3AcknowledgedWritesSurviveAClusterWidePowerFailure() {
         Scene scene = Scene.of(5, 3, Fault.POWER_CUT);
@@ -31,7 +31,7 @@ class OthersBugsOfNodesTest {
         assertThat(scene.all()).allMatch(node -> Scene.users(node) == 21);
     }
 
-    // Fails if SimulatedLogStore.append writes the term before the crash point and the vote after it.
+    // Verified to fail if SimulatedLogStore.append writes the term before the crash point and the vote after it.
     @Test
     void bug4TermAndVoteAreStoredAtomically() {
         for (CrashPoint point : CrashPoint.IN_EVERY_TURN) {
@@ -54,7 +54,7 @@ class OthersBugsOfNodesTest {
         }
     }
 
-    // Fails with COMMITTED_ON_MAJORITY if SimulatedDisk.check truncates the log at a bad checksum.
+    // Verified to fail with COMMITTED_ON_MAJORITY if SimulatedDisk.check truncates the log at a bad checksum.
     @Test
     void bug7NodeWithACorruptLogCausesNoDataLossOnOtherNodes() {
         Scene scene = Scene.of(3, 7);
@@ -81,7 +81,7 @@ class OthersBugsOfNodesTest {
         assertThat(Scene.users(scene.leader())).isEqualTo(1);
     }
 
-    // Fails with COMMITTED_ON_MAJORITY if Leader.agreedIndex counts only the leader's own disk.
+    // Verified to fail with COMMITTED_ON_MAJORITY if Leader.agreedIndex counts only the leader's own disk.
     @Test
     void bug13PausedLeaderDecidesNothingAfterResuming() {
         Scene scene = Scene.of(3, 13);
@@ -103,7 +103,7 @@ class OthersBugsOfNodesTest {
         assertThat(Scene.users(paused)).isEqualTo(1);
     }
 
-    // Fails if SimulatedNode.tick keeps sending the leader's heartbeats while its disk hangs.
+    // Verified to fail if SimulatedNode.tick keeps sending the leader's heartbeats while its disk hangs.
     @Test
     void bug14LeaderWithAHangingDiskIsReplacedAndRejoins() {
         Scene scene = Scene.of(5, 14);
@@ -122,7 +122,7 @@ class OthersBugsOfNodesTest {
         assertThat(sick.standing().life()).isEqualTo(1);
     }
 
-    // Fails, by applying a request twice, if SimulatedDisk.snapshot omits the request ids.
+    // Verified to fail by applying a request twice if SimulatedDisk.snapshot omits the request ids.
     @Test
     void bug26SnapshotIncludesTheRequestIds() {
         Scene scene = Scene.of(3, 26, Fault.SHORT_LOGS);
@@ -146,7 +146,7 @@ class OthersBugsOfNodesTest {
         assertThat(Scene.users(away)).isEqualTo(90);
     }
 
-    // Fails if SimulatedDisk.write stores the applied index separately, after the state.
+    // Verified to fail if SimulatedDisk.write stores the applied index separately, after the state.
     @Test
     void bug27AppliedIndexIsStoredAtomicallyWithTheState() {
         for (long seed = 1; seed <= 20; seed++) {
@@ -167,7 +167,7 @@ class OthersBugsOfNodesTest {
         }
     }
 
-    // Fails if SimulatedNode.begin gives the starting node its previous disk.
+    // Verified to fail if SimulatedNode.begin gives the starting node its previous disk.
     @Test
     void nodeThatLostItsDiskCatchesUpWhileTheClusterStaysAvailable() {
         Scene scene = Scene.of(3, 1, Fault.SHORT_LOGS);
@@ -189,7 +189,7 @@ class OthersBugsOfNodesTest {
         assertThat(Scene.users(lost)).isEqualTo(81);
     }
 
-    // Fails if CheckQuorum is removed from Replication.onTick, because the old leader never steps down.
+    // Verified to fail if CheckQuorum is removed from Replication.onTick, because the old leader never steps down.
     @Test
     void bug15MajorityElectsALeaderAlthoughOneNodeStillReachesTheOldLeader() {
         Scene scene = Scene.of(5, 15);

@@ -53,7 +53,7 @@ interface ImportTable<W, R extends StateRecord> {
     /** Returns whether the record should be reported if the file does not contain it. */
     boolean isMissing(R record);
 
-    /** Returns a predicate that matches the records a complete file with these rows would cover. */
+    /** Returns a predicate that selects the existing records that are in the scope of an import of these rows. */
     default Predicate<R> speaksOf(List<W> rows) {
         return record -> true;
     }

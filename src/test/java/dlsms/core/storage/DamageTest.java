@@ -54,7 +54,7 @@ class DamageTest {
         }
     }
 
-    // Verified to fail (red) if RocksOptions uses PointInTimeRecovery and RocksFolder skips JournalCheck. RocksDB then
+    // Verified to fail if RocksOptions uses PointInTimeRecovery and RocksFolder skips JournalCheck. RocksDB then
     // drops everything after the damage.
     @Test
     void bug7FlippedJournalBitStopsTheNodeInsteadOfTruncatingTheLog() throws IOException {
@@ -154,7 +154,7 @@ class DamageTest {
                 .hasMessageContaining("checksum");
     }
 
-    // Verified to fail (red) if RocksLogStore.readSuffix ends the log before the invalid entry.
+    // Verified to fail if RocksLogStore.readSuffix ends the log before the invalid entry.
     @Test
     void bug7BrokenHashChainStopsTheNodeWithoutTruncatingTheLog() {
         LogEntry old = ENTRIES.get(149);

@@ -38,7 +38,7 @@ class OthersBugsOfDisksTest {
     Path temporary;
 
     // Without a sync, RocksDB leaves acknowledged writes in the OS cache, where a power cut loses them.
-    // Verified to fail (red) if RocksLogStore.append calls database.write instead of writeSynced.
+    // Verified to fail if RocksLogStore.append calls database.write instead of writeSynced.
     @Test
     void bug3EachAppendSyncsExactlyOnce() {
         try (var statistics = new Statistics();
@@ -53,7 +53,7 @@ class OthersBugsOfDisksTest {
         }
     }
 
-    // Verified to fail (red) if RocksLogStore.append first writes the term without the vote.
+    // Verified to fail if RocksLogStore.append first writes the term without the vote.
     @Test
     void bug4TermAndVoteAreWrittenAtomically() throws IOException {
         var before = new HardState(1, Optional.empty());
@@ -77,7 +77,7 @@ class OthersBugsOfDisksTest {
         assertThat(found).startsWith(before).endsWith(after).containsOnly(before, after);
     }
 
-    // Verified to fail (red) if REQUESTS is left out of ColumnFamily.STATE: the retry is then refused because the
+    // Verified to fail if REQUESTS is left out of ColumnFamily.STATE: the retry is then refused because the
     // student ID is taken.
     @Test
     void bug26RequestIdsAreIncludedInSnapshots() {
@@ -101,7 +101,7 @@ class OthersBugsOfDisksTest {
         }
     }
 
-    // Verified to fail (red) if SeatStore.write stores the applied index in a separate, later batch: the state then has
+    // Verified to fail if SeatStore.write stores the applied index in a separate, later batch: the state then has
     // one user too many.
     @Test
     void bug27AppliedIndexIsWrittenAtomicallyWithTheState() throws IOException {

@@ -36,7 +36,7 @@ class PauseTest {
     }
 
     // The expiry proposal was made before this node knew of the new leader.
-    // Verified to fail (red) if Inbox.drain takes requests before messages.
+    // Verified to fail if Inbox.drain takes requests before messages.
     @Test
     void bug13PausedLeaderLearnsOfItsSuccessorBeforeTakingAProposal() {
         lead();

@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 class KnownFaultsTest {
 
     private static final Pattern SCENARIO = Pattern.compile("void (bug\\d+\\w+)\\(");
-    private static final Pattern SEEN_RED =
-            Pattern.compile("//[^\n]*\\bred\\b[^\n]*\n(?: *//[^\n]*\n)* *@Test\n *void (bug\\d+\\w+)\\(");
+    private static final Pattern VERIFIED =
+            Pattern.compile("// Verified to fail[^\n]*\n(?: *//[^\n]*\n)* *@Test\n *void (bug\\d+\\w+)\\(");
 
     @Test
     void eachKnownFaultHasATestThatWasVerifiedToFail() throws IOException {
         String tests = tests();
         SortedSet<String> scenarios = found(SCENARIO, tests);
 
-        assertThat(found(SEEN_RED, tests)).isEqualTo(scenarios);
+        assertThat(found(VERIFIED, tests)).isEqualTo(scenarios);
         for (int number = 1; number <= 28; number++) {
             String begins = "bug" + number + "[A-Z].*";
             assertThat(scenarios).as("of fault " + number).anyMatch(name -> name.matches(begins));

@@ -14,7 +14,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
-    // Verified to fail (red) if AppendHandler.onSnapshot installs every snapshot that it receives.
+    // Verified to fail if AppendHandler.onSnapshot installs every snapshot that it receives.
     @Test
     void bug18SnapshotOlderThanTheLogDeletesNothing() {
         wired.run("elect a", "a propose x", "settle");
@@ -25,7 +25,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,1.2:x,1.3:y,1.4:z");
     }
 
-    // Verified to fail (red) if AppendHandler.onSnapshot installs a snapshot ahead of the commit index even though the
+    // Verified to fail if AppendHandler.onSnapshot installs a snapshot ahead of the commit index even though the
     // log covers it.
     @Test
     void bug18SnapshotCoveredByTheLogKeepsTheAcknowledgedTail() {
@@ -40,7 +40,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,1.2:x,1.3:y");
     }
 
-    // Verified to fail (red) if AppendHandler.onSnapshot keeps any log that reaches the snapshot's index.
+    // Verified to fail if AppendHandler.onSnapshot keeps any log that reaches the snapshot's index.
     @Test
     void bug19ConflictAtTheSnapshotsLastEntryDiscardsTheWholeLog() {
         wired.run("node a of a,b,c log=1,1,3 applied=3", "a compact 3");
@@ -55,7 +55,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(wired.run("settle 30")).noneMatch(line -> line.contains("snapshot"));
     }
 
-    // Verified to fail (red) if RaftLog.install leaves handedOutIndex unchanged.
+    // Verified to fail if RaftLog.install leaves handedOutIndex unchanged.
     @Test
     void bug20EntriesCoveredByASnapshotAreNotAppliedAgain() {
         wired.run("elect a", "a propose x", "settle", "a propose y", "settle");
@@ -76,7 +76,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
                 .isEqualTo("1.4:z");
     }
 
-    // Verified to fail (red) if Memberships.cutFrom does nothing.
+    // Verified to fail if Memberships.cutFrom does nothing.
     @Test
     void bug21TruncatedMembershipChangeIsReverted() {
         wired.run("b receive a Append term=1 prev=0.0 entries=1.1,1.2:[a;b],1.3:[a;b;+d]");
@@ -89,7 +89,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(wired.run("members b")).containsExactly("b [a;b;c] from 0");
     }
 
-    // Verified to fail (red) if MemberChanges.checkCanChangeNow does not require an entry of the current term. In the
+    // Verified to fail if MemberChanges.checkCanChangeNow does not require an entry of the current term. In the
     // transcript, b then removes d and commits that with c.
     @Test
     void bug22MembersCannotChangeBeforeACommitInTheCurrentTerm() {
@@ -104,7 +104,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(wired.run("a remove d")).contains("a proposal 2 appended at 1.2");
     }
 
-    // Verified to fail (red) if Leader.lead counts the leader even when it is not a voter.
+    // Verified to fail if Leader.lead counts the leader even when it is not a voter.
     @Test
     void bug23RemovedLeaderDoesNotCountItself() {
         wired.run("elect a", "a remove a", "a propose x", "drop");
@@ -119,7 +119,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(wired.run("a receive c Appended term=1 match=2")).contains("a applies 1.2:[b;c]");
     }
 
-    // Verified to fail (red) if RaftLog.slice has no size limit.
+    // Verified to fail if RaftLog.slice has no size limit.
     @Test
     void bug25MessagesToALaggingFollowerStayWithinTheSizeLimit() {
         for (String suffix : new String[] {"suffix=0", "suffix=100000"}) {
@@ -144,7 +144,7 @@ class OthersBugsOfMembersAndSnapshotsTest {
         return Text.entries(text).stream().mapToLong(LogEntry::size).sum();
     }
 
-    // Verified to fail (red) if Replication.onLoaded sends all loaded entries at once.
+    // Verified to fail if Replication.onLoaded sends all loaded entries at once.
     @Test
     void bug25OversizedLogReadIsSplitIntoSeveralMessages() {
         wired.run("limits append=100 suffix=0", "nodes a b c", "elect a", "cut a c");

@@ -16,7 +16,7 @@ class OthersBugsTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
-    // Verified to fail (red) if Election.answer sends the vote before writing it.
+    // Verified to fail if Election.answer sends the vote before writing it.
     @Test
     void bug1VoteIsNotGrantedIfItCannotBePersisted() {
         assertThat(wired.run("a crash-writing receive b RequestVote term=1 last=0.0 ELECTION"))
@@ -27,7 +27,7 @@ class OthersBugsTest {
                 .contains("a => c Vote term=1 granted");
     }
 
-    // Verified to fail (red) if Election.campaign sends the requests before the write.
+    // Verified to fail if Election.campaign sends the requests before the write.
     @Test
     void bug2CandidateRequestsNoVotesBeforeWritingItsTermAndVote() {
         wired.run("a tick 10");
@@ -37,7 +37,7 @@ class OthersBugsTest {
         assertThat(wired.machine("a").hardState()).isEqualTo(HardState.INITIAL);
     }
 
-    // Verified to fail (red) if RaftState.becomeCandidate counts the candidate's own vote immediately.
+    // Verified to fail if RaftState.becomeCandidate counts the candidate's own vote immediately.
     @Test
     void bug2CandidatesOwnVoteCountsOnlyOnceDurable() {
         wired.run("a tick 10");
@@ -49,7 +49,7 @@ class OthersBugsTest {
         assertThat(wired.machine("a").role()).isEqualTo("FOLLOWER in 0");
     }
 
-    // Verified to fail (red) if AppendHandler.onAppend sends Appended before the write.
+    // Verified to fail if AppendHandler.onAppend sends Appended before the write.
     @Test
     void bug5NothingIsAcknowledgedBeforeItIsWritten() {
         assertThat(wired.run("b crash-writing receive a Append term=1 prev=0.0 entries=1.1"))
@@ -62,7 +62,7 @@ class OthersBugsTest {
                 .isEmpty();
     }
 
-    // Verified to fail (red) if AppendHandler.onAppend acknowledges the end of the log.
+    // Verified to fail if AppendHandler.onAppend acknowledges the end of the log.
     @Test
     void bug5HeartbeatAcknowledgesItsPreviousEntryInsteadOfTheLogEnd() {
         wired.run("node b of a,b,c term=1 log=1,1,1");
@@ -70,7 +70,7 @@ class OthersBugsTest {
         assertThat(wired.run("b receive a Append term=1 prev=1.1")).contains("b => a Appended term=1 match=1");
     }
 
-    // Verified to fail (red) if the RaftState constructor resumes as a candidate when the stored vote is the node's
+    // Verified to fail if the RaftState constructor resumes as a candidate when the stored vote is the node's
     // own.
     @Test
     void bug6LeaderThatLostEntriesCannotLeadAgainInTheSameTerm() {
@@ -85,7 +85,7 @@ class OthersBugsTest {
         assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,2.2");
     }
 
-    // Verified to fail (red) if AppendHandler.store truncates the log after a request's last entry.
+    // Verified to fail if AppendHandler.store truncates the log after a request's last entry.
     @Test
     void bug8DelayedShorterAppendDoesNotTruncateAcknowledgedEntries() {
         wired.run("b receive a Append term=1 prev=0.0 entries=1.1,1.2:x,1.3:y");
@@ -96,7 +96,7 @@ class OthersBugsTest {
         assertThat(wired.run("status b")).containsExactly("b FOLLOWER term=1 last=1.3 commit=0");
     }
 
-    // Verified to fail (red) if AppendHandler.onAppend commits up to the end of the log.
+    // Verified to fail if AppendHandler.onAppend commits up to the end of the log.
     @Test
     void bug9AppendCommitsNothingBeyondTheMatchedEntries() {
         // b's entries 2 and 3 come from an old leader and were never committed. The heartbeat matches only entry 1.
@@ -106,7 +106,7 @@ class OthersBugsTest {
         assertThat(wired.machine("b").status().commitIndex()).isEqualTo(1);
     }
 
-    // Verified to fail (red) if AppendHandler.learnCommit commits up to the end of the log.
+    // Verified to fail if AppendHandler.learnCommit commits up to the end of the log.
     @Test
     void bug9ReadGrantCommitsNothingBeyondTheMatchedEntries() {
         wired.run("node b of a,b,c term=2 log=1,2,2", "b receive a Append term=3 prev=1.1", "b read 1");
@@ -116,7 +116,7 @@ class OthersBugsTest {
         assertThat(wired.machine("b").status().commitIndex()).isEqualTo(1);
     }
 
-    // Verified to fail (red) if Replication.commit commits every entry that a majority has.
+    // Verified to fail if Replication.commit commits every entry that a majority has.
     @Test
     void bug10EntryFromAnEarlierTermIsNotCommittedByCountingReplicas() {
         wired.run("node a of a,b,c term=3 log=1,2", "a tick 10", "a receive b Vote term=4 pre granted");
@@ -129,7 +129,7 @@ class OthersBugsTest {
         assertThat(wired.machine("a").status().commitIndex()).isEqualTo(3);
     }
 
-    // Verified to fail (red) if ReadIndex.beginRound starts a round before the first commit.
+    // Verified to fail if ReadIndex.beginRound starts a round before the first commit.
     @Test
     void bug11NewLeaderAnswersNoReadBeforeItsFirstCommit() {
         wired.run("node a of a,b,c term=1 log=1,1", "a tick 10");
@@ -139,7 +139,7 @@ class OthersBugsTest {
                 .noneMatch(line -> line.contains("read 1"));
     }
 
-    // Verified to fail (red) if ReadIndex.confirm does not compare round numbers.
+    // Verified to fail if ReadIndex.confirm does not compare round numbers.
     @Test
     void bug12AnswerToAnOldRoundDoesNotConfirmANewRead() {
         wired.run("elect a", "a read 1", "settle", "a read 2", "drop");
@@ -149,7 +149,7 @@ class OthersBugsTest {
         assertThat(wired.run("a receive b Appended term=1 match=1 round=2")).contains("a read 2 at 1");
     }
 
-    // Verified to fail (red) if the ReadIndex constructor always starts with round 1.
+    // Verified to fail if the ReadIndex constructor always starts with round 1.
     @Test
     void bug12ReadRoundNumbersDifferAfterARestart() {
         // The first round number is chosen randomly at each start.
@@ -166,7 +166,7 @@ class OthersBugsTest {
         return ((Message.ReadRequest) ready.messages().getFirst().message()).round();
     }
 
-    // Verified to fail (red) if Replication.onTick omits CheckQuorum.
+    // Verified to fail if Replication.onTick omits CheckQuorum.
     @Test
     void bug15LeaderWithoutAMajorityStepsDownSoItsFollowerCanVote() {
         // a reaches only b; b reaches a, c and d; e is down. A new leader needs b's vote to get three of five.
@@ -183,7 +183,7 @@ class OthersBugsTest {
         assertThat(wired.machine("c").role()).isEqualTo("LEADER in 2");
     }
 
-    // Verified to fail (red) if Election.answerPreVote answers only the PreVotes that it grants.
+    // Verified to fail if Election.answerPreVote answers only the PreVotes that it grants.
     @Test
     void bug16RefusedPreVoteReportsTheNewerTerm() {
         wired.run("node a of a,b,c term=2 log=1,1,2", "node b of a,b,c term=5 log=1,1", "node c of a,b,c term=2");
@@ -192,7 +192,7 @@ class OthersBugsTest {
         assertThat(wired.machine("a").status().role()).isEqualTo(RaftStatus.RoleName.LEADER);
     }
 
-    // Verified to fail (red) if Election.onVote counts a granted PreVote, and also if a PreVote request is given a real
+    // Verified to fail if Election.onVote counts a granted PreVote, and also if a PreVote request is given a real
     // vote.
     @Test
     void bug17GrantedPreVoteNeitherCountsAsNorReplacesARealVote() {
@@ -205,7 +205,7 @@ class OthersBugsTest {
         assertThat(wired.machine("a").role()).isEqualTo("CANDIDATE in 1");
     }
 
-    // Verified to fail (red) if Replication.flush sends entries only when all peers' windows have room.
+    // Verified to fail if Replication.flush sends entries only when all peers' windows have room.
     @Test
     void bug24SilentPeerDoesNotBlockReplicationToOthers() {
         wired.run("limits messages=1", "nodes a b c", "elect a", "cut a c");
@@ -218,7 +218,7 @@ class OthersBugsTest {
         assertThat(wired.machine("b").appliedCommands()).hasSize(20);
     }
 
-    // Verified to fail (red) if Progress.matched keeps probing after a successful Append.
+    // Verified to fail if Progress.matched keeps probing after a successful Append.
     @Test
     void bug28BatchThatEndsBeforeTheConflictMakesProgress() {
         // An Append holds two entries, and the logs diverge at the fourth entry.
@@ -228,7 +228,7 @@ class OthersBugsTest {
         assertThat(wired.machine("b").disk()).isEqualTo(wired.machine("a").disk());
     }
 
-    // Verified to fail (red) if Progress.matched keeps probing after a successful Append.
+    // Verified to fail if Progress.matched keeps probing after a successful Append.
     @Test
     void bug28DivergentLogIsRepairedWithAnyBatchSize() {
         for (int bytes = 48; bytes <= 600; bytes += 48) {

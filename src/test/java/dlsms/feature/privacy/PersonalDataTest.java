@@ -151,7 +151,7 @@ class PersonalDataTest {
         stored.addAll(kinds(StateRecord.class).toList());
         for (String name :
                 List.of("seat.ProfileField", "seat.AccountFlag", "storage.ColumnFamily", "storage.MetaKey")) {
-            Class<?> type = Class.forName("dlsms." + name);
+            Class<?> type = Class.forName("dlsms.core." + name);
             Stream.of(type.getDeclaredFields())
                     .filter(field -> field.isEnumConstant() || field.getType() == byte[].class)
                     .forEach(field -> stored.add(type.getSimpleName() + "." + field.getName()));

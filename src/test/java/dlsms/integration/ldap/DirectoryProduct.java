@@ -11,10 +11,7 @@ import dlsms.integration.auth.AccountFault;
 
 /** The LDAP server products that universities use, and their differences. */
 public enum DirectoryProduct {
-    /**
-     * Also accepts the principal name for sign-in, and answers "Who am I?" with {@code u:EXAMPLE
-     * ame}.
-     */
+    /** Also accepts the principal name for sign-in, and answers "Who am I?" with {@code u:EXAMPLE\name}. */
     ACTIVE_DIRECTORY("{}@example.org", "cn=%s,cn=Users," + BASE, "sAMAccountName"),
     OPENLDAP("uid={},ou=people," + BASE, "uid=%s,ou=people," + BASE, "uid"),
     /** Supports the "Who am I?" operation only if its plug-in is enabled. */
