@@ -125,12 +125,7 @@ class UniversitySignInIT {
         browser.open(node.uri("/"));
         signIn("s2026001");
         browser.press("nav a.to-me");
-        browser.find("button.sign-out");
-        Object page = browser.ask("return performance.timeOrigin");
-        browser.press("button.sign-out");
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> !page.equals(browser.ask("return performance.timeOrigin"))
-                        && node.uri("/").toString().equals(browser.ask("return location.href")));
+        signOut(node.uri("/"));
         browser.press("a[href^='/sign-in']");
         browser.find("#username");
         assertThat(browser.ask("return document.querySelector('#username').value + document.body.innerText")
@@ -198,6 +193,16 @@ class UniversitySignInIT {
         browser.fill("#username", user);
         browser.fill("#password", Keycloak.PASSWORD);
         browser.press("#kc-login");
+    }
+
+    /** Waits until the browser is back from the provider. Pressing "Sign in" earlier would abort the sign-out there. */
+    private void signOut(URI home) {
+        browser.find("button.sign-out");
+        Object page = browser.ask("return performance.timeOrigin");
+        browser.press("button.sign-out");
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> !page.equals(browser.ask("return performance.timeOrigin"))
+                        && home.toString().equals(browser.ask("return location.href")));
     }
 
     private static JsonObject account(String studentId) {
@@ -293,7 +298,7 @@ class UniversitySignInIT {
             assertThat(zoe.get("role").getAsString()).isEqualTo("STAFF");
             assertThat(zoe.getAsJsonArray("linked_services")).hasSize(1);
 
-            browser.press("button.sign-out");
+            signOut(site.front.uri("/"));
             browser.press("a[href^='/sign-in']");
             browser.find("#username");
             assertThat(forged(site)).contains("localhost"); // a redirect to the identity provider
