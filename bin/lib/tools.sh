@@ -89,6 +89,7 @@ get_release_tools() {
     xmltooling-schemas krb5-kdc krb5-admin-server krb5-user ||
     skip "signing in with Shibboleth and Kerberos" "shibd and krb5-kdc"
   if [ "$(id -u)" = 0 ]; then
+    need "command -v debootstrap && command -v gpg" "installed packages" --no-install-recommends debootstrap gnupg
     fetch mail/usr/sbin/postfix postfix dovecot-core dovecot-imapd ||
       skip "email through a real server" "postfix and dovecot-imapd"
   else
