@@ -206,7 +206,17 @@ class StaffOfficeTest {
 
         browser.pressText("Remove the logo");
         browser.awaitNo(".effect .brand img");
+        browser.run("""
+                const send = window.fetch;
+                window.fetch = (...request) => {
+                  if (request[1]?.method === 'PATCH') {
+                    window.fetch = send;
+                    window.shownWhileSaving = document.querySelector('.said').textContent;
+                  }
+                  return send(...request);
+                };""");
         browser.pressText("Save");
+        browser.awaitThat("return window.shownWhileSaving === ''");
         browser.await(".said", "All pages show this now.");
         assertThat(node.send(node.request("/v1/library")).body()).doesNotContain("data:image");
     }

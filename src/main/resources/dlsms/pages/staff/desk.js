@@ -175,7 +175,10 @@ export async function attempt(work, said = '') {
   current = { done: new Promise((resolve) => { finish = () => resolve(undefined); }), pressed };
   desk.problem = '';
   desk.refusal = '';
-  desk.said = '';
+  if (desk.said) { // the previous confirmation must not seem to confirm this action
+    desk.said = '';
+    show();
+  }
   const slow = setTimeout(() => document.body.classList.add('slow'), patienceMillis);
   try {
     await work();
