@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -46,6 +47,12 @@ class ClusterProperties {
             @ForAll boolean loans,
             @ForAll @IntRange(max = 6_000) int events) {
         Simulation.run(new Scenario(seed, 3, events, faults, loans ? Workload.LOANS : Workload.STEPS));
+    }
+
+    /** This run ends with six running nodes, of which only two are members. */
+    @Example
+    void clusterConvergesWhenMostRunningNodesAreNotMembers() {
+        Simulation.run(new Scenario(179836412800033L, 5, 13_213, EnumSet.allOf(Fault.class)));
     }
 
     @Provide

@@ -17,6 +17,7 @@ import dlsms.engine.node.ReadResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -50,6 +51,7 @@ final class SimulatedClient {
     private long awaited;
     private boolean stopped;
     private Steps steps = Steps.ANYTHING;
+    private Supplier<List<SimulatedNode>> targets;
 
     SimulatedClient(int number, World world, RandomGenerator dice) {
         this.name = "client" + number;
@@ -58,6 +60,7 @@ final class SimulatedClient {
         this.wishes = new Wishes(number, dice);
         this.dice = dice;
         this.readShare = dice.nextDouble();
+        this.targets = () -> List.copyOf(world.nodes().values());
     }
 
     void start() {
@@ -69,8 +72,9 @@ final class SimulatedClient {
         stopped = true;
     }
 
-    /** Makes one write and then one read, retrying each until it succeeds. */
-    void probe() {
+    /** Makes one write and then one read, retrying each at one of the given nodes until it succeeds. */
+    void probe(Supplier<List<SimulatedNode>> targets) {
+        this.targets = targets;
         steps = Steps.PROBE_WRITES;
         write(new Wishes.Wish(
                 new Actor(new UserId(0), Role.STAFF, name), new SeatCommand.Operation("probe", "simulator")));
@@ -248,7 +252,7 @@ final class SimulatedClient {
     }
 
     private SimulatedNode anyNode() {
-        return List.copyOf(world.nodes().values())
-                .get(dice.nextInt(world.nodes().size()));
+        List<SimulatedNode> nodes = targets.get();
+        return nodes.get(dice.nextInt(nodes.size()));
     }
 }

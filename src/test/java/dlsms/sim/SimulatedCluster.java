@@ -245,11 +245,12 @@ final class SimulatedCluster {
         world.network().perfect();
         isSlow = false;
         List<SimulatedNode> healed = heal();
-        var probe = new SimulatedClient(Wishes.CLIENTS_MAX, world.among(healed), dice.split());
+        var probe = new SimulatedClient(Wishes.CLIENTS_MAX, world, dice.split());
         long untilMicros = timeline.nowMicros() + SETTLING_MICROS_MAX;
         log.line("settle with " + healed.stream().map(SimulatedNode::id).toList());
-        probe.probe();
         var settled = new Convergence(healed);
+        // Spare and removed nodes serve no requests, and each attempt at one would cost the probe a whole deadline.
+        probe.probe(() -> settled.members().isEmpty() ? healed : settled.members());
         while (!(probe.isDone() && settled.holds()) && timeline.nowMicros() < untilMicros && timeline.next()) {}
         boolean holds = probe.isDone() && settled.holds();
         watch.holds(CONVERGENCE, holds, () -> settled.standings() + " don't settle, the probe: " + probe.isDone());
