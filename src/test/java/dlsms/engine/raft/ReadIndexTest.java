@@ -22,6 +22,14 @@ class ReadIndexTest {
 
     @Test
     void readUsesTheCommitIndexFromTheStartOfItsRound() {
+        wired.run("elect a", "a read 1", "a propose x", "drop", "a receive b Appended term=1 match=2 round=0");
+        assertThat(wired.machine("a").status().commitIndex()).isEqualTo(2);
+
+        assertThat(wired.run("a receive c Appended term=1 match=1 round=1")).contains("a read 1 at 1");
+    }
+
+    @Test
+    void repeatedConfirmationOfARoundDoesNotAnswerAReadAgain() {
         wired.run("elect a", "a read 1", "drop", "a propose x", "deliver a b", "deliver b a");
         wired.run("drop");
 
