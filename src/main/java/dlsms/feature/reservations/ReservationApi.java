@@ -66,15 +66,21 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     private final Accounts accounts;
     private final Rooms rooms;
 
-    public ReservationApi(Gateway gateway, Reservations reservations, PersonalCalendars calendars, Accounts accounts) {
+    public ReservationApi(
+            Gateway gateway,
+            Reservations reservations,
+            ReservationList list,
+            Rooms rooms,
+            PersonalCalendars calendars,
+            Accounts accounts) {
         this.gateway = gateway;
         this.reservations = reservations;
         this.several = new SeveralReservations(gateway);
-        this.list = new ReservationList(gateway);
+        this.list = list;
         this.calendars = calendars;
         this.actions = new dlsms.feature.reservations.SeatActions(gateway);
         this.accounts = accounts;
-        this.rooms = new Rooms(gateway);
+        this.rooms = rooms;
     }
 
     @Override
