@@ -191,7 +191,7 @@ class ArchitectureTest {
     @Test
     void packagesHaveNoCyclicDependencies() {
         Map<String, Set<String>> imports = new HashMap<>();
-        table.rows().forEach((name, row) -> imports.put(name, table.importsOf(name)));
+        table.rows().forEach((name, row) -> imports.put(name, row.imports()));
         for (String name : imports.keySet()) {
             assertThat(reachable(name, imports)).as("from %s", name).doesNotContain(name);
         }

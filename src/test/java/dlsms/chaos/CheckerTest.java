@@ -61,7 +61,7 @@ class CheckerTest {
     }
 
     @Test
-    void changedEndTimeIsAcceptedIfItWasRequested() {
+    void changedEndIsReportedUnlessAClientRequestedIt() {
         reserved(1, TEN);
         long later = TEN.end() + 5;
         var longer = new Span(TEN.start(), later);

@@ -42,8 +42,8 @@ public final class Errors {
     }
 
     /**
-     * Returns the trailers for a problem: its reason, its details, and the retry delay both as a RetryInfo and as a
-     * pushback.
+     * Returns the gRPC trailers for a problem: its reason, its details and the retry delay. The delay is sent twice,
+     * as RetryInfo for applications and as {@code grpc-retry-pushback-ms} for gRPC's automatic retries.
      */
     static Metadata trailersOf(Problem problem) {
         var info = ErrorInfo.newBuilder()

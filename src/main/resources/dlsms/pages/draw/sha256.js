@@ -24,7 +24,7 @@ for (let number = 2; primes.length < 64; number++) {
 }
 
 /**
- * Returns the first 32 bits of the fractional part.
+ * Returns the first 32 bits of the fractional part of a root. SHA-256 defines its constants this way.
  * @param {number} root
  */
 const fraction = (root) => (root % 1) * 2 ** 32 | 0;
