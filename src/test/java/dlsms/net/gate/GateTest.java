@@ -145,6 +145,10 @@ class GateTest {
             int more = 20;
             for (int number = 0; number < Limit.CONNECTIONS_PER_ADDRESS.max() + more; number++) {
                 open.add(socket("127.0.0.2"));
+                if (number < Limit.CONNECTIONS_PER_ADDRESS.max()) {
+                    // Begin the HTTP/2 preface. A silent connection could time out before the last one is accepted.
+                    open.getLast().getOutputStream().write('P');
+                }
             }
             await().until(() -> gate.permits().refused(Limit.CONNECTIONS_PER_ADDRESS) == more);
             assertThat(gate.permits().connections()).isEqualTo(Limit.CONNECTIONS_PER_ADDRESS.max());
@@ -153,12 +157,20 @@ class GateTest {
             check(other, Optional.empty());
             await().until(() -> closed.get() == 1);
             other.shutdownNow();
-            // Connections that never send anything are closed after a timeout.
-            await().atMost(Duration.ofSeconds(90)).until(() -> gate.permits().connections() == 0);
         } finally {
             for (Socket socket : open) {
                 socket.close();
             }
+        }
+    }
+
+    @Test
+    void connectionThatSendsNothingIsClosed() throws IOException {
+        try (Socket silent = socket("127.0.0.2")) {
+            silent.setSoTimeout((int) Duration.ofSeconds(90).toMillis());
+            silent.getInputStream().readAllBytes();
+
+            await().until(() -> gate.permits().connections() == 0);
         }
     }
 
