@@ -2,6 +2,7 @@ package dlsms.engine.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.raft.NodeId;
@@ -193,13 +194,17 @@ class PeerPortTest {
         asyncStub().appendEntries(older);
         var newer = new Ending<AppendEntriesResponse>();
         StreamObserver<AppendEntriesRequest> stream = asyncStub().appendEntries(newer);
-        stream.onNext(
-                AppendEntriesRequest.newBuilder().setTerm(1).setLeaderId("n3").build());
+        var append = AppendEntriesRequest.newBuilder().setTerm(1).setLeaderId("n3");
+        stream.onNext(append.build());
 
         assertThat(newer.first.orTimeout(20, TimeUnit.SECONDS).join().getSuccess())
                 .isTrue();
         assertThat(older.code.orTimeout(20, TimeUnit.SECONDS).join()).isEqualTo(Status.Code.ABORTED);
-        assertThat(n1.node.leader()).as("who speaks is who called").contains("n2");
+        // The node publishes its leader after it has answered, and forgets the leader again without heartbeats.
+        await().untilAsserted(() -> {
+            stream.onNext(append.build());
+            assertThat(n1.node.leader()).as("the caller, not leader_id").contains("n2");
+        });
     }
 
     @Test
