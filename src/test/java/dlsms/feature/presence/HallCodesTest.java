@@ -2,26 +2,15 @@ package dlsms.feature.presence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.zxing.BinaryBitmap;
-import com.google.zxing.DecodeHintType;
-import com.google.zxing.NotFoundException;
-import com.google.zxing.RGBLuminanceSource;
-import com.google.zxing.ReaderException;
-import com.google.zxing.common.HybridBinarizer;
-import com.google.zxing.qrcode.QRCodeReader;
 import dlsms.browser.Browser;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
-import java.awt.image.BufferedImage;
-import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,15 +63,14 @@ class HallCodesTest {
         browser.await("[role=alert]", "Phones can’t open this address");
         browser.await(".codes li", "Trial only");
         checkLayout("codes");
-        String read = read(ImageIO.read(new ByteArrayInputStream(code.picture())));
+        String read = QrScanner.read(code.picture());
         assertThat(URI.create(read)).isEqualTo(node.uri("/s/3"));
         assertThat(node.send(node.request("/s/3")).statusCode()).isEqualTo(200);
 
         browser.fill("input[name=address]", "https://seats.example.org/\n");
         browser.awaitNo("[role=alert], .trial");
         code = browser.find(".codes li[data-seat='4'] img");
-        assertThat(read(ImageIO.read(new ByteArrayInputStream(code.picture()))))
-                .isEqualTo("https://seats.example.org/s/4");
+        assertThat(QrScanner.read(code.picture())).isEqualTo("https://seats.example.org/s/4");
         browser.print(PICTURES.resolve("codes.pdf"));
         String pages = Files.readString(PICTURES.resolve("codes.pdf"), StandardCharsets.ISO_8859_1);
         assertThat(pages).contains("/Count 2"); // twelve codes on the first page, three on the second
@@ -99,20 +87,6 @@ class HallCodesTest {
         for (String address : List.of("", "https://a.example/", "javascript:alert(1)/s/7", "https://a.example/s/7/x")) {
             String asked = "/code.svg?address=" + URLEncoder.encode(address, StandardCharsets.UTF_8);
             assertThat(node.send(node.request(asked)).statusCode()).as(address).isEqualTo(400);
-        }
-    }
-
-    static String read(BufferedImage image) throws ReaderException {
-        int width = image.getWidth();
-        int height = image.getHeight();
-        int[] pixels = image.getRGB(0, 0, width, height, null, 0, width);
-        var picture = new BinaryBitmap(new HybridBinarizer(new RGBLuminanceSource(width, height, pixels)));
-        try {
-            return new QRCodeReader()
-                    .decode(picture, Map.of(DecodeHintType.CHARACTER_SET, "UTF-8"))
-                    .getText();
-        } catch (NotFoundException e) {
-            throw new AssertionError("there is no code in the picture", e);
         }
     }
 }

@@ -17,7 +17,6 @@ import dlsms.integration.auth.PresenceCodes;
 import dlsms.pages.StaffPagesTest;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import javax.imageio.ImageIO;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,8 +71,7 @@ class PresenceDayTest {
         browser.await(".free-now", "seats free");
         assertThat(browser.ask("return location.hash")).isEqualTo("");
         alice.check("presence-screen");
-        byte[] picture = browser.find(".shown img").picture();
-        URI scanned = URI.create(HallCodesTest.read(ImageIO.read(new ByteArrayInputStream(picture))));
+        URI scanned = URI.create(QrScanner.read(browser.find(".shown img").picture()));
         assertThat(browser.complaints()).isEmpty();
 
         browser.resize(390, 780);
