@@ -1,8 +1,6 @@
 package dlsms.core.lot;
 
 import dlsms.engine.hash.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
@@ -25,7 +23,6 @@ public final class DrawOrder<T> {
     private final Function<T, Ticket> ticket;
     private final Deque<T> unhashed;
     private final SortedMap<byte[], T> byHash = new TreeMap<>(Arrays::compareUnsigned);
-    private final MessageDigest digest = Sha256.digest();
 
     /**
      * @param number the public number, in the form that {@link PublicNumber#canonical} returns
@@ -57,8 +54,7 @@ public final class DrawOrder<T> {
 
     private byte[] smallest(Ticket next) {
         return IntStream.rangeClosed(1, next.weight())
-                .mapToObj(copy -> number + " " + next.code() + " " + copy)
-                .map(text -> digest.digest(text.getBytes(StandardCharsets.UTF_8)))
+                .mapToObj(copy -> Sha256.of(number + " " + next.code() + " " + copy))
                 .min(Arrays::compareUnsigned)
                 .orElseThrow();
     }
