@@ -44,6 +44,7 @@ final class SimulatedClient {
     private final History history;
     private final Wishes wishes;
     private final RandomGenerator dice;
+    private final Supplier<List<SimulatedNode>> targets;
     private final List<Reservation> own = new ArrayList<>();
     private final double readShare;
     private long requests;
@@ -51,16 +52,16 @@ final class SimulatedClient {
     private long awaited;
     private boolean stopped;
     private Steps steps = Steps.ANYTHING;
-    private Supplier<List<SimulatedNode>> targets;
 
-    SimulatedClient(int number, World world, RandomGenerator dice) {
+    /** Creates a client that sends each attempt to a random one of the current {@code targets}. */
+    SimulatedClient(int number, World world, RandomGenerator dice, Supplier<List<SimulatedNode>> targets) {
         this.name = "client" + number;
         this.world = world;
         this.history = world.invariants().history();
         this.wishes = new Wishes(number, dice);
         this.dice = dice;
         this.readShare = dice.nextDouble();
-        this.targets = () -> List.copyOf(world.nodes().values());
+        this.targets = targets;
     }
 
     void start() {
@@ -72,9 +73,8 @@ final class SimulatedClient {
         stopped = true;
     }
 
-    /** Makes one write and then one read, retrying each at one of the given nodes until it succeeds. */
-    void probe(Supplier<List<SimulatedNode>> targets) {
-        this.targets = targets;
+    /** Makes one write and then one read, retrying each until it succeeds. */
+    void probe() {
         steps = Steps.PROBE_WRITES;
         write(new Wishes.Wish(
                 new Actor(new UserId(0), Role.STAFF, name), new SeatCommand.Operation("probe", "simulator")));

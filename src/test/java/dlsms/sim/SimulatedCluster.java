@@ -76,7 +76,8 @@ final class SimulatedCluster {
         }
         int clientCount = dice.nextInt(CLIENTS_MIN, Wishes.CLIENTS_MAX + 1);
         for (int number = 0; number < clientCount; number++) {
-            clients.add(new SimulatedClient(number, world, dice.split()));
+            clients.add(new SimulatedClient(
+                    number, world, dice.split(), () -> List.copyOf(world.nodes().values())));
         }
         this.visitors = new Visitors(world, dice.split());
         this.chaos = new Chaos(world, scenario, dice.split());
@@ -245,12 +246,16 @@ final class SimulatedCluster {
         world.network().perfect();
         isSlow = false;
         List<SimulatedNode> healed = heal();
-        var probe = new SimulatedClient(Wishes.CLIENTS_MAX, world, dice.split());
         long untilMicros = timeline.nowMicros() + SETTLING_MICROS_MAX;
         log.line("settle with " + healed.stream().map(SimulatedNode::id).toList());
         var settled = new Convergence(healed);
         // Spare and removed nodes serve no requests, and each attempt at one would cost the probe a whole deadline.
-        probe.probe(() -> settled.members().isEmpty() ? healed : settled.members());
+        var probe = new SimulatedClient(
+                Wishes.CLIENTS_MAX,
+                world,
+                dice.split(),
+                () -> settled.members().isEmpty() ? healed : settled.members());
+        probe.probe();
         while (!(probe.isDone() && settled.holds()) && timeline.nowMicros() < untilMicros && timeline.next()) {}
         boolean holds = probe.isDone() && settled.holds();
         watch.holds(CONVERGENCE, holds, () -> settled.standings() + " don't settle, the probe: " + probe.isDone());
