@@ -23,7 +23,7 @@ const kinds = {
   OPENED: 'staff.day-opened',
 };
 
-/** @param {{branch: string, area: string}} place @param {() => void} done */
+/** @param {{branch: string, area: string}} place @param {() => Promise<void>} done */
 export function importHolidays(place, done) {
   let file = '';
   /** @type {Holiday[]} */
@@ -64,8 +64,8 @@ export function importHolidays(place, done) {
     send: async (values) => {
       const body = { ...place, file, dates: [...ticked], cancel_reservations: Boolean(values.cancel_reservations) };
       await ask('/v1/openingHours:importHolidays', { verb: 'POST', body });
+      await done();
       close();
-      done();
     },
   } : undefined));
 }

@@ -196,8 +196,8 @@ function editDay(each, isSpecial) {
           { date: one, open_times: openTimes, reason: values.reason })),
       };
       await ask('/v1/openingHours:setSpecialDays', { verb: 'POST', body });
+      await refresh();
       close();
-      refresh();
     },
   }));
 }

@@ -21,7 +21,7 @@ const timeZones = () => ('supportedValuesOf' in Intl ? Intl.supportedValuesOf('t
  * @param {{branch: string, area: string, time_zone: string}} place
  * @param {OpeningHours | undefined} set the hours currently set for the place
  * @param {string} wider a description of the inherited hours
- * @param {() => void} done
+ * @param {() => Promise<void>} done reloads the page, so that the form never reopens with the old hours
  */
 export function editWeek(place, set, wider, done) {
   /**
@@ -71,8 +71,8 @@ export function editWeek(place, set, wider, done) {
         week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
       };
       await ask('/v1/openingHours:set', { verb: 'POST', body });
+      await done();
       close();
-      done();
     },
   }));
 }
