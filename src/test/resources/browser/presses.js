@@ -36,7 +36,17 @@ window.testPresses = (() => {
   new MutationObserver(() => last && beginChange()())
     .observe(document, { subtree: true, childList: true, characterData: true });
 
-  window.fetch = (path, how) => (['GET', 'HEAD'].includes(how?.method ?? 'GET') ? fetch(path, how) : write(path, how));
+  /** The number of GET requests without a response. */
+  let reads = 0;
+
+  window.fetch = (path, how) => (['GET', 'HEAD'].includes(how?.method ?? 'GET') ? read : write)(path, how);
+
+  function read(path, how) {
+    reads += 1;
+    return fetch(path, how).finally(() => { reads -= 1; });
+  }
+
+  const needResponses = () => need(reads === 0, () => `${reads} requests have no response`);
 
   async function write(path, how) {
     const end = beginChange();
@@ -63,7 +73,7 @@ window.testPresses = (() => {
 
   const describe = (element) => element?.cloneNode(false).outerHTML ?? 'nothing';
 
-  // This listener is the first of all. The next one is reached unless the page's guard stops the click.
+  // This listener precedes the page's. The next one is reached unless the page's guard stops the click.
   addEventListener('click', (event) => {
     if (!event.isTrusted || press.outcome !== 'NO_CLICK') {
       return;
@@ -135,6 +145,9 @@ window.testPresses = (() => {
 
   /** Returns the point for a deliberate click on the element, or null if it is an option and has been chosen. */
   function aim(element) {
+    if (document.querySelector('#app[aria-busy]')) {
+      needResponses(); // the previous action is reloading its data, and the page runs one action at a time
+    }
     const select = element.matches('option') && element.closest('select');
     need(!element.matches(':disabled') && !select?.disabled, () => `${describe(element)} is disabled`);
     const point = reach(select || element);
@@ -158,5 +171,5 @@ window.testPresses = (() => {
     return ended.outcome ?? 'ACCEPTED';
   }
 
-  return { aim, aimKey, outcome };
+  return { aim, aimKey, outcome, needResponses };
 })();

@@ -6,7 +6,7 @@ window.testWaits = (() => {
   /** Styles, properties and the focus change without a mutation, so conditions are also checked at this interval. */
   const checkMillis = 50;
 
-  const { setTimeout, clearTimeout } = window;
+  const { setTimeout, clearTimeout, requestAnimationFrame } = window;
 
   /** A navigation that has not replaced the document by then was a download, or has failed. */
   const leaveMillis = 5_000;
@@ -27,6 +27,21 @@ window.testWaits = (() => {
 
   /** Resolves when the document has loaded, unless it is being left: a test means the next document then. */
   const ready = () => settled;
+
+  /** A hidden tab renders no frames, so the wait for a frame ends after this time. */
+  const frameMillisMax = 2_000;
+
+  /** Resolves when the last input has been rendered. Until then, the page has its old content and button actions. */
+  let rendered = Promise.resolve();
+
+  for (const type of ['click', 'keydown', 'input']) {
+    addEventListener(type, () => {
+      rendered = new Promise((resolve) => {
+        requestAnimationFrame(() => setTimeout(resolve));
+        setTimeout(resolve, frameMillisMax);
+      });
+    }, true);
+  }
 
   const all = (css) => [...document.querySelectorAll(css)];
 
@@ -135,7 +150,7 @@ window.testWaits = (() => {
           }
         }
       }
-      ready().then(check);
+      rendered.then(ready).then(check);
     });
   }
 

@@ -167,6 +167,11 @@ public final class Browser implements AutoCloseable {
                 "need(await (() => {" + script + "\n})() === true, () => `this is not true: ${arguments[0]}`)", script);
     }
 
+    /** Waits until the page's GET requests have been answered. Ending the session earlier would make them fail. */
+    public void awaitResponses() {
+        page.until("testPresses.needResponses()");
+    }
+
     /** Sets the timeout of waits, for tests that expect a failure. */
     void waitAtMost(Duration limit) {
         page.waitAtMost(limit);

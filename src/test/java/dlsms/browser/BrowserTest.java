@@ -79,6 +79,23 @@ class BrowserTest {
     }
 
     @Test
+    void pressWaitsUntilThePreviousPressHasBeenRendered() {
+        browser.ask("""
+                document.body.innerHTML = '<button>First</button> <button>Second</button>';
+                window.unrendered = 0;
+                document.body.onclick = () => {
+                  clicks.push(unrendered++);
+                  requestAnimationFrame(() => { unrendered -= 1; });
+                };
+                """);
+        for (int round = 0; round < 20; round++) {
+            browser.pressText("First");
+            browser.pressText("Second");
+        }
+        assertThat(browser.ask("return Math.max(...clicks)")).isEqualTo(0L);
+    }
+
+    @Test
     void pressFailsIfThePageIgnoresTheClick() {
         // the write never ends, so the guard keeps blocking
         browser.ask("button.onclick = () => { taps.write(() => new Promise(() => {})); }");

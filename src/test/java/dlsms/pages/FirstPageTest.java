@@ -177,6 +177,8 @@ class FirstPageTest {
         browser.open(node.uri("/"));
         browser.find(".seat.free");
         browser.press(".to-me");
+        browser.find(".sign-out");
+        browser.awaitResponses();
         browser.press(".sign-out");
         browser.find("input[name=student_id]");
         browser.open(node.uri("/"));

@@ -59,6 +59,13 @@ public final class StudentAtPage implements AutoCloseable {
         browser.find("nav");
     }
 
+    /** Signs out on the account page. */
+    public void signOut() {
+        browser.find(".sign-out");
+        browser.awaitResponses();
+        browser.press(".sign-out");
+    }
+
     /** Clears the browser's cache and bypasses the service worker, as on a first visit. */
     void forgetPages() {
         browser.tell("Network.enable", Map.of());
@@ -161,6 +168,7 @@ public final class StudentAtPage implements AutoCloseable {
 
     /** Takes a screenshot, and checks that the page has no accessibility violations or horizontal overflow. */
     public void check(String picture) {
+        browser.find("main"); // a tab is empty until its script has loaded
         browser.picture(PICTURES.resolve(picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
         assertThat(browser.ask("return document.documentElement.scrollWidth - innerWidth"))

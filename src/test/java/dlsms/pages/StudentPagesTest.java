@@ -315,12 +315,13 @@ class StudentPagesTest {
         browser.press("summary");
         browser.fill("input[name=old_password]", "password123");
         browser.fill("input[name=password]", "another word");
+        browser.awaitResponses();
         browser.press("details .main");
         browser.await("[role=status]", "Your password is changed.");
-        browser.press(".sign-out");
+        alice.signOut();
         alice.signIn("S2021001", "another word");
         browser.press(".to-me");
-        browser.press(".sign-out");
+        alice.signOut();
 
         String made = alice.staff("/v1/users/" + ALICE + ":createCode", "{}");
         String code = JsonParser.parseString(made).getAsJsonObject().get("code").getAsString();

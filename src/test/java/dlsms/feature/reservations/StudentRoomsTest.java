@@ -103,7 +103,7 @@ class StudentRoomsTest {
 
     private void changeUser(String studentId) {
         browser.press(".to-me");
-        browser.press(".sign-out");
+        alice.signOut();
         alice.signIn(studentId, "password123");
         browser.press(".to-mine");
     }
