@@ -55,9 +55,18 @@ final class WebhookCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "NAME", description = "up to 50 letters, digits and hyphens") String name,
-            @Parameters(paramLabel = "URL", description = "the URL that receives the messages") String url) {
-        var request =
-                CreateWebhookRequest.newBuilder().setName(name).setUrl(url).build();
+            @Parameters(paramLabel = "URL", description = "the URL that receives the messages") String url,
+            @Option(
+                            names = "--also",
+                            split = ",",
+                            paramLabel = "KIND",
+                            description = "optional kinds of notice to send too, such as pause_lifted")
+                    List<String> kinds) {
+        var request = CreateWebhookRequest.newBuilder()
+                .setName(name)
+                .setUrl(url)
+                .addAllExtraKinds(kinds == null ? List.of() : kinds)
+                .build();
         try (LibraryClient client = cluster.open()) {
             Webhook added = client.call(MessageQueueServiceGrpc.getCreateWebhookMethod(), request);
             output.print(added::getSecret, () -> Json.of(added));

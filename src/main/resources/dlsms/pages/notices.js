@@ -44,6 +44,9 @@ export function sentence(notice, seat) {
     case 'NO_SHOW': return say('news.no-show', { seat, when });
     case 'STAYED_AWAY': return say('news.stayed-away', { seat });
     case 'PAUSED': return say('news.paused', { day: day(time(notice.end_time)) });
+    case 'SEAT_RESTORED': return say('news.seat-restored', { seat, when });
+    case 'NO_SHOW_WITHDRAWN': return say('news.no-show-withdrawn', { seat, when });
+    case 'PAUSE_LIFTED': return say('news.pause-lifted') + why;
     case 'BLOCKED': return say('news.blocked') + why;
     case 'UNBLOCKED': return say('news.unblocked') + why;
     case 'PASSWORD_SET': return say('news.password-set') + why;

@@ -19,6 +19,7 @@ import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;
 import dlsms.server.NodeOption;
+import dlsms.service.MovableClock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class FedMachine implements AutoCloseable {
 
     void open() {
         var database = new RocksDatabase(folder, SELF);
-        var machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+        var machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT, MovableClock.NO_OUTAGES);
         opened = Optional.of(new Opened(database, new RocksLogStore(database), machine));
     }
 

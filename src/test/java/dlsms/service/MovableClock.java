@@ -1,5 +1,6 @@
 package dlsms.service;
 
+import dlsms.core.statemachine.OutageDetector;
 import dlsms.engine.node.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,6 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The system clocks, with an adjustable offset on the wall clock. */
 public final class MovableClock implements Clock {
+
+    /** For tests in which moving the clock forward stands for time in which the cluster is up. */
+    public static final OutageDetector NO_OUTAGES = new OutageDetector(Duration.ofDays(36_500));
 
     private final AtomicLong aheadMicros = new AtomicLong();
 

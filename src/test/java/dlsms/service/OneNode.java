@@ -129,7 +129,7 @@ public final class OneNode implements AutoCloseable {
         var all = new TreeSet<>(members.stream().map(NodeId::new).toList());
         database = new RocksDatabase(place.folder(), self);
         var log = new RocksLogStore(database);
-        machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+        machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT, MovableClock.NO_OUTAGES);
         var raft = new RaftSettings(self, all, 4, 1, RaftSettings.Limits.DEFAULT);
         var settings = new NodeSettings(raft, Duration.ofMillis(25), place.limits());
         node = new Node(settings, new NodePorts(place.log().apply(log), new NoDisk(), machine, peers, clock));

@@ -219,6 +219,7 @@ public final class MessageCodec {
                 .setSecret(webhook.secret())
                 .setCreated(Micros.of(webhook.created()))
                 .setProblem(webhook.problem())
+                .addAllExtraKinds(webhook.extraKinds().stream().map(Enum::name).toList())
                 .build();
     }
 
@@ -228,7 +229,10 @@ public final class MessageCodec {
                 webhook.getUrl(),
                 webhook.getSecret(),
                 Micros.toInstant(webhook.getCreated()),
-                webhook.getProblem());
+                webhook.getProblem(),
+                webhook.getExtraKindsList().stream()
+                        .map(name -> constant(PersonalNotice.Kind.class, name))
+                        .toList());
     }
 
     static SettleMessages encode(MessagingCommand.SettleMessages command) {

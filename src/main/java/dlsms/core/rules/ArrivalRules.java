@@ -12,6 +12,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
@@ -40,10 +41,12 @@ final class ArrivalRules {
 
     private final Policy policy;
     private final ReservationRules reservations;
+    private final FairDeadlines deadlines;
 
-    ArrivalRules(Policy policy, ReservationRules reservations) {
+    ArrivalRules(Policy policy, ReservationRules reservations, FairDeadlines deadlines) {
         this.policy = policy;
         this.reservations = reservations;
+        this.deadlines = deadlines;
     }
 
     /**
@@ -58,7 +61,7 @@ final class ArrivalRules {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
         List<Reservation> known = known(context, command.user(), command.place(), command.recent());
-        var arrival = new Arrival(Proof.CODE, notAfterNow(context, command.time()), known);
+        var arrival = new Arrival(Proof.CODE, context.notAfterNow(command.time()), known);
         List<SeatEvent> events = arrived(context, arrival, new DoneSoFar());
         var there = new TreeMap<ReservationId, Reservation>();
         Stream.concat(known.stream(), changed(events).stream())
@@ -98,18 +101,25 @@ final class ArrivalRules {
         User after = user.get().with(standing.with(standing.history().with(passage)));
         var done = new DoneSoFar();
         done.changed(after);
-        var arrival = new Arrival(
-                Proof.GATE,
-                notAfterNow(context, passage.time()),
-                known(context, command.user(), new Scope(passage.branch(), ""), command.recent()));
+        Instant time = context.notAfterNow(passage.time());
+        // The new passage replaces the one by which these reservations are checked in, so they can't wait for a tick.
         List<SeatEvent> events = new ArrayList<>();
+        var started = new TreeMap<ReservationId, Reservation>();
+        for (Reservation each : context.state().reservationsOf(command.user())) {
+            ProofRules.checkedInByGate(context, each, time).ifPresent(there -> {
+                started.put(there.id(), there);
+                events.add(SeatEvent.Changed.updated(Cause.CHECKED_IN, each, there));
+            });
+        }
+        List<Reservation> known =
+                known(context, command.user(), new Scope(passage.branch(), ""), command.recent()).stream()
+                        .map(each -> started.getOrDefault(each.id(), each))
+                        .toList();
+        var arrival = new Arrival(Proof.GATE, time, known);
+        List<SeatEvent> effects = passage.entered() ? arrived(context, arrival, done) : left(context, arrival);
         events.add(SeatEvent.Changed.updated(Cause.PASSED_GATE, user.get(), after));
-        events.addAll(passage.entered() ? arrived(context, arrival, done) : left(context, arrival));
-        return new Decision(new Outcome.ReservedSeveral(changed(events)), List.copyOf(events));
-    }
-
-    private static Instant notAfterNow(RuleContext context, Instant time) {
-        return time.isAfter(context.now()) ? context.now() : time;
+        events.addAll(effects);
+        return new Decision(new Outcome.ReservedSeveral(changed(effects)), List.copyOf(events));
     }
 
     private List<Reservation> known(RuleContext context, UserId user, Scope place, List<ReservationId> recent) {
@@ -125,6 +135,7 @@ final class ArrivalRules {
     private static List<Reservation> changed(List<SeatEvent> events) {
         return events.stream()
                 .flatMap(event -> event.changed().stream())
+                .filter(changed -> changed.cause() != Cause.NO_SHOW_WITHDRAWN)
                 .map(SeatEvent.Changed::record)
                 .filter(Reservation.class::isInstance)
                 .map(Reservation.class::cast)
@@ -143,6 +154,10 @@ final class ArrivalRules {
                 case CHECKED_IN -> cameBack(context, arrival, each).ifPresent(events::add);
                 case NO_SHOW -> {
                     if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {
+                        if (context.isFrom(Level.THREE)) {
+                            events.add(SeatEvent.Changed.updated(
+                                    Cause.NO_SHOW_WITHDRAWN, each, each.with(Status.CANCELLED)));
+                        }
                         NoShowRules.forgiven(context, each, done).ifPresent(events::add);
                         givenAgain(context, arrival, each, givenAgain).ifPresent(givenAgain::add);
                     }
@@ -172,20 +187,34 @@ final class ArrivalRules {
         return !arrival.time().isBefore(reservation.created())
                 && !arrival.time().isBefore(BookingRuleChecks.checkInFrom(context, reservation))
                 && arrival.time()
-                        .isBefore(policy.releasedAt(reservation.confirmed()).orElseThrow())
+                        .isBefore(policy.releasedAt(
+                                        deadlines.extended(context, reservation).confirmed())
+                                .orElseThrow())
                 && context.now().isBefore(reservation.slot().end());
     }
 
-    private static Optional<SeatEvent> cameBack(RuleContext context, Arrival arrival, Reservation away) {
+    private Optional<SeatEvent> cameBack(RuleContext context, Arrival arrival, Reservation away) {
         Instant left = away.details()
                 .report()
                 .filter(ReservationDetails.EmptyReport::isOpen)
                 .map(ReservationDetails.EmptyReport::time)
-                .orElseGet(() -> away.checkedIn().orElseThrow());
-        return away.checkInDeadline()
+                .orElseGet(() -> presentSince(context, arrival, away));
+        return deadlines
+                .extended(context, away)
+                .checkInDeadline()
                 .filter(deadline -> new Slot(left, deadline).contains(arrival.time()))
                 .filter(any -> context.now().isBefore(away.slot().end()))
                 .map(any -> SeatEvent.Changed.updated(Cause.CAME_BACK, away, away.cameBack()));
+    }
+
+    /**
+     * Returns the time before which an arrival or departure says nothing about a checked-in user. A gate that catches up
+     * may have caused the check-in only now, so all its further passages count; the account keeps them in order.
+     */
+    private static Instant presentSince(RuleContext context, Arrival arrival, Reservation reservation) {
+        return context.isFrom(Level.THREE) && arrival.proof() == Proof.GATE && reservation.isCheckedInByGate()
+                ? Instant.EPOCH
+                : reservation.checkedIn().orElseThrow();
     }
 
     /**
@@ -204,7 +233,10 @@ final class ArrivalRules {
             RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
         Slot rest = context.rest(missed.slot());
         var request = new SeatRequest(missed.user(), rest, Optional.empty(), List.copyOf(made));
-        boolean isPossible = isInTime(context, arrival, missed)
+        boolean isDue = context.isFrom(Level.THREE)
+                ? context.now().isBefore(missed.slot().end()) && isWithinLimits(context, missed, request)
+                : isInTime(context, arrival, missed);
+        boolean isPossible = isDue
                 && !context.state()
                         .accounts()
                         .orErased(missed.user())
@@ -222,6 +254,15 @@ final class ArrivalRules {
                         .with(ReservationDetails.movedFrom(missed))
                         .checkedInAt(context.now(), Optional.of(arrival.proof())))
                 : Optional.empty();
+    }
+
+    /** Returns whether the opening hours and the user's limits still allow the seat, given what has happened since. */
+    private static boolean isWithinLimits(RuleContext context, Reservation missed, SeatRequest request) {
+        var asked = RuledRequest.of(context.by(missed.user()).about(request.slot()), context.seatOf(missed), request);
+        return BookingRuleChecks.hasSeatThen(asked, request.slot())
+                .or(() -> BookingRuleChecks.tooMany(asked))
+                .or(asked::refusedByLocalDays)
+                .isEmpty();
     }
 
     /** Whether the user has got the seat again before, or has reserved another one for that time since. */
@@ -244,7 +285,7 @@ final class ArrivalRules {
         return passage.known().stream()
                 .filter(each -> each.status() == Status.CHECKED_IN
                         && !each.isAway()
-                        && !time.isBefore(each.checkedIn().orElseThrow())
+                        && !time.isBefore(presentSince(context, passage, each))
                         && context.now().isBefore(each.slot().end()))
                 .<SeatEvent>flatMap(there -> LocalDayRules.awayTime(context, there, time).stream()
                         .map(time::plus)

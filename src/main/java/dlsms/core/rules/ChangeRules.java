@@ -20,6 +20,7 @@ import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -223,8 +224,21 @@ final class ChangeRules {
                 : there;
     }
 
-    /** Nobody gets more time to come by moving. */
+    /**
+     * Moving gives users no more time to check in than they had, nor more than the new seat allows. A user who is moved
+     * by staff gets a new check-in window.
+     */
     private Optional<Instant> checkInDeadline(RuleContext context, Reservation from, Reservation made) {
-        return from.slot().start().isAfter(context.now()) ? made.checkInDeadline() : policy.releasedAt(from);
+        if (from.slot().start().isAfter(context.now())) {
+            return made.checkInDeadline();
+        }
+        if (!context.isFrom(Level.THREE)) {
+            return policy.releasedAt(from);
+        }
+        return context.actor().staff()
+                ? made.checkInDeadline()
+                : Stream.of(from, made)
+                        .flatMap(each -> policy.releasedAt(each).stream())
+                        .min(Comparator.naturalOrder());
     }
 }

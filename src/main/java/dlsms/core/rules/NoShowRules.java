@@ -51,11 +51,15 @@ final class NoShowRules {
                         .anyMatch(pause -> pause.start().equals(context.now()));
     }
 
-    /** Begins a pause. No-shows count anew from now on. */
+    /** Starts a suspension and resets the no-shows, unless a longer suspension is already in effect. */
     private static AccountStanding paused(RuleContext context, BookingRules rules, AccountStanding standing) {
         var pauses = new ArrayList<>(standing.history().pauses());
         pauses.removeIf(each -> !each.end().plus(PAUSE_COUNTS).isAfter(context.now()));
         Instant until = context.now().plus(pause(rules, pauses.size()));
+        if (context.isFrom(Level.THREE)
+                && standing.pausedUntil().filter(until::isBefore).isPresent()) {
+            return standing;
+        }
         if (rules.text(BookingRule.FURTHER_PAUSE_DAYS).isPresent()) {
             pauses.add(new Slot(context.now(), until));
         }

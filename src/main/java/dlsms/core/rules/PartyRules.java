@@ -30,10 +30,12 @@ final class PartyRules {
 
     private final ReservationRules reservations;
     private final TickRules ticks;
+    private final FairDeadlines deadlines;
 
-    PartyRules(ReservationRules reservations, TickRules ticks) {
+    PartyRules(ReservationRules reservations, TickRules ticks, FairDeadlines deadlines) {
         this.reservations = reservations;
         this.ticks = ticks;
+        this.deadlines = deadlines;
     }
 
     /** Why the user can't have the seat with these people. */
@@ -169,9 +171,11 @@ final class PartyRules {
         });
     }
 
-    private static Decision changed(RuleContext context, Cause cause, Reservation before, PartyWish wish) {
+    private Decision changed(RuleContext context, Cause cause, Reservation before, PartyWish wish) {
         Party party = before.party().with(wish.people(), wish.guests(), confirmDeadline(context, before));
-        Reservation after = before.with(before.details().with(party));
+        Reservation changed = before.with(before.details().with(party));
+        Reservation after =
+                before.isPending() && !changed.isPending() ? deadlines.confirmed(context, changed) : changed;
         return after.equals(before)
                 ? Decision.of(new Outcome.Changed(before))
                 : Decision.of(new Outcome.Changed(after), SeatEvent.Changed.updated(cause, before, after));
@@ -182,23 +186,28 @@ final class PartyRules {
         if (!context.actor().mayActFor(guest)) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        Optional<Reservation> found = context.state()
+        return context.state()
                 .reservation(command.reservation())
-                .filter(each ->
-                        each.status().isOpen() && each.party().guest(guest).isPresent());
-        List<SeatEvent> ended = found.map(each -> ticks.endIfDue(context, each)).orElse(List.of());
-        if (found.isEmpty() || !ended.isEmpty()) {
-            return new Decision(Refusal.NOT_INVITED.rejected(), ended);
+                .filter(each -> each.party().guest(guest).isPresent())
+                .map(each -> ticks.catchUp(context, each))
+                .map(current -> current.then(answer(context, command, current.reservation())))
+                .orElseGet(() -> Decision.of(Refusal.NOT_INVITED.rejected()));
+    }
+
+    private Decision answer(RuleContext context, PartyCommand.AnswerInvitation command, Reservation room) {
+        if (!room.status().isOpen()) {
+            return Decision.of(Refusal.NOT_INVITED.rejected());
         }
-        Party party = found.get().party();
+        UserId guest = command.guest();
+        Party party = room.party();
         List<Guest> guests = party.guests().stream()
                 .map(each -> each.user().equals(guest) ? each.answering(command.accepted()) : each)
                 .toList();
         Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
-        return elsewhere(context, guest, found.get())
+        return elsewhere(context, guest, room)
                 .filter(any -> command.accepted())
                 .map(slot -> Decision.of(Refusal.GUEST_BUSY.rejected(slot)))
-                .orElseGet(() -> changed(context, cause, found.get(), new PartyWish(party.people(), guests)));
+                .orElseGet(() -> changed(context, cause, room, new PartyWish(party.people(), guests)));
     }
 
     /** Whether a guest who has confirmed is in another room at that time. */
@@ -232,7 +241,9 @@ final class PartyRules {
                 return Decision.of(Refusal.NOT_AWAITING_APPROVAL.rejected(found.status()));
             }
             Reservation after = command.approved()
-                    ? found.with(found.details().with(found.party().withApproval()))
+                    ? deadlines.approved(
+                            context,
+                            found.with(found.details().with(found.party().withApproval())))
                     : found.with(Reservation.Status.CANCELLED);
             var outcome = new Outcome.Changed(after);
             return command.approved()

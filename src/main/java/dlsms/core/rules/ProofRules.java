@@ -8,10 +8,12 @@ import dlsms.core.seat.Presence;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Decides which proof of presence a check-in needs, and which one the user has. */
@@ -61,6 +63,17 @@ public final class ProofRules {
                         .filter(passage ->
                                 passage.showsPresence(context.seatOf(at).branch(), context.now()))
                         .map(passage -> Proof.GATE));
+    }
+
+    /** Returns the reservation checked in, if it has started by {@code moment} and a gate has seen its user enter. */
+    static Optional<Reservation> checkedInByGate(RuleContext context, Reservation reservation, Instant moment) {
+        if (moment.isBefore(reservation.slot().start()) || !context.state().isUserInside(reservation)) {
+            return Optional.empty();
+        }
+        User user = context.state().user(reservation.user()).orElseThrow();
+        Instant entered = user.standing().history().passage().orElseThrow().time();
+        Instant since = entered.isAfter(reservation.usableFrom()) ? entered : reservation.usableFrom();
+        return Optional.of(reservation.checkedInAt(context.notAfterNow(since), Optional.of(Proof.GATE)));
     }
 
     /** Why that proof isn't enough at the seat of a reservation. */

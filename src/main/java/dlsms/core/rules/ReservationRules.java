@@ -199,6 +199,9 @@ final class ReservationRules {
             if (found.isAway()) {
                 return comeBack(context, found, command.proof());
             }
+            if (context.isFrom(Level.THREE) && found.isCheckedInByGate()) {
+                return Decision.of(new Outcome.CheckedIn(found)); // the user can't know that the gate was first
+            }
             return found.status() == Status.CONFIRMED
                     ? checkIn(context, found, command.proof())
                     : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
@@ -272,11 +275,12 @@ final class ReservationRules {
         if (!context.actor().mayActFor(reservation.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        List<SeatEvent> ended = ticks.endIfDue(context, reservation);
-        Status status = (ended.isEmpty() ? reservation : reservation.overAt(context.now())).status();
-        return wrong.is().test(status)
-                ? new Decision(wrong.refusal().rejected(status), ended)
-                : change.apply(reservation);
+        TickRules.Current current = ticks.catchUp(context, reservation);
+        Status status = current.reservation().status();
+        return current.then(
+                wrong.is().test(status)
+                        ? Decision.of(wrong.refusal().rejected(status))
+                        : change.apply(current.reservation()));
     }
 
     /** Finds a reservation in the state or in the history. */

@@ -176,6 +176,11 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return new Slot(fromNow(slot.start()), slot.end());
     }
 
+    /** Returns {@code time}, or now if that is earlier. A device's clock may be ahead. */
+    Instant notAfterNow(Instant time) {
+        return time.isAfter(now) ? now : time;
+    }
+
     /** {@code start}, or now where that is later. */
     Instant fromNow(Instant start) {
         return start.isAfter(now) ? start : now;

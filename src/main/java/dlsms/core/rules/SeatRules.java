@@ -53,7 +53,8 @@ public final class SeatRules {
     public SeatRules(Policy policy, Function<ReservationId, Optional<Reservation>> past) {
         this.catalogue = new CatalogueRules(policy);
         this.waitlist = new WaitlistRules(policy);
-        this.ticks = new TickRules(policy);
+        var deadlines = new FairDeadlines(policy);
+        this.ticks = new TickRules(policy, deadlines);
         this.reservations = new ReservationRules(policy, past, ticks);
         this.stays = new StayRules(reservations);
         this.changes = new ChangeRules(policy, reservations);
@@ -65,8 +66,8 @@ public final class SeatRules {
         this.erasing = new EraseRules(policy);
         this.linking = new LinkRules(policy);
         this.branchStaff = new BranchStaff(past);
-        this.presence = new PresenceRules(new ArrivalRules(policy, reservations));
-        this.parties = new PartyRules(reservations, ticks);
+        this.presence = new PresenceRules(new ArrivalRules(policy, reservations, deadlines));
+        this.parties = new PartyRules(reservations, ticks, deadlines);
         this.loans = new LoanRules(policy);
         this.allocations = new AllocationRules(policy);
     }

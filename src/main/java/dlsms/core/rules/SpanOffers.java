@@ -3,6 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.hours.Hours;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cause;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
@@ -90,6 +91,7 @@ public final class SpanOffers {
                     addFreed(seat.id(), new Slot(context.now(), Instant.MAX));
                 }
             }
+            case WaitlistEntry extended when changed.cause() == Cause.OFFER_EXTENDED -> {}
             case WaitlistEntry entry ->
                 look(
                         changed.before().map(WaitlistEntry.class::cast),

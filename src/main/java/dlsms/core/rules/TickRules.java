@@ -6,83 +6,117 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.value.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** What time does by itself: an unused seat is released, a used one is given back. */
+/** Applies the passage of time: releases unused seats, completes used ones, and passes expired offers on. */
 final class TickRules {
 
     private final Policy policy;
+    private final FairDeadlines deadlines;
 
-    TickRules(Policy policy) {
+    TickRules(Policy policy, FairDeadlines deadlines) {
         this.policy = policy;
+        this.deadlines = deadlines;
     }
 
     /**
-     * Everything due, up to {@link Policy#duePerTickMax}; if more is due, {@code SeatState.nextDue} says so and
-     * another tick follows.
+     * Processes what is due, up to {@link Policy#duePerTickMax}. If more is due, {@code SeatState.nextDue} triggers
+     * another tick.
      */
     Decision tick(RuleContext context) {
         List<SeatEvent> events = new ArrayList<>();
         var done = new DoneSoFar();
         List<WaitlistEntry> offers = context.state().waitlist().offersOver(context.now(), policy.duePerTickMax());
-        offers.forEach(told -> events.addAll(OfferRules.offerOver(context, told, done)));
+        offers.forEach(told -> events.addAll(expire(context, told, done)));
         context.state()
                 .due(context.now(), policy.duePerTickMax() - offers.size())
-                .forEach(reservation -> events.addAll(end(context, reservation, done)));
+                .forEach(reservation ->
+                        events.addAll(catchUp(context, reservation, done).events()));
         events.addAll(LoanTicks.due(context, policy.duePerTickMax())); // only clusters from level 2 on have loans
         return new Decision(new Outcome.Done(), List.copyOf(events));
     }
 
+    private List<SeatEvent> expire(RuleContext context, WaitlistEntry told, DoneSoFar done) {
+        return deadlines
+                .extended(context, told)
+                .map(extended -> List.<SeatEvent>of(SeatEvent.Changed.updated(Cause.OFFER_EXTENDED, told, extended)))
+                .orElseGet(() -> OfferRules.offerOver(context, told, done));
+    }
+
+    /** A reservation as it is now, and the events that bring the state up to date with it. */
+    record Current(Reservation reservation, List<SeatEvent> events) {
+
+        /** Returns the decision with these events before its own. */
+        Decision then(Decision decision) {
+            return events.isEmpty()
+                    ? decision
+                    : new Decision(
+                            decision.outcome(),
+                            Stream.concat(events.stream(), decision.events().stream())
+                                    .toList());
+        }
+    }
+
     /**
-     * What time has made of one that a command asks about before a tick has come to it; empty: nothing. Whoever is told
-     * that it is over must find it so from then on, so it ends with the same entry.
+     * Does for one reservation what a tick would do. Commands call this first, so that their result doesn't depend on
+     * whether the tick came before them.
      */
-    List<SeatEvent> endIfDue(RuleContext context, Reservation reservation) {
-        boolean due = policy.dueAt(reservation)
-                .filter(moment -> !context.now().isBefore(moment))
-                .isPresent();
-        return due ? end(context, reservation, new DoneSoFar()) : List.of();
+    Current catchUp(RuleContext context, Reservation reservation) {
+        return catchUp(context, reservation, new DoneSoFar());
     }
 
-    private List<SeatEvent> end(RuleContext context, Reservation reservation, DoneSoFar done) {
-        boolean stayedAway = reservation.isAway()
-                && context.now().isBefore(reservation.slot().end());
-        Reservation over = reservation.overAt(context.now());
-        if (over.status() == Reservation.Status.COMPLETED && !stayedAway) {
-            return List.of(SeatEvent.Changed.updated(Cause.COMPLETED, reservation, over));
-        }
+    private Current catchUp(RuleContext context, Reservation before, DoneSoFar done) {
         List<SeatEvent> events = new ArrayList<>();
-        Cause cause = stayedAway ? Cause.STAYED_AWAY : unused(reservation);
-        events.add(SeatEvent.Changed.updated(cause, reservation, over));
-        if (counts(context, reservation, cause, over)) {
-            NoShowRules.missed(context, reservation, done).ifPresent(events::add);
+        Optional<Reservation> arrived = ProofRules.checkedInByGate(context, before, context.now());
+        Reservation current = arrived.orElseGet(() -> deadlines.extended(context, before));
+        if (!current.equals(before)) {
+            Cause change = arrived.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;
+            events.add(SeatEvent.Changed.updated(change, before, current));
         }
-        events.addAll(OfferRules.seatFreed(context, reservation, done));
-        return List.copyOf(events);
+        if (policy.dueAt(current).stream().allMatch(context.now()::isBefore)) {
+            return new Current(current, events);
+        }
+        Cause cause = causeOfEnd(context, current);
+        Reservation over =
+                cause == Cause.CHECK_IN_IMPOSSIBLE ? current.with(Status.CANCELLED) : current.overAt(context.now());
+        events.add(SeatEvent.Changed.updated(cause, current, over));
+        if (isUsersFault(context, current, cause)) {
+            NoShowRules.missed(context, current, done).ifPresent(events::add);
+        }
+        if (cause != Cause.COMPLETED) {
+            events.addAll(OfferRules.seatFreed(context, current, done));
+        }
+        return new Current(over, events);
     }
 
-    private static Cause unused(Reservation reservation) {
-        if (!reservation.isPending()) {
-            return Cause.NO_SHOW;
+    private Cause causeOfEnd(RuleContext context, Reservation due) {
+        if (due.status() == Status.CHECKED_IN) {
+            return context.now().isBefore(due.slot().end()) ? Cause.STAYED_AWAY : Cause.COMPLETED;
         }
-        Party party = reservation.party();
-        return party.deadline().equals(party.confirmBy()) ? Cause.NOT_CONFIRMED : Cause.NOT_APPROVED;
+        if (due.isPending()) {
+            Party party = due.party();
+            return party.deadline().equals(party.confirmBy()) ? Cause.NOT_CONFIRMED : Cause.NOT_APPROVED;
+        }
+        return deadlines.wasCutShort(context, due) ? Cause.CHECK_IN_IMPOSSIBLE : Cause.NO_SHOW;
     }
 
-    /** Whether the user is to blame for it. */
-    private boolean counts(RuleContext context, Reservation reservation, Cause cause, Reservation over) {
+    /** Returns whether the end of the reservation counts towards a suspension. */
+    private boolean isUsersFault(RuleContext context, Reservation reservation, Cause cause) {
         boolean isMissed = cause == Cause.STAYED_AWAY
                 ? context.rules(reservation).isOn(BookingRule.LATE_RETURN_COUNTS)
-                : over.status() == Reservation.Status.NO_SHOW && !isNobodysFault(context, reservation);
+                : cause == Cause.NO_SHOW && !wasMadeTooLate(context, reservation);
         return isMissed && !ProofRules.wereScreensOff(context, reservation);
     }
 
-    /** Nobody could have come in time, for it was made too late. */
-    private boolean isNobodysFault(RuleContext context, Reservation reservation) {
+    /** Returns whether the reservation was created after its own check-in deadline. */
+    private boolean wasMadeTooLate(RuleContext context, Reservation reservation) {
         return context.isFrom(Level.TWO) && policy.isLost(reservation, reservation.created());
     }
 }

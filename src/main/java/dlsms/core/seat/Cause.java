@@ -81,6 +81,14 @@ public enum Cause {
     NO_SHOW_FORGIVEN,
     /** A late proof of presence restored the user's released reservation. */
     GIVEN_AGAIN,
+    /** A late proof of presence showed that a released reservation was not a no-show, so it is now cancelled. */
+    NO_SHOW_WITHDRAWN,
+    /** A reservation's deadline was postponed, because nobody could act on it for a while. */
+    DEADLINE_EXTENDED,
+    /** A waitlist offer was extended after an outage. */
+    OFFER_EXTENDED,
+    /** The reservation ended before its user had a fair chance to check in, so it is cancelled. */
+    CHECK_IN_IMPOSSIBLE,
     /** Another user reported the seat as empty. */
     REPORTED_EMPTY,
     /** The screens of an area are offline, so check-in there needs no code. */

@@ -6,6 +6,7 @@ import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The people who share a reservation, and its pending confirmations and approval.
@@ -60,6 +61,13 @@ public record Party(
         List<Guest> others =
                 guests.stream().filter(each -> !each.user().equals(guest)).toList();
         return new Party(people, others, confirmationsNeeded, confirmBy, approveBy, approved);
+    }
+
+    /** Returns a copy in which no pending deadline is before {@code earliest}. */
+    public Party withDeadlinesFrom(Instant earliest) {
+        UnaryOperator<Instant> postponed = deadline -> deadline.isBefore(earliest) ? earliest : deadline;
+        return new Party(
+                people, guests, confirmationsNeeded, confirmBy.map(postponed), approveBy.map(postponed), approved);
     }
 
     public Party withApproval() {

@@ -131,6 +131,12 @@ public record PersonalNotice(
         NOT_APPROVED,
         /** Somebody has reported that the user's seat is empty. */
         REPORTED_EMPTY,
+        /** A late proof of presence showed that the user came in time, and the user has the seat again. */
+        SEAT_RESTORED,
+        /** A late proof of presence showed that the user came in time, but the seat could not be restored. */
+        NO_SHOW_WITHDRAWN,
+        /** The user's suspension was ended early. */
+        PAUSE_LIFTED,
         /** A loan or an application changed. {@link LoanNews} has the details. */
         LOAN,
         /** The user must check in soon. This kind and all later ones are sent as messages but not shown on the page. */
@@ -149,6 +155,14 @@ public record PersonalNotice(
         OWN_CHANGED,
         /** The user has cancelled the reservation. */
         OWN_CANCELLED;
+
+        /**
+         * Returns whether the kind was added with level 3. Nodes of a lower level can't queue it, and existing receivers
+         * don't expect it, so a webhook gets it only on request.
+         */
+        public boolean isOptional() {
+            return this == SEAT_RESTORED || this == NO_SHOW_WITHDRAWN || this == PAUSE_LIFTED;
+        }
 
         /** Returns whether the user has to act within minutes. */
         public boolean isUrgent() {

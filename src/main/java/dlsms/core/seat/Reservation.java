@@ -75,6 +75,15 @@ public record Reservation(
         return new Reservation(id, user, seat, slot, status, created, checkedIn, checkInDeadline, other);
     }
 
+    /** Returns the start, or the time of creation if the reservation was made after its start. */
+    public Instant usableFrom() {
+        return created.isAfter(slot.start()) ? created : slot.start();
+    }
+
+    public boolean isCheckedInByGate() {
+        return status == Status.CHECKED_IN && details.proof().equals(Optional.of(Proof.GATE));
+    }
+
     /** Returns whether the user is on a break. */
     public boolean isAway() {
         return status == Status.CHECKED_IN && checkInDeadline.isPresent();

@@ -32,9 +32,7 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
             tally.add(day, Figure.SEATS, reservation.seat().value(), 1);
         }
         // Ignore the time before the reservation was created: it may belong to another user's no-show.
-        var slot = new Slot(
-                later(reservation.slot().start(), reservation.created()),
-                reservation.slot().end());
+        var slot = new Slot(reservation.usableFrom(), reservation.slot().end());
         switch (reservation.status()) {
             case CANCELLED -> tally.add(day, Figure.CANCELLED, 0, 1);
             case NO_SHOW -> addNoShow(day, reservation, slot);

@@ -1,9 +1,11 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
@@ -81,8 +83,7 @@ public final class PersonalNotices {
             case SeatEvent.WaiterNotified told -> Optional.of(seatFree(entry, told, id));
             case SeatEvent.Changed changed
             when changed.record() instanceof Reservation reservation ->
-                kind(changed, !entry.actor().user().equals(reservation.user()))
-                        .map(kind -> ofReservation(entry, reservation, kind, id));
+                kind(entry, changed, reservation).map(kind -> ofReservation(entry, reservation, kind, id));
             case SeatEvent.Changed changed when changed.cause() == Cause.NO_SHOW_COUNTED -> paused(entry, changed, id);
             case SeatEvent.Changed changed when changed.cause() == Cause.OFFER_OVER -> waitsOn(entry, changed, id);
             case SeatEvent.Changed changed
@@ -148,9 +149,10 @@ public final class PersonalNotices {
                 Optional.of(PersonalNotice.Kind.PASSWORD_SET)
                         .filter(any -> !entry.actor().user().equals(after.id()));
             case ACCOUNT_ENDS -> Optional.of(PersonalNotice.Kind.ACCOUNT_ENDS);
-            case USER_CHANGED ->
-                Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED)
-                        .filter(any -> wasBlocked != after.standing().blocked());
+            case USER_CHANGED, NO_SHOW_FORGIVEN ->
+                wasBlocked == after.standing().blocked()
+                        ? Optional.of(PersonalNotice.Kind.PAUSE_LIFTED).filter(any -> liftsSuspension(entry, changed))
+                        : Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED);
             default -> Optional.empty();
         };
         return kind.map(found -> new PersonalNotice(
@@ -167,10 +169,24 @@ public final class PersonalNotices {
                 Optional.empty()));
     }
 
-    private static Optional<PersonalNotice.Kind> kind(SeatEvent.Changed changed, boolean byOthers) {
+    /** Returns whether the change ends a suspension early, so that the user can reserve again. */
+    private static boolean liftsSuspension(OutboxEntry entry, SeatEvent.Changed changed) {
+        AccountStanding before = ((User) changed.before().orElseThrow()).standing();
+        AccountStanding after = ((User) changed.record()).standing();
+        return before.pausedUntil().filter(entry.stamp()::isBefore).isPresent()
+                && after.pausedUntil().isEmpty()
+                && !after.blocked();
+    }
+
+    private static Optional<PersonalNotice.Kind> kind(
+            OutboxEntry entry, SeatEvent.Changed changed, Reservation reservation) {
+        boolean byOthers = !entry.actor().user().equals(reservation.user());
         return switch (changed.cause()) {
             case NO_SHOW -> Optional.of(PersonalNotice.Kind.NO_SHOW);
             case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
+            case GIVEN_AGAIN -> Optional.of(PersonalNotice.Kind.SEAT_RESTORED);
+            case NO_SHOW_WITHDRAWN ->
+                Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN).filter(any -> !isRestored(entry, reservation));
             case NOT_CONFIRMED, NOT_APPROVED, APPROVED, APPROVAL_REFUSED, GUEST_DECLINED, REPORTED_EMPTY ->
                 Optional.of(PersonalNotice.Kind.valueOf(changed.cause().name()));
             case GUEST_CONFIRMED ->
@@ -185,6 +201,14 @@ public final class PersonalNotices {
                         .filter(any -> byOthers && changed.before().isEmpty());
             default -> Optional.empty();
         };
+    }
+
+    private static boolean isRestored(OutboxEntry entry, Reservation released) {
+        return entry.events().stream()
+                .flatMap(event -> event.changed().stream())
+                .filter(changed -> changed.cause() == Cause.GIVEN_AGAIN)
+                .map(changed -> ReservationDetails.Origin.of((Reservation) changed.record()))
+                .anyMatch(ReservationDetails.Origin.of(released)::equals);
     }
 
     /** Returns the notice for an expired offer. Offers withdrawn by staff produce different notices. */

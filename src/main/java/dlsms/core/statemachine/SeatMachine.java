@@ -44,6 +44,7 @@ public final class SeatMachine implements StateMachine {
 
     private final SeatRecords records;
     private final Policy policy;
+    private final OutageDetector outages;
     private final int requestIdsMax;
     private final SeatRules rules;
     private SeatState state;
@@ -68,12 +69,17 @@ public final class SeatMachine implements StateMachine {
      * @throws CorruptDataException if they can't be read
      */
     public SeatMachine(SeatRecords records, Policy policy) {
-        this(records, policy, RequestDeduplicator.REQUEST_IDS_MAX);
+        this(records, policy, OutageDetector.DEFAULT);
     }
 
-    SeatMachine(SeatRecords records, Policy policy, int requestIdsMax) {
+    public SeatMachine(SeatRecords records, Policy policy, OutageDetector outages) {
+        this(records, policy, outages, RequestDeduplicator.REQUEST_IDS_MAX);
+    }
+
+    SeatMachine(SeatRecords records, Policy policy, OutageDetector outages, int requestIdsMax) {
         this.records = records;
         this.policy = policy;
+        this.outages = outages;
         this.requestIdsMax = requestIdsMax;
         this.history =
                 new History(records, () -> published.applied().retention().names());
@@ -147,6 +153,10 @@ public final class SeatMachine implements StateMachine {
         }
         // A new leader's clock may lag slightly. The state's time never goes backwards unless an operator resets it.
         long stampMicros = Math.max(applied.stampMicros(), entry.stampMicros());
+        Instant stamp = Micros.toInstant(stampMicros);
+        if (outages.isOutage(state, Micros.toInstant(applied.stampMicros()), stamp)) {
+            state.outageEnded(stamp);
+        }
         SeatAnswer answer = switch (entry.kind()) {
             case NOOP, MEMBERS -> new SeatAnswer(new Outcome.Done(), position);
             case COMMAND -> apply(entry, decode(entry), stampMicros);
@@ -160,7 +170,8 @@ public final class SeatMachine implements StateMachine {
                 state.retention(),
                 state.level(),
                 state.upgradeHold(),
-                setBack);
+                setBack,
+                state.outageEnd());
         marks.applied(applied);
         return answer;
     }
@@ -238,6 +249,7 @@ public final class SeatMachine implements StateMachine {
         return new Published(
                 applied,
                 state.nextDue(),
+                outages.nextHeartbeat(state, Micros.toInstant(applied.stampMicros())),
                 nextDrop,
                 state.cluster(),
                 state.messages().size(),
@@ -335,6 +347,16 @@ public final class SeatMachine implements StateMachine {
     /** Returns when the next {@code Tick} is due. Thread-safe. */
     public Optional<Instant> nextDue() {
         return published.nextDue();
+    }
+
+    /** Returns when a {@code Tick} must show that the cluster is up; see {@link OutageDetector}. Thread-safe. */
+    public Optional<Instant> nextHeartbeat() {
+        return published.nextHeartbeat();
+    }
+
+    /** Returns when the latest outage ended, or the epoch if there has been none. Thread-safe. */
+    public Instant outageEnd() {
+        return published.applied().outageEnd();
     }
 
     /** Returns when the next {@code DropHistory} is due, or empty if history is kept forever. Thread-safe. */

@@ -45,7 +45,8 @@ final class AppliedRecords {
                         new KeptNames(record.getKeepNamesDays(), Micros.toInstant(record.getNamesDroppedBefore()))),
                 Levels.decode(record.getLevel()),
                 UpgradeHold.decode(record.getUpgradeHold()),
-                new LatestTimeReset(record.getSetBackIndex(), record.getSetBackStamp()));
+                new LatestTimeReset(record.getSetBackIndex(), record.getSetBackStamp()),
+                Micros.toInstant(record.getOutageEnd()));
     }
 
     /**
@@ -80,6 +81,7 @@ final class AppliedRecords {
                 .setUpgradeHold(applied.upgradeHold().encoded())
                 .setSetBackIndex(applied.setBack().index())
                 .setSetBackStamp(applied.setBack().stampMicros())
+                .setOutageEnd(Micros.of(applied.outageEnd()))
                 .build();
     }
 }

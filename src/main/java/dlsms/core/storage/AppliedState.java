@@ -5,6 +5,7 @@ import dlsms.core.seat.state.LastIds;
 import dlsms.core.seat.state.Retention;
 import dlsms.core.seat.value.Level;
 import dlsms.engine.raft.LogPosition;
+import java.time.Instant;
 
 /**
  * How far the state has applied the log. Always written in the same batch as the changes that it covers.
@@ -16,6 +17,7 @@ import dlsms.engine.raft.LogPosition;
  * @param level the cluster's level
  * @param upgradeHold newest upgrade hold that this node knows; may differ between nodes
  * @param setBack the most recent reset of the state's time
+ * @param outageEnd when the latest outage ended; the epoch if there has been none
  */
 public record AppliedState(
         LogPosition position,
@@ -25,7 +27,8 @@ public record AppliedState(
         Retention retention,
         Level level,
         UpgradeHold upgradeHold,
-        LatestTimeReset setBack) {
+        LatestTimeReset setBack,
+        Instant outageEnd) {
 
     /** The state before the first entry. */
     public static final AppliedState NONE = new AppliedState(LogPosition.NONE, 0, 0, new LastIds(0, 0, 0, 0));
@@ -40,7 +43,8 @@ public record AppliedState(
                 retention,
                 Level.ZERO,
                 UpgradeHold.NONE,
-                LatestTimeReset.NEVER);
+                LatestTimeReset.NEVER,
+                Instant.EPOCH);
     }
 
     /** Creates a state whose history is kept forever. */

@@ -75,6 +75,7 @@ public final class SeatStore implements SeatRecords, StoredHistory {
         state.restore(applied.retention());
         state.restore(applied.level());
         state.restore(applied.upgradeHold());
+        state.outageEnded(applied.outageEnd());
         return applied;
     }
 

@@ -32,11 +32,13 @@ public final class ExpiryScheduler implements AutoCloseable {
 
     private final Gateway gateway;
     private final AtomicBoolean inFlight = new AtomicBoolean();
+    private Instant knownOutageEnd;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("expiry").daemon().factory());
 
     public ExpiryScheduler(Gateway gateway) {
         this.gateway = gateway;
+        this.knownOutageEnd = gateway.machine().outageEnd();
     }
 
     public void start() {
@@ -50,6 +52,7 @@ public final class ExpiryScheduler implements AutoCloseable {
     }
 
     void expireIfDue() {
+        logOutage();
         if (gateway.node().leads() && due().isPresent() && inFlight.compareAndSet(false, true)) {
             gateway.read(Call.bySystem("", COMMAND_TIMEOUT), state -> true)
                     .thenCompose(confirmed -> confirmed.then(yes -> propose()))
@@ -62,6 +65,14 @@ public final class ExpiryScheduler implements AutoCloseable {
         }
     }
 
+    private void logOutage() {
+        Instant end = gateway.machine().outageEnd();
+        if (end.isAfter(knownOutageEnd)) {
+            LOG.info("event=outage-ended time={}", end);
+        }
+        knownOutageEnd = end;
+    }
+
     private CompletableFuture<Result<Outcome>> propose() {
         Optional<SeatCommand> command = gateway.node().leads() ? due() : Optional.empty();
         return command.map(due -> gateway.propose(Call.bySystem("", COMMAND_TIMEOUT), due, SeatAnswer::outcome))
@@ -70,7 +81,7 @@ public final class ExpiryScheduler implements AutoCloseable {
 
     /** Returns the command that is due now, if any. */
     private Optional<SeatCommand> due() {
-        if (isOver(gateway.machine().nextDue())) {
+        if (isOver(gateway.machine().nextDue()) || isOver(gateway.machine().nextHeartbeat())) {
             return Optional.of(new SeatCommand.Tick());
         }
         return isOver(gateway.machine().nextDrop()) ? Optional.of(new SeatCommand.DropHistory()) : Optional.empty();

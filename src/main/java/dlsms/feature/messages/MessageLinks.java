@@ -44,6 +44,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
             case RESERVED,
                     MOVED,
                     CHANGED,
+                    SEAT_RESTORED,
                     WAITS_ON,
                     CLOSED_THEN,
                     CHECK_IN_SOON,
@@ -52,8 +53,16 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     OWN_RESERVED,
                     OWN_CHANGED,
                     OWN_CANCELLED -> link(words, "mine", "/#mine");
-            case SEAT_FREE, OFFER_OVER, WAIT_ENDED, TAKEN_OFF_WAITLIST, CANCELLED, NO_SHOW, STAYED_AWAY, UNBLOCKED ->
-                link(words, "find", "/");
+            case SEAT_FREE,
+                    OFFER_OVER,
+                    WAIT_ENDED,
+                    TAKEN_OFF_WAITLIST,
+                    CANCELLED,
+                    NO_SHOW,
+                    STAYED_AWAY,
+                    NO_SHOW_WITHDRAWN,
+                    PAUSE_LIFTED,
+                    UNBLOCKED -> link(words, "find", "/");
             case INVITED, MEETING_MOVED, GUEST_DECLINED, GUESTS_CONFIRMED, APPROVED, REPORTED_EMPTY ->
                 link(words, "mine", "/#mine");
             case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");

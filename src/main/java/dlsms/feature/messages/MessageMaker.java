@@ -10,6 +10,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.state.MessageQueue;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.SeatId;
 import java.time.Duration;
@@ -75,6 +76,9 @@ final class MessageMaker {
      * Returns one message per webhook and per channel that the user has chosen. An outdated notice yields no messages.
      */
     Stream<QueuedMessage> of(PersonalNotice notice, String numbered) {
+        if (notice.kind().isOptional() && state.level().compareTo(Level.THREE) < 0) {
+            return Stream.empty();
+        }
         String id = idIn(state.cluster(), numbered);
         return state.user(notice.user()).filter(user -> !user.isErased()).stream()
                 .flatMap(user -> now(notice).stream()
@@ -82,14 +86,17 @@ final class MessageMaker {
     }
 
     private Stream<QueuedMessage> toWebhooks(PersonalNotice notice, String id) {
-        if (!channels.contains(MessageChannel.WEBHOOK) || !notice.isForWebhooks()) {
+        if (!channels.contains(MessageChannel.WEBHOOK)) {
             return Stream.empty();
         }
         List<QueuedMessage> made = new ArrayList<>();
         for (Webhook webhook : state.messages().webhooks()) {
-            if (webhook.isOn() && isFull(webhook)) {
+            if (!webhook.isOn() || !webhook.wants(notice)) {
+                continue;
+            }
+            if (isFull(webhook)) {
                 leftOut.merge(webhook.name(), 1, Integer::sum);
-            } else if (webhook.isOn()) {
+            } else {
                 made.add(toWebhook(webhook.name(), notice, id, notice.time()));
             }
         }
@@ -168,6 +175,10 @@ final class MessageMaker {
                         .filter(news -> new LoanNewsCheck(news, state.loans()).isStillTrue())
                         .map(same -> notice);
             case REPORTED_EMPTY -> holds(notice, Reservation::isReportedEmpty);
+            case PAUSED ->
+                state.user(notice.user())
+                        .filter(user -> user.standing().pausedUntil().isPresent())
+                        .map(same -> notice);
             default -> Optional.of(notice);
         };
     }

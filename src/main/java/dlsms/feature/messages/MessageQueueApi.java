@@ -118,6 +118,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 .setName(webhook.name())
                 .setUrl(webhook.url())
                 .setCreateTime(Convert.timestamp(webhook.created()))
+                .addAllExtraKinds(webhook.extraKinds().stream().map(Enum::name).toList())
                 .setProblem(webhook.problem());
     }
 
@@ -125,7 +126,8 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     public void createWebhook(CreateWebhookRequest request, StreamObserver<Webhook> to) {
         Replies.send(
                 to,
-                incoming -> queues.set(incoming.call(""), request.getName(), request.getUrl()),
+                incoming ->
+                        queues.set(incoming.call(""), request.getName(), request.getUrl(), request.getExtraKindsList()),
                 webhook -> webhook(webhook).setSecret(webhook.secret()).build());
     }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Lets operators inspect and retry queued messages, and manage webhooks. Thread-safe. */
 public final class MessageQueues {
@@ -39,6 +40,10 @@ public final class MessageQueues {
 
     private static final Comparator<QueuedMessage> PROBLEMS_FIRST =
             Comparator.comparing(QueuedMessage::attempts).reversed().thenComparing(QueuedMessage::nextAttempt);
+
+    private static final List<PersonalNotice.Kind> OPTIONAL_KINDS = Stream.of(PersonalNotice.Kind.values())
+            .filter(PersonalNotice.Kind::isOptional)
+            .toList();
 
     private final Gateway gateway;
     private final PersonalNotices notices;
@@ -120,20 +125,40 @@ public final class MessageQueues {
         return gateway.read(call, state -> state.messages().webhooks());
     }
 
-    /** Creates or replaces a webhook, and returns it with its new secret. */
-    public CompletableFuture<Result<Webhook>> set(Call call, String name, String url) {
+    /**
+     * Creates or replaces a webhook, and returns it with its new secret.
+     *
+     * @param extraKinds the names of the optional kinds of notice that it receives, in any case
+     */
+    public CompletableFuture<Result<Webhook>> set(Call call, String name, String url, List<String> extraKinds) {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
+        List<PersonalNotice.Kind> kinds = OPTIONAL_KINDS.stream()
+                .filter(kind -> extraKinds.stream().anyMatch(kind.name()::equalsIgnoreCase))
+                .toList();
         var webhook = new Webhook(
-                name, url, WebhookSender.SECRET_PREFIX + Base64.getEncoder().encodeToString(secret), gateway.now(), "");
+                name,
+                url,
+                WebhookSender.SECRET_PREFIX + Base64.getEncoder().encodeToString(secret),
+                gateway.now(),
+                "",
+                kinds);
         return Inputs.check(
                         NAME.matcher(name).matches()
                                 ? Optional.empty()
                                 : invalid("name", "name must be 1 to 50 letters, digits and hyphens"),
                         sender.map(known -> known.problem(url))
                                 .orElse(Optional.of("the nodes' option --webhook-hosts names no host"))
-                                .flatMap(problem -> invalid("url", problem)))
+                                .flatMap(problem -> invalid("url", problem)),
+                        unknownKind(extraKinds))
                 .then(valid -> gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook));
+    }
+
+    private static Optional<Failure> unknownKind(List<String> names) {
+        return names.stream()
+                .filter(name -> OPTIONAL_KINDS.stream().map(Enum::name).noneMatch(name::equalsIgnoreCase))
+                .findFirst()
+                .flatMap(name -> invalid("extra_kinds", "'" + name + "' is not one of " + OPTIONAL_KINDS));
     }
 
     private static Optional<Failure> invalid(String field, String problem) {
@@ -173,7 +198,7 @@ public final class MessageQueues {
         return find(call, name)
                 .thenApply(result -> result.flatMap(MessageQueues::on))
                 .thenCompose(result -> result.then(webhook ->
-                        gateway.runAsync(() -> since(from)).thenCompose(found -> replay(call, name, found))));
+                        gateway.runAsync(() -> since(from, webhook)).thenCompose(found -> replay(call, name, found))));
     }
 
     private static Result<Webhook> on(Webhook webhook) {
@@ -183,14 +208,14 @@ public final class MessageQueues {
                         "webhook " + webhook.name() + " is switched off. Add it again first: " + webhook.problem()));
     }
 
-    private List<PersonalNotice> since(Instant from) {
+    private List<PersonalNotice> since(Instant from, Webhook webhook) {
         var found = new ArrayList<PersonalNotice>();
         long index = 0;
         long applied = gateway.appliedIndex();
         while (index < applied && found.size() <= REPLAYED_MAX) {
             PersonalNotices.Batch batch = notices.forMessages(index, user -> false);
             batch.notices().stream()
-                    .filter(notice -> notice.isForWebhooks() && !notice.time().isBefore(from))
+                    .filter(notice -> webhook.wants(notice) && !notice.time().isBefore(from))
                     .forEach(found::add);
             index = Math.max(index + 1, batch.through());
         }

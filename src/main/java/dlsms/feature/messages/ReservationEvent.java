@@ -15,7 +15,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
     static Optional<ReservationEvent> of(Letter letter) {
         PersonalNotice notice = letter.notice();
         return switch (notice.kind()) {
-            case RESERVED, MOVED, CHANGED, STAYED_AWAY, OWN_RESERVED, OWN_CHANGED -> of(letter, false);
+            case RESERVED, MOVED, CHANGED, STAYED_AWAY, SEAT_RESTORED, OWN_RESERVED, OWN_CHANGED -> of(letter, false);
             case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(letter, true);
             case INVITED,
                     MEETING_MOVED,
@@ -31,6 +31,8 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                     WAIT_ENDED,
                     TAKEN_OFF_WAITLIST,
                     PAUSED,
+                    PAUSE_LIFTED,
+                    NO_SHOW_WITHDRAWN,
                     BLOCKED,
                     UNBLOCKED,
                     PASSWORD_SET,

@@ -90,6 +90,7 @@ public final class Library {
         restarted.state.restore(state.retention());
         restarted.state.restore(state.level());
         restarted.state.restore(state.upgradeHold());
+        restarted.state.outageEnded(state.outageEnd());
         state.messages().progress().ifPresent(restarted.state.messages()::restore);
         state.messages().all().forEach(restarted.state.messages()::restore);
         state.messages().announcements().forEach(restarted.state.messages()::restore);
@@ -193,6 +194,14 @@ public final class Library {
 
     public void later(Duration duration) {
         now = now.plus(duration);
+    }
+
+    /** Lets time pass while the cluster is down. Nodes detect that from level 3 on. */
+    public void outage(Duration duration) {
+        later(duration);
+        if (state.level().compareTo(Level.THREE) >= 0) {
+            state.outageEnded(now);
+        }
     }
 
     public void waitUntil(Instant moment) {

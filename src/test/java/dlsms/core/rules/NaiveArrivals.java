@@ -55,12 +55,13 @@ final class NaiveArrivals {
     private Outcome arrive(Actor actor, Instant now, PresenceCommand.Arrive command) {
         List<Reservation> known = known(command.user(), command.place(), command.recent());
         List<User> users = List.copyOf(library.users);
+        List<Reservation> before = List.copyOf(library.reservations);
         List<Reservation> changed = arrived(new Arrival(Proof.CODE, earlier(command.time(), now), now, known));
         List<Reservation> there = Stream.concat(known.stream(), changed.stream())
                 .filter(each -> NaiveProofs.isThere(each, now))
                 .sorted(Comparator.comparing(Reservation::id))
                 .toList();
-        boolean isForgiven = !users.equals(library.users);
+        boolean isForgiven = !users.equals(library.users) || !before.equals(library.reservations);
         if (!there.isEmpty() || isForgiven) {
             return new Outcome.ReservedSeveral(there);
         }
@@ -92,6 +93,9 @@ final class NaiveArrivals {
         if (standing.history().passage().stream().anyMatch(last -> order.compare(passage, last) <= 0)) {
             return new Outcome.Done();
         }
+        List.copyOf(library.reservations).stream()
+                .filter(each -> each.user().equals(command.user()))
+                .forEach(each -> library.deadlines.checkedIn(each, earlier(passage.time(), now), now));
         library.replace(user.get().with(standing.with(standing.history().with(passage))));
         List<Reservation> known = known(command.user(), new Scope(passage.branch(), ""), command.recent());
         var arrival = new Arrival(Proof.GATE, earlier(passage.time(), now), now, known);
@@ -126,27 +130,61 @@ final class NaiveArrivals {
                 changed.add(library.proofs.cameBack(each));
             } else if (wasThere(arrival, each)) {
                 library.noShows.forgive(each);
+                if (library.isAtLevelThree() && each.status() == Status.NO_SHOW) {
+                    library.replace(each.with(Status.CANCELLED));
+                }
             }
         }
         for (Reservation each : proven) {
-            if (each.status() == Status.NO_SHOW && isInTime(arrival, each)) {
+            if (each.status() == Status.NO_SHOW && isOwed(arrival, each)) {
                 giveAgain(arrival, each).ifPresent(changed::add);
             }
         }
         return changed;
     }
 
+    /** Returns whether a released seat is given back, provided that it is still free. */
+    private boolean isOwed(Arrival arrival, Reservation missed) {
+        if (!library.isAtLevelThree()) {
+            return isInTime(arrival, missed);
+        }
+        Instant now = arrival.now();
+        if (!wasThere(arrival, missed) || !now.isBefore(missed.slot().end())) {
+            return false;
+        }
+        var rest = new SeatCommand.Reserve(missed.user(), missed.seat(), NaiveClosing.rest(missed, now));
+        var user = new Actor(
+                missed.user(), library.user(missed.user()).orElseThrow().role(), "");
+        return user.staff()
+                || library.rules
+                        .hasSeatThen(now, library.book.of(rest), rest, library.reservations)
+                        .or(() -> library.rules.tooMany(now, rest, library.reservations))
+                        .or(() -> library.hours.refused(user, now, rest, library.reservations, NaiveWay.RESERVES))
+                        .isEmpty();
+    }
+
+    static boolean isByGate(Reservation reservation) {
+        return reservation.details().proof().equals(Optional.of(Proof.GATE));
+    }
+
+    /** Returns the time from which scans and passages concern a checked-in reservation. */
+    private Instant presentSince(Arrival arrival, Reservation there) {
+        return library.isAtLevelThree() && arrival.proof() == Proof.GATE && isByGate(there)
+                ? Instant.MIN
+                : there.checkedIn().orElseThrow();
+    }
+
     private boolean isInTime(Arrival arrival, Reservation due) {
         return !arrival.time().isBefore(due.created())
                 && !arrival.time().isBefore(library.rules.checkInFrom(due))
-                && arrival.time().isBefore(NaiveLibrary.releasedAt(due))
+                && arrival.time().isBefore(NaiveLibrary.releasedAt(library.deadlines.extended(due, arrival.now())))
                 && arrival.now().isBefore(due.slot().end());
     }
 
-    private static boolean isBackInTime(Arrival arrival, Reservation away) {
-        Instant since = NaiveProofs.openReport(away).orElse(away.checkedIn().orElseThrow());
+    private boolean isBackInTime(Arrival arrival, Reservation away) {
+        Instant since = NaiveProofs.openReport(away).orElse(presentSince(arrival, away));
         return !arrival.time().isBefore(since)
-                && arrival.time().isBefore(away.checkInDeadline().orElseThrow())
+                && arrival.time().isBefore(NaiveLibrary.releasedAt(library.deadlines.extended(away, arrival.now())))
                 && arrival.now().isBefore(away.slot().end());
     }
 
@@ -206,7 +244,7 @@ final class NaiveArrivals {
         for (Reservation each : passage.known()) {
             Optional<Instant> back = library.times.awayTime(each, time).map(time::plus);
             if (NaiveProofs.isThere(each, passage.now())
-                    && !time.isBefore(each.checkedIn().orElseThrow())
+                    && !time.isBefore(presentSince(passage, each))
                     && back.isPresent()) {
                 boolean isLate = time.isBefore(passage.now()) && back.get().isBefore(soon);
                 changed.add(library.replace(each.withCheckInDeadline(isLate ? Optional.of(soon) : back)));

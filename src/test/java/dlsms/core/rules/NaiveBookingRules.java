@@ -126,7 +126,7 @@ final class NaiveBookingRules {
         return Optional.empty();
     }
 
-    private Optional<Outcome> tooMany(Instant now, SeatCommand.Reserve command, List<Reservation> reservations) {
+    Optional<Outcome> tooMany(Instant now, SeatCommand.Reserve command, List<Reservation> reservations) {
         BookingRule limit = BookingRule.OPEN_RESERVATIONS_MAX;
         List<Reservation> open = open(now, command.user(), library.book.counted(limit, command, reservations));
         int max = library.book.of(command).value(limit).orElse(1_000_000);

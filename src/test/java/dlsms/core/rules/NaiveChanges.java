@@ -198,7 +198,7 @@ final class NaiveChanges {
                         ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
                         : Optional.empty())
                 .orElseGet(() -> {
-                    Reservation made = continued(library, old, seat, slot, now);
+                    Reservation made = continued(library, actor, old, seat, slot, now);
                     Optional<Instant> confirmBy = old.party()
                             .confirmBy()
                             .filter(any -> library.book.of(wanted).isOn(BookingRule.CONFIRM_MINUTES));
@@ -208,7 +208,7 @@ final class NaiveChanges {
     }
 
     private Outcome move(Actor actor, Instant now, Reservation old, SeatCommand.Reserve wanted, Optional<Proof> shown) {
-        Reservation made = continued(library, old, wanted.seat(), wanted.slot(), now);
+        Reservation made = continued(library, actor, old, wanted.seat(), wanted.slot(), now);
         Party party = actor.staff()
                 ? old.party()
                 : library.parties.party(actor, now, wanted, old.party().confirmBy());
@@ -257,12 +257,13 @@ final class NaiveChanges {
                         : otherwise.rejected(reservation.status()));
     }
 
-    /** Returns the remainder of a reservation, moved to another seat. Moving does not extend the check-in deadline. */
+    /** Returns the remainder of a reservation, moved to another seat.  */
     static Reservation continued(NaiveLibrary library, Reservation old, SeatId seat, Instant now) {
-        return continued(library, old, seat, NaiveClosing.rest(old, now), now);
+        return continued(library, Library.STAFF, old, seat, NaiveClosing.rest(old, now), now);
     }
 
-    private static Reservation continued(NaiveLibrary library, Reservation old, SeatId seat, Slot slot, Instant now) {
+    private static Reservation continued(
+            NaiveLibrary library, Actor actor, Reservation old, SeatId seat, Slot slot, Instant now) {
         Reservation made = library.made(new SeatCommand.Reserve(old.user(), seat, slot), now);
         var details = new ReservationDetails(
                 library.isBelowLevelTwo() ? Optional.empty() : Optional.of(origin(old)),
@@ -273,9 +274,12 @@ final class NaiveChanges {
         if (old.status() == Status.CHECKED_IN) {
             return made.with(details).checkedInAt(now);
         }
-        return old.slot().start().isAfter(now)
-                ? made.with(details)
-                : made.with(details).withCheckInDeadline(Optional.of(NaiveLibrary.releasedAt(old)));
+        if (old.slot().start().isAfter(now) || library.isAtLevelThree() && actor.staff()) {
+            return made.with(details);
+        }
+        Instant latest = library.isAtLevelThree() ? NaiveLibrary.releasedAt(made) : Instant.MAX;
+        return made.with(details)
+                .withCheckInDeadline(Optional.of(NaiveDeadlines.min(NaiveLibrary.releasedAt(old), latest)));
     }
 
     /** Returns the original reservation of a chain of moves, or this reservation if it was never moved. */

@@ -62,6 +62,7 @@ final class NaiveLibrary {
     final NaiveTimes times = new NaiveTimes(this);
     final NaivePeriods periods = new NaivePeriods(this);
     final NaiveNoShows noShows = new NaiveNoShows(this);
+    final NaiveDeadlines deadlines = new NaiveDeadlines(this);
     final NaiveParties parties = new NaiveParties(this);
     final NaiveProofs proofs = new NaiveProofs(this);
     private final NaiveArrivals arrivals = new NaiveArrivals(this);
@@ -185,6 +186,10 @@ final class NaiveLibrary {
         return level.compareTo(Level.TWO) < 0;
     }
 
+    boolean isAtLevelThree() {
+        return level.compareTo(Level.THREE) >= 0;
+    }
+
     boolean isFree(SeatId seat, Slot slot) {
         return reservations.stream()
                 .noneMatch(each -> each.seat().equals(seat)
@@ -263,7 +268,9 @@ final class NaiveLibrary {
                 : Refusal.NOT_ALLOWED.rejected();
     }
 
-    Reservation endedIfDue(Reservation reservation, Instant now) {
+    Reservation endedIfDue(Reservation before, Instant now) {
+        Reservation reservation =
+                deadlines.checkedIn(before, now, now).orElseGet(() -> replace(deadlines.extended(before, now)));
         if (now.isBefore(dueAt(reservation))) {
             return reservation;
         }
@@ -279,8 +286,9 @@ final class NaiveLibrary {
             return replace(reservation.with(Status.COMPLETED));
         }
         boolean isPending = NaiveParties.isPending(reservation);
-        Reservation unused = replace(reservation.with(isPending ? Status.CANCELLED : Status.NO_SHOW));
-        if (!isPending && (isBelowLevelTwo() || releasedAt(reservation).isAfter(reservation.created()))) {
+        boolean isExcused = isPending || deadlines.wasCutShort(reservation);
+        Reservation unused = replace(reservation.with(isExcused ? Status.CANCELLED : Status.NO_SHOW));
+        if (!isExcused && (isBelowLevelTwo() || releasedAt(reservation).isAfter(reservation.created()))) {
             noShows.missed(unused, now);
         }
         waitlist.tellAWaiter(unused, now);
@@ -292,7 +300,10 @@ final class NaiveLibrary {
         return reservation.checkInDeadline().orElse(reservation.slot().start().plus(Duration.ofMinutes(15)));
     }
 
-    static Instant dueAt(Reservation reservation) {
+    private Instant dueAt(Reservation reservation) {
+        if (deadlines.entered(reservation).isPresent()) {
+            return reservation.slot().start();
+        }
         return switch (reservation.status()) {
             case CONFIRMED ->
                 Stream.concat(Stream.of(releasedAt(reservation)), NaiveParties.deadlines(reservation.party()).stream())
@@ -314,7 +325,7 @@ final class NaiveLibrary {
         int offers = waitlist.offersOver(now, policy.duePerTickMax());
         List<Reservation> due = reservations.stream()
                 .filter(each -> !now.isBefore(dueAt(each)))
-                .sorted(Comparator.comparing(NaiveLibrary::dueAt).thenComparing(Reservation::id))
+                .sorted(Comparator.comparing(this::dueAt).thenComparing(Reservation::id))
                 .limit(policy.duePerTickMax() - offers)
                 .toList();
         due.forEach(reservation -> endedIfDue(reservation, now));

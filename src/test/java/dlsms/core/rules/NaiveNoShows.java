@@ -49,6 +49,9 @@ final class NaiveNoShows {
         List<Slot> pauses = new ArrayList<>(before.history().pauses());
         pauses.removeIf(each -> each.end().until(now).toDays() >= 365);
         Instant until = now.plus(pause(rules, pauses.size()));
+        if (library.isAtLevelThree() && before.pausedUntil().orElse(now).isAfter(until)) {
+            return before.with(missed, before.pausedUntil());
+        }
         if (!rules.list(BookingRule.FURTHER_PAUSE_DAYS).isEmpty()) {
             pauses.add(new Slot(now, until));
         }

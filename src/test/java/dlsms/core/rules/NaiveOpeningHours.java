@@ -159,7 +159,7 @@ final class NaiveOpeningHours {
         return pieces(slot).filter(piece -> !isOpen(seat, piece)).findFirst();
     }
 
-    private Optional<Instant> opensAfter(SeatId seat, Instant closed) {
+    Optional<Instant> opensAfter(SeatId seat, Instant closed) {
         return Stream.iterate(closed, piece -> piece.plus(PIECE))
                 .limit(PIECES_AHEAD_MAX)
                 .filter(piece -> isOpen(seat, piece))

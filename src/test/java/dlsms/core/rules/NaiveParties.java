@@ -154,7 +154,9 @@ final class NaiveParties {
                 confirmBy(now, wanted, old.confirmationsNeeded(), old.confirmBy()),
                 old.approveBy(),
                 old.approved());
-        return new Outcome.Changed(library.replace(found.with(found.details().with(party))));
+        Reservation changed = found.with(found.details().with(party));
+        boolean isComplete = isPending(found) && !isPending(changed);
+        return new Outcome.Changed(library.replace(isComplete ? library.deadlines.confirmed(changed, now) : changed));
     }
 
     private Outcome answer(Actor actor, Instant now, PartyCommand.AnswerInvitation command) {
@@ -213,6 +215,7 @@ final class NaiveParties {
         }
         var party = new Party(
                 old.people(), old.guests(), old.confirmationsNeeded(), old.confirmBy(), Optional.empty(), true);
-        return new Outcome.Changed(library.replace(found.with(found.details().with(party))));
+        return new Outcome.Changed(library.replace(
+                library.deadlines.approved(found.with(found.details().with(party)), now)));
     }
 }

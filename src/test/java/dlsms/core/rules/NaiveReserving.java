@@ -129,6 +129,9 @@ final class NaiveReserving {
                     .returnRefused(actor, now, standing, shown)
                     .orElseGet(() -> new Outcome.CheckedIn(library.proofs.cameBack(standing)));
         }
+        if (library.isAtLevelThree() && standing.status() == Status.CHECKED_IN && NaiveArrivals.isByGate(standing)) {
+            return new Outcome.CheckedIn(standing);
+        }
         if (standing.status() != Status.CONFIRMED) {
             return Refusal.CANNOT_CHECK_IN.rejected(standing.status());
         }

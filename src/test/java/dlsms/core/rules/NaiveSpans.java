@@ -131,7 +131,9 @@ final class NaiveSpans {
                 .filter(each -> each.offer().isPresent()
                         && after.entries().stream()
                                 .noneMatch(then -> then.id().equals(each.id())
-                                        && then.offer().equals(each.offer())))
+                                        && then.offer()
+                                                .map(Offer::slot)
+                                                .equals(each.offer().map(Offer::slot))))
                 .forEach(each -> {
                     Offer offer = each.offer().orElseThrow();
                     add(freed, offer.seat(), offer.slot(), now);

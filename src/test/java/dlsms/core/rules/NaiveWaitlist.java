@@ -270,6 +270,14 @@ final class NaiveWaitlist {
                 .limit(max)
                 .toList();
         for (WaitlistEntry each : over) {
+            Offer old = each.offer().orElseThrow();
+            Optional<Offer> extended = library.deadlines
+                    .offerEnd(each, now)
+                    .map(end -> new Offer(old.seat(), old.slot(), end, old.held()));
+            if (extended.isPresent()) {
+                entries.set(entries.indexOf(each), each.with(extended));
+                continue;
+            }
             entries.set(entries.indexOf(each), each.with(Optional.empty()));
             offerNext(each.offer().orElseThrow(), now, each.user());
         }

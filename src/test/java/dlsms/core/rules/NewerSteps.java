@@ -147,8 +147,9 @@ final class NewerSteps {
             case DEADLINES -> mostly(Kind.CANCEL, Kind.CHANGE_END, Kind.MOVE, Kind.MOVE_IN_TIME);
             case EXTRA_TIME -> mostly(Kind.CHANGE_END, Kind.JOIN, Kind.NOTIFY);
             case LIMITS -> mostly(Kind.RESERVE, Kind.SIT_DOWN, Kind.CHECK_IN, Kind.END, Kind.MOVE, Kind.CHANGE_END);
-            case BREAKS -> mostly(Kind.STEP_AWAY, Kind.CHECK_IN, Kind.PASS_GATE, Kind.TICK, Kind.CHANGE_SEAT);
-            case NO_SHOWS -> mostly(Kind.ARRIVE, Kind.PASS_GATE, Kind.JOIN);
+            case BREAKS ->
+                mostly(Kind.STEP_AWAY, Kind.CHECK_IN, Kind.PASS_GATE, Kind.TICK, Kind.OUTAGE, Kind.CHANGE_SEAT);
+            case NO_SHOWS -> mostly(Kind.ARRIVE, Kind.PASS_GATE, Kind.JOIN, Kind.OUTAGE);
             case ROOMS ->
                 mostly(
                         Kind.ANSWER_INVITATION,
@@ -156,6 +157,7 @@ final class NewerSteps {
                         Kind.DECIDE_APPROVAL,
                         Kind.CHANGE_PARTY,
                         Kind.CHECK_IN,
+                        Kind.OUTAGE,
                         Kind.MOVE,
                         Kind.MOVE_IN_TIME,
                         Kind.CHANGE_END,

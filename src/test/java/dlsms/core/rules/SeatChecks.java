@@ -45,7 +45,10 @@ final class SeatChecks {
         var naive = new NaiveLibrary(Limits.forProperties());
         open(command -> naive.does(Library.STAFF, library.now(), command));
         for (Step step : steps) {
-            library.later(step.pauses());
+            step.waitIn(library);
+            if (step.kind() == Step.Kind.OUTAGE) {
+                naive.deadlines.outageEnded(library.now());
+            }
             SeatCommand command = step.command(library.now(), library.state.lastIds());
             assertThat(library.does(step.asks(), command))
                     .as("%s at %s by %s", command, library.now(), step.asks())
@@ -118,7 +121,7 @@ final class SeatChecks {
     static void commandsAndResultsSurviveAnEncodingRoundTrip(List<Step> steps) {
         Library library = library();
         for (Step step : steps) {
-            library.later(step.pauses());
+            step.waitIn(library);
             var request = new Request("", step.asks(), step.command(library.now(), library.state.lastIds()));
             if (step.seat() != 0) { // The log encodes an absent seat as seat 0.
                 assertThat(CommandCodec.decode(CommandCodec.encode(request))).isEqualTo(request);
@@ -157,8 +160,13 @@ final class SeatChecks {
             library.tick();
             long done = library.events.stream()
                     .skip(before)
-                    .filter(event -> Library.reservationOf(event).isPresent()
-                            || event instanceof SeatEvent.Changed changed && changed.cause() == Cause.OFFER_OVER)
+                    .flatMap(event -> event.changed().stream())
+                    .filter(changed -> changed.record() instanceof Reservation
+                            || changed.cause() == Cause.OFFER_OVER
+                            || changed.cause() == Cause.OFFER_EXTENDED)
+                    .map(changed -> List.of(
+                            changed.record().getClass(), changed.record().number()))
+                    .distinct()
                     .count();
             boolean moreIsDue = library.state
                     .nextDue()
@@ -194,6 +202,7 @@ final class SeatChecks {
                         Cause.CANCELLED,
                         Cause.NO_SHOW,
                         Cause.STAYED_AWAY,
+                        Cause.CHECK_IN_IMPOSSIBLE,
                         Cause.ENDED,
                         Cause.NOT_CONFIRMED,
                         Cause.NOT_APPROVED,
@@ -244,7 +253,7 @@ final class SeatChecks {
     }
 
     static Outcome run(Library library, Step step) {
-        library.later(step.pauses());
+        step.waitIn(library);
         return library.does(step.asks(), step.command(library.now(), library.state.lastIds()));
     }
 

@@ -100,6 +100,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
 
         // Only NewerSteps generates the following kinds, after raising the level.
         SET_NEWER_RULES(0),
+        OUTAGE(0),
         MAKE_ROOM(0),
         RESERVE_HOURS(0),
         RESERVE_ROOM(0),
@@ -177,8 +178,17 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         return actor == 0 ? Library.STAFF : Library.student(actor);
     }
 
+    /** Lets the time before the step pass. Before an {@link Kind#OUTAGE} step the cluster is down. */
+    void waitIn(Library library) {
+        if (kind == Kind.OUTAGE) {
+            library.outage(pauses());
+        } else {
+            library.later(pauses());
+        }
+    }
+
     Duration pauses() {
-        return minutes(pause);
+        return minutes(kind == Kind.OUTAGE ? 1 + Math.floorMod(from + length, 7) : pause);
     }
 
     /**
@@ -202,7 +212,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
             case JOIN -> join(now);
             case LEAVE -> new SeatCommand.LeaveWaitlist(new WaitlistId(last.waitlist() - Math.floorMod(length, 4)));
             case NOTIFY -> new SeatCommand.Notify(new SeatId(seat), from > 0 ? "Come" : "");
-            case OPERATION -> new SeatCommand.Operation(length > 4 ? "operation " + from : "", "desk");
+            case OPERATION, OUTAGE -> new SeatCommand.Operation(length > 4 ? "operation " + from : "", "desk");
             case TICK -> new SeatCommand.Tick();
             case SIT_DOWN -> new SeatCommand.SitDown(new UserId(user), new SeatId(seat), now.plus(minutes(length)));
             case STEP_AWAY -> new SeatCommand.StepAway(newest);

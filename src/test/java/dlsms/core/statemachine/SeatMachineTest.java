@@ -288,7 +288,7 @@ class SeatMachineTest {
 
     @Test
     void newRequestIdIsRefusedWhileTheTableIsFull() {
-        machine = new SeatMachine(records, Policy.DEFAULT, 2);
+        machine = new SeatMachine(records, Policy.DEFAULT, OutageDetector.DEFAULT, 2);
         apply(log.add("r1", new SeatCommand.AddSeat("Main", "Silent", true, false, false)));
         apply(log.after(Duration.ofHours(1)).add("r2", new SeatCommand.Operation("x", "")));
         assertThat(apply(log.add("r3", new SeatCommand.Operation("y", ""))))

@@ -10,6 +10,7 @@ import dlsms.core.seat.value.Level;
 import dlsms.engine.node.NodeTooOldException;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.AppliedRecord;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,8 @@ class AppliedRecordsTest {
                 new Retention(7, 2),
                 level,
                 hold,
-                LatestTimeReset.NEVER);
+                LatestTimeReset.NEVER,
+                Instant.EPOCH);
     }
 
     private static Optional<byte[]> stored(AppliedRecord record) {

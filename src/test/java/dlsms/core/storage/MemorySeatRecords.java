@@ -64,6 +64,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
         state.restore(applied.retention());
         state.restore(applied.level());
         state.restore(applied.upgradeHold());
+        state.outageEnded(applied.outageEnd());
         return applied;
     }
 

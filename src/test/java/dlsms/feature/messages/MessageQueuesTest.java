@@ -80,9 +80,9 @@ class MessageQueuesTest {
         receiver.stop(0);
     }
 
-    private Webhook add(String name) {
+    private Webhook add(String name, String... extraKinds) {
         String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/seats";
-        return Dispatch.value(queues.set(CALL, name, url).join());
+        return Dispatch.value(queues.set(CALL, name, url, List.of(extraKinds)).join());
     }
 
     private void reserve() {
@@ -104,6 +104,25 @@ class MessageQueuesTest {
             courier.createAndSend();
             assertThat(ids).containsExactly(expected);
         });
+    }
+
+    @Test
+    void optionalKindsGoOnlyToWebhooksThatAskForThem() {
+        add("old");
+        add("new", "pause_lifted");
+        var lifted = SampleLetters.notice(PersonalNotice.Kind.PAUSE_LIFTED, 1, "");
+
+        var receivers = node.gateway.read(
+                CALL,
+                state -> new MessageMaker(state, Set.of(MessageChannel.WEBHOOK))
+                        .of(lifted, "1")
+                        .map(QueuedMessage::target)
+                        .toList());
+        assertThat(Dispatch.value(receivers.join())).containsExactly("new");
+        assertThat(queues.set(CALL, "typo", "http://127.0.0.1/", List.of("pause_lift"))
+                        .join()
+                        .toString())
+                .contains("'pause_lift' is not one of [SEAT_RESTORED,");
     }
 
     @Test
@@ -209,8 +228,11 @@ class MessageQueuesTest {
 
     @Test
     void badNamesAndAddressesAreRefused() {
-        assertThat(queues.set(CALL, "a b", "http://127.0.0.1/").join()).isInstanceOf(Result.Failed.class);
-        assertThat(queues.set(CALL, "sms", "http://elsewhere.example/").join()).isInstanceOf(Result.Failed.class);
+        assertThat(queues.set(CALL, "a b", "http://127.0.0.1/", List.of()).join())
+                .isInstanceOf(Result.Failed.class);
+        assertThat(queues.set(CALL, "sms", "http://elsewhere.example/", List.of())
+                        .join())
+                .isInstanceOf(Result.Failed.class);
         assertThat(queues.remove(CALL, "sms").join()).isInstanceOf(Result.Failed.class);
     }
 }

@@ -76,7 +76,14 @@ public final class SampleLetters {
 
     static PersonalNotice notice(PersonalNotice.Kind kind, int number, String reason) {
         boolean isAboutSeat = switch (kind) {
-            case PAUSED, BLOCKED, UNBLOCKED, PASSWORD_SET, ACCOUNT_ENDS, CLOSED_THEN, TAKEN_OFF_WAITLIST -> false;
+            case PAUSED,
+                    PAUSE_LIFTED,
+                    BLOCKED,
+                    UNBLOCKED,
+                    PASSWORD_SET,
+                    ACCOUNT_ENDS,
+                    CLOSED_THEN,
+                    TAKEN_OFF_WAITLIST -> false;
             default -> true;
         };
         boolean isReserved = switch (kind) {

@@ -4,6 +4,7 @@ import dlsms.core.seat.Announcement;
 import dlsms.core.seat.MessageProgress;
 import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.Webhook;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.NoticeId;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +43,13 @@ public sealed interface MessagingCommand extends SeatCommand.SinceTwo, SeatComma
             implements MessagingCommand {}
 
     /** Adds a webhook, or replaces the one with the same name. */
-    record SetWebhook(Webhook webhook) implements MessagingCommand {}
+    record SetWebhook(Webhook webhook) implements MessagingCommand {
+
+        @Override
+        public Level since() {
+            return webhook.extraKinds().isEmpty() ? Level.TWO : Level.THREE;
+        }
+    }
 
     /** Removes a webhook and its queued messages. */
     record RemoveWebhook(String name) implements MessagingCommand {}

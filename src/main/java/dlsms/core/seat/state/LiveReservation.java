@@ -32,11 +32,15 @@ public final class LiveReservation {
     private final Reservation.Status status;
     private final ReservationDetails details;
 
+    /** Whether the user is to be checked in at the start. Derived from the user's latest gate passage. */
+    final boolean isUserInside;
+
     /** The user and seat ids are passed separately, so that reservations can share these objects. */
-    LiveReservation(Reservation reservation, UserId user, SeatId seat) {
+    LiveReservation(Reservation reservation, UserId user, SeatId seat, boolean isUserInside) {
         this.id = reservation.id().value();
         this.user = user;
         this.seat = seat;
+        this.isUserInside = isUserInside;
         this.start = Micros.of(reservation.slot().start());
         this.end = Micros.of(reservation.slot().end());
         this.created = Micros.of(reservation.created());
@@ -50,7 +54,7 @@ public final class LiveReservation {
 
     /** Converts a reservation that is not in the state yet to the compact form. */
     public static LiveReservation of(Reservation reservation) {
-        return new LiveReservation(reservation, reservation.user(), reservation.seat());
+        return new LiveReservation(reservation, reservation.user(), reservation.seat(), false);
     }
 
     public boolean is(ReservationId other) {
@@ -104,8 +108,22 @@ public final class LiveReservation {
         return moment == NEVER ? Optional.empty() : Optional.of(Micros.toInstant(moment));
     }
 
+    /** Returns since when the user has been able to check in or return, in microseconds. Zero during a break. */
+    long awaitedSince() {
+        return status == Reservation.Status.CONFIRMED ? start : 0;
+    }
+
+    /** Returns whether the user has yet to check in or to return from a break. */
+    boolean isAwaited() {
+        return status == Reservation.Status.CONFIRMED
+                || status == Reservation.Status.CHECKED_IN && checkInDeadline != NEVER;
+    }
+
     /** Returns the reservation's next deadline, in microseconds. */
     long due(long graceMicros) {
+        if (isUserInside) {
+            return start;
+        }
         if (status == Reservation.Status.CHECKED_IN) {
             return checkInDeadline == NEVER ? end : Math.min(checkInDeadline, end);
         }

@@ -24,6 +24,7 @@ final class LiveReservations {
     private final NumberMap<LiveReservation> byUser = new NumberMap<>();
     private final NumberMap<LiveReservation> openByDue = new NumberMap<>();
     private final NumberMap<LiveReservation> completedByEnd = new NumberMap<>();
+    private final NumberMap<LiveReservation> awaited = new NumberMap<>();
     private final Parties parties = new Parties();
 
     LiveReservations(Policy policy) {
@@ -40,17 +41,14 @@ final class LiveReservations {
         byUser.add(live.user.value(), live.id, live);
         queueOf(live).add(queuedUntil(live), live.id, live);
         parties.add(live);
+        if (live.isAwaited()) {
+            awaited.add(live.awaitedSince(), live.id, live);
+        }
     }
 
-    /** Replaces the reservation with the same id, or removes it if it no longer occupies its seat. */
-    void update(Reservation reservation) {
-        LiveReservation live = get(reservation.id())
-                .orElseThrow(() -> new IllegalStateException("reservation " + reservation.id() + " is not live"));
-
-        remove(live);
-        if (reservation.status().blocks()) {
-            add(new LiveReservation(reservation, live.user, reservation.seat()));
-        }
+    /** @throws IllegalStateException if the reservation is not in memory */
+    void remove(ReservationId id) {
+        remove(get(id).orElseThrow(() -> new IllegalStateException("reservation " + id + " is not live")));
     }
 
     /** Removes a completed reservation from memory, if it is there. */
@@ -93,6 +91,11 @@ final class LiveReservations {
         return openByDue.values(Long.MIN_VALUE, Micros.of(now), max);
     }
 
+    /** Returns the earliest start of a reservation whose user has yet to check in, or the epoch during any break. */
+    Optional<Instant> awaitedSince() {
+        return awaited.first().map(live -> Micros.toInstant(live.awaitedSince()));
+    }
+
     Optional<Instant> nextDue() {
         return openByDue.first().map(live -> Micros.toInstant(queuedUntil(live)));
     }
@@ -110,6 +113,7 @@ final class LiveReservations {
     private void remove(LiveReservation live) {
         bySeat.remove(live);
         parties.remove(live);
+        awaited.remove(live.awaitedSince(), live.id);
         byId.remove(live.id, live.id);
         byUser.remove(live.user.value(), live.id);
         queueOf(live).remove(queuedUntil(live), live.id);

@@ -1,6 +1,7 @@
 package dlsms.core.seat.state;
 
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cause;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.NamesEvent;
@@ -19,6 +20,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -55,6 +57,7 @@ public final class SeatState {
     private LastIds lastIds = new LastIds(0, 0, 0, 0);
     private Level level = Level.ZERO;
     private UpgradeHold upgradeHold = UpgradeHold.NONE;
+    private Instant outageEnd = Instant.EPOCH;
 
     /**
      * Creates an empty state.
@@ -79,8 +82,9 @@ public final class SeatState {
             case SeatEvent.RetentionSet(int before, int days) -> retention = retention.of(days);
             case SeatEvent.HistoryDropped dropped -> retention = retention.after(dropped, reservations);
             case NamesEvent names -> retention = retention.after(names, reservations, waitlist);
-            case SeatEvent.LevelRaised(Level before, Level raised) -> level = raised;
-            case SeatEvent.TimeSetBack back -> {} // this class doesn't store the time
+            case SeatEvent.LevelRaised(Level before, Level raised) -> restore(raised);
+            case SeatEvent.TimeSetBack(Instant before, Instant now) ->
+                outageEnd = outageEnd.isAfter(now) ? now : outageEnd;
             case SeatEvent.OperationExecuted executed -> {}
             case SeatEvent.MessagesChanged changed -> messages.apply(changed);
         }
@@ -95,7 +99,8 @@ public final class SeatState {
             case User gone when changed.after().isEmpty() -> users.remove(gone.id());
             case User user -> restore(user);
             case Seat seat -> restore(seat);
-            case Reservation reservation -> reservations.update(reservation);
+            case Reservation past when changed.cause() == Cause.NO_SHOW_WITHDRAWN -> {} // only in the history
+            case Reservation reservation -> update(reservation);
             case WaitlistEntry entry -> {
                 waitlistEntry(entry.id()).ifPresent(this::offerChanged);
                 waitlist.remove(entry.id());
@@ -106,6 +111,13 @@ public final class SeatState {
             case PlaceDetails gone when changed.after().isEmpty() -> places.remove(gone);
             case PlaceRecord set -> restore(changed.record());
             case LoanRecord record -> loans.apply(changed);
+        }
+    }
+
+    private void update(Reservation reservation) {
+        reservations.remove(reservation.id());
+        if (reservation.status().blocks()) {
+            restore(reservation);
         }
     }
 
@@ -266,6 +278,35 @@ public final class SeatState {
         return reservations(reservations.due(now, max));
     }
 
+    /**
+     * Returns whether a gate has seen the user enter the building, so that the reservation is checked in at its start.
+     */
+    public boolean isUserInside(Reservation reservation) {
+        return user(reservation.user())
+                .flatMap(SeatState::passage)
+                .filter(passage -> level.compareTo(Level.THREE) >= 0
+                        && reservation.status() == Reservation.Status.CONFIRMED
+                        && !reservation.isPending()
+                        && passage.time().isBefore(reservation.slot().end())
+                        && passage.showsPresence(
+                                seat(reservation.seat()).orElseThrow().branch(), reservation.usableFrom()))
+                .isPresent();
+    }
+
+    private static Optional<Passage> passage(User user) {
+        return user.standing().history().passage();
+    }
+
+    /** Reschedules the user's reservations after a change that affects {@link #isUserInside}. */
+    private void updateArrivals(User user) {
+        for (LiveReservation live : reservations.of(user.id())) {
+            Reservation reservation = live.reservation();
+            if (live.isUserInside != isUserInside(reservation)) {
+                update(reservation);
+            }
+        }
+    }
+
     /** Returns the waitlist entry, or empty if it never existed or has been removed. */
     public Optional<WaitlistEntry> waitlistEntry(WaitlistId id) {
         return waitlist.get(id);
@@ -324,6 +365,29 @@ public final class SeatState {
                 : earlier(due, Optional.of(loanChores().first().due()));
     }
 
+    /**
+     * Returns the time from which an outage would put somebody at a disadvantage: a check-in window, a break or an offer
+     * is open, or a deadline has passed. Empty below level 3, which doesn't detect outages.
+     */
+    public Optional<Instant> neededSince() {
+        if (level.compareTo(Level.THREE) < 0) {
+            return Optional.empty();
+        }
+        return waitlist.nextOfferOver().isPresent()
+                ? Optional.of(Instant.EPOCH)
+                : earlier(reservations.awaitedSince(), reservations.nextDue());
+    }
+
+    /** Returns when the latest outage ended, or the epoch if there has been none. */
+    public Instant outageEnd() {
+        return outageEnd;
+    }
+
+    /** Records the end of an outage, or loads the stored value after a restart. */
+    public void outageEnded(Instant moment) {
+        outageEnd = moment;
+    }
+
     private static Optional<Instant> earlier(Optional<Instant> one, Optional<Instant> other) {
         return other.isEmpty() || one.isPresent() && one.get().isBefore(other.get()) ? one : other;
     }
@@ -348,9 +412,10 @@ public final class SeatState {
         return level;
     }
 
-    /** Loads the stored value after a restart. */
+    /** Sets the level, such as the stored one after a restart. */
     public void restore(Level remembered) {
         level = remembered;
+        users().stream().filter(user -> passage(user).isPresent()).forEach(this::updateArrivals);
     }
 
     /** Returns the most recent upgrade hold known to this node. */
@@ -375,7 +440,11 @@ public final class SeatState {
 
     /** Adds or replaces a user, such as one loaded from disk. */
     public void restore(User user) {
+        boolean isPassageNew = !user(user.id()).flatMap(SeatState::passage).equals(passage(user));
         users.put(user);
+        if (isPassageNew) {
+            updateArrivals(user);
+        }
         lastIds = lastIds.atLeast(new LastIds(user.id().value(), 0, 0, 0));
     }
 
@@ -400,7 +469,7 @@ public final class SeatState {
     public void restore(Reservation live) {
         UserId user = user(live.user()).map(User::id).orElse(live.user());
         SeatId seat = seat(live.seat()).map(Seat::id).orElse(live.seat());
-        reservations.add(new LiveReservation(live, user, seat));
+        reservations.add(new LiveReservation(live, user, seat, isUserInside(live)));
         lastIds = lastIds.atLeast(new LastIds(0, 0, live.id().value(), 0));
     }
 

@@ -48,6 +48,9 @@ final class StateHash {
         whole.add(state.lastIds());
         whole.add(state.retention());
         whole.add(state.level());
+        if (!state.outageEnd().equals(Instant.EPOCH)) {
+            whole.hash.add(Micros.of(state.outageEnd()));
+        }
         whole.count(state.users()).forEach(whole::add);
         whole.count(state.seats()).forEach(whole::add);
         whole.count(reservations).forEach(live -> live.hashInto(whole.hash));
@@ -90,6 +93,7 @@ final class StateHash {
 
     private void add(Webhook webhook) {
         hash.add(webhook.name()).add(webhook.url()).add(webhook.secret()).add(webhook.problem());
+        webhook.extraKinds().forEach(kind -> hash.add(kind.name()));
     }
 
     private void add(Announcement announcement) {

@@ -105,7 +105,7 @@ class SeatReservationsProperties {
                 Optional.empty(),
                 Optional.empty(),
                 ReservationDetails.USUAL);
-        return new LiveReservation(reservation, USER, SEAT);
+        return LiveReservation.of(reservation);
     }
 
     private static long micros(int minute) {

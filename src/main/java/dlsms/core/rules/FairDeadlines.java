@@ -1,0 +1,144 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Postpones deadlines that ran while nobody could meet them: during an outage, while the place was closed, or while a
+ * room awaited approval or guests. Below level 3 no deadline is postponed.
+ *
+ * <p>The state stores only when the latest outage ended. A record is updated when a tick or a command next concerns it,
+ * so an outage doesn't make one log entry rewrite thousands of them.
+ */
+final class FairDeadlines {
+
+    private final Policy policy;
+
+    FairDeadlines(Policy policy) {
+        this.policy = policy;
+    }
+
+    /** Returns the reservation with its deadlines postponed where necessary.  */
+    Reservation extended(RuleContext context, Reservation reservation) {
+        if (!context.isFrom(Level.THREE)) {
+            return reservation;
+        }
+        if (reservation.isAway()) {
+            return notBefore(reservation, breakEnd(context, reservation));
+        }
+        if (reservation.status() != Reservation.Status.CONFIRMED) {
+            return reservation;
+        }
+        Reservation extended = withPartyDeadlines(context, reservation);
+        if (context.now().isBefore(reservation.slot().start())) {
+            return extended;
+        }
+        return notBefore(
+                notBefore(extended, windowEnd(context, reservation)),
+                extended.party().approveBy().orElse(Instant.EPOCH));
+    }
+
+    /** Returns the entry with its offer extended, or empty if an outage didn't shorten the time to answer. */
+    Optional<WaitlistEntry> extended(RuleContext context, WaitlistEntry entry) {
+        Offer offer = entry.offer().orElseThrow();
+        Instant until = earlier(
+                afterOutage(context, entry.notified().orElseThrow()),
+                offer.slot().end());
+        return until.isAfter(context.now())
+                ? Optional.of(entry.with(Optional.of(new Offer(offer.seat(), offer.slot(), until, offer.held()))))
+                : Optional.empty();
+    }
+
+    /** Returns whether the reservation's time ran out before its user had a whole check-in window. */
+    boolean wasCutShort(RuleContext context, Reservation reservation) {
+        return context.isFrom(Level.THREE)
+                && windowEnd(context, reservation).isAfter(reservation.slot().end());
+    }
+
+    /** Starts a new check-in window for a reservation that staff approve after its start. */
+    Reservation approved(RuleContext context, Reservation reservation) {
+        return hasStarted(context, reservation)
+                ? reservation.withCheckInDeadline(Optional.of(context.now().plus(window(context, reservation))))
+                : reservation;
+    }
+
+    /**
+     * Starts a new check-in window when the last guest confirms after the start. The window at most doubles, because
+     * guests could otherwise keep the room forever by declining and confirming in turn.
+     */
+    Reservation confirmed(RuleContext context, Reservation reservation) {
+        Duration window = window(context, reservation);
+        Instant usualEnd = reservation.usableFrom().plus(window);
+        return hasStarted(context, reservation)
+                ? notBefore(reservation, earlier(context.now(), usualEnd).plus(window))
+                : reservation;
+    }
+
+    private static boolean hasStarted(RuleContext context, Reservation reservation) {
+        return context.isFrom(Level.THREE)
+                && context.now().isAfter(reservation.slot().start());
+    }
+
+    /** Returns the end of a whole check-in window after an outage or a closure, or the epoch if there was neither. */
+    private Instant windowEnd(RuleContext context, Reservation reservation) {
+        Instant from = reservation.usableFrom();
+        Instant until = earlier(
+                policy.releasedAt(reservation).orElseThrow(), reservation.slot().end());
+        Calendar calendar = context.calendar(context.seatOf(reservation));
+        Instant closes = calendar.openUntil(from, until);
+        Instant opens = closes.isBefore(until)
+                ? calendar.nextOpening(closes).orElse(reservation.slot().end())
+                : Instant.EPOCH;
+        Instant possible = later(opens, context.state().outageEnd());
+        return possible.isAfter(from) ? possible.plus(window(context, reservation)) : Instant.EPOCH;
+    }
+
+    /** Returns the time to return after an outage, which is never more than a new break would allow. */
+    private Instant breakEnd(RuleContext context, Reservation away) {
+        Instant outageEnd = context.state().outageEnd();
+        return LocalDayRules.awayTime(context, away, outageEnd).map(outageEnd::plus).stream()
+                .reduce(afterOutage(context, Instant.EPOCH), FairDeadlines::earlier);
+    }
+
+    private Reservation withPartyDeadlines(RuleContext context, Reservation reservation) {
+        Instant earliest = afterOutage(context, reservation.created());
+        return reservation.with(reservation.details().with(reservation.party().withDeadlinesFrom(earliest)));
+    }
+
+    /** Returns the end of the grace period after an outage that ended after {@code since}, or else the epoch. */
+    private Instant afterOutage(RuleContext context, Instant since) {
+        Instant outageEnd = context.state().outageEnd();
+        return outageEnd.isAfter(since) ? outageEnd.plus(policy.noShowGrace()) : Instant.EPOCH;
+    }
+
+    private Duration window(RuleContext context, Reservation reservation) {
+        return context.rules(reservation)
+                .positive(BookingRule.CHECK_IN_LATE_MINUTES)
+                .map(Duration::ofMinutes)
+                .orElse(policy.noShowGrace());
+    }
+
+    /** Postpones the check-in deadline or the end of a break to {@code moment}, but not beyond the reservation's end. */
+    private Reservation notBefore(Reservation reservation, Instant moment) {
+        Instant deadline = earlier(moment, reservation.slot().end());
+        return deadline.isAfter(policy.releasedAt(reservation).orElseThrow())
+                ? reservation.withCheckInDeadline(Optional.of(deadline))
+                : reservation;
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+}

@@ -1,0 +1,35 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.seat.state.SeatState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Recognizes an outage by a gap between the time stamps of two log entries. An idle cluster writes nothing, so a gap
+ * counts only from {@link SeatState#neededSince}, and from then on the leader fills it with ticks.
+ *
+ * @param gapMax the longest gap that is not an outage; must be the same on all nodes
+ */
+public record OutageDetector(Duration gapMax) {
+
+    /** Allows for two missed ticks, such as during an election. */
+    public static final OutageDetector DEFAULT = new OutageDetector(Duration.ofSeconds(90));
+
+    private static final int TICKS_PER_GAP = 3;
+
+    /** @param previous the time stamp of the entry before the one stamped {@code now} */
+    boolean isOutage(SeatState state, Instant previous, Instant now) {
+        return now.isAfter(previous.plus(gapMax))
+                && state.neededSince()
+                        .filter(since -> now.isAfter(since.plus(gapMax)))
+                        .isPresent();
+    }
+
+    /** Returns when the leader must log a tick to show that the cluster is up, unless another entry comes first. */
+    Optional<Instant> nextHeartbeat(SeatState state, Instant previous) {
+        return state.neededSince()
+                .map(since -> since.isAfter(previous) ? since : previous)
+                .map(since -> since.plus(gapMax.dividedBy(TICKS_PER_GAP)));
+    }
+}

@@ -1,0 +1,97 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.PersonalNotice.Kind;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.integration.sheet.CalendarFile;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what a user hears, and what the history keeps, when a no-show or a suspension is taken back. */
+class WithdrawnNoShowTest extends WithCourier {
+
+    private Reservation missed;
+
+    @BeforeEach
+    void missAReservation() {
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.NO_SHOWS_MAX, 1))));
+        missed = reserve(ANN, node.gateway.now());
+        switchOn();
+        node.clock.forward(Duration.ofMinutes(20));
+        awaitInAnyOrder(Kind.NO_SHOW, Kind.PAUSED);
+        awaitAllSent();
+        mail.letters.clear();
+    }
+
+    /** The messages of one log entry are sent in parallel. */
+    private void awaitInAnyOrder(Kind... kinds) {
+        await().untilAsserted(() -> {
+            courier.createAndSend();
+            assertThat(mail.letters)
+                    .extracting(letter -> letter.notice().kind())
+                    .containsExactlyInAnyOrder(kinds);
+        });
+    }
+
+    private void reportDelayedScan() {
+        does(
+                student(ANN),
+                new PresenceCommand.Arrive(ANN, Scope.ALL, missed.created().plusSeconds(60), List.of(missed.id())));
+    }
+
+    @Test
+    void restoredSeatReturnsToTheCalendar() {
+        reportDelayedScan();
+
+        awaitInAnyOrder(Kind.PAUSE_LIFTED, Kind.SEAT_RESTORED);
+        Letter restored = mail.letters.stream()
+                .filter(letter -> letter.notice().kind() == Kind.SEAT_RESTORED)
+                .findFirst()
+                .orElseThrow();
+        ReservationEvent update = ReservationEvent.of(restored).orElseThrow();
+        assertThat(update.isOver()).isFalse();
+        assertThat(update.event().id()).isEqualTo(CalendarFile.idOfReservation(missed.number()));
+        assertThat(node.gateway.machine().past(missed.id()))
+                .map(Reservation::status)
+                .contains(Reservation.Status.CANCELLED);
+    }
+
+    @Test
+    void userHearsOfTheWithdrawalIfTheSeatIsTaken() {
+        does(student(BEN), new SeatCommand.SitDown(BEN, SEAT, missed.slot().end()));
+        reportDelayedScan();
+
+        awaitInAnyOrder(Kind.NO_SHOW_WITHDRAWN, Kind.PAUSE_LIFTED);
+    }
+
+    @Test
+    void userHearsThatStaffHaveLiftedTheSuspension() {
+        var forgive = new UserChange(
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                false);
+        does(Actor.SYSTEM, new SeatCommand.ChangeUser(ANN, forgive));
+
+        awaitInAnyOrder(Kind.PAUSE_LIFTED);
+    }
+}
