@@ -116,6 +116,9 @@ final class PresenceCodec {
         if (target.hasCheckIn()) {
             target.getCheckInBuilder().clearProof();
         }
+        if (target.hasUndo()) {
+            target.getUndoBuilder().clearProof();
+        }
         if (target.hasSitDown()) {
             target.getSitDownBuilder().clearProof();
         }

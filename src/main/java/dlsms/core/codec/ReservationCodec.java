@@ -3,6 +3,7 @@ package dlsms.core.codec;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Micros;
@@ -10,6 +11,7 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.ChangeEnd;
+import dlsms.wire.command.CheckIn;
 import dlsms.wire.command.Move;
 import dlsms.wire.command.ReservationRecord;
 import dlsms.wire.command.ReservationStatus;
@@ -46,6 +48,9 @@ public final class ReservationCodec {
         details.report()
                 .ifPresent(
                         report -> record.setReported(Micros.of(report.time())).setReportOpen(report.isOpen()));
+        details.stay().start().map(Micros::of).ifPresent(record::setStayStart);
+        details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
+        record.setContinued(details.stay().continued());
         if (!details.party().equals(Party.NONE)) {
             record.setParty(PartyCodec.encode(details.party()));
         }
@@ -75,7 +80,11 @@ public final class ReservationCodec {
                 record.getUncounted(),
                 ValueCodec.optional(record.hasReported(), record.getReported())
                         .map(time -> new ReservationDetails.EmptyReport(time, record.getReportOpen())),
-                record.hasParty() ? PartyCodec.decode(record.getParty()) : Party.NONE);
+                record.hasParty() ? PartyCodec.decode(record.getParty()) : Party.NONE,
+                new Stay(
+                        ValueCodec.optional(record.hasStayStart(), record.getStayStart()),
+                        ValueCodec.optional(record.hasResumableUntil(), record.getResumableUntil()),
+                        record.getContinued()));
     }
 
     static ReservationStatus encode(Reservation.Status status) {
@@ -173,6 +182,18 @@ public final class ReservationCodec {
                 new SeatId(command.getSeatId()),
                 Micros.toInstant(command.getEnd()),
                 PresenceCodec.proof(command.getProof()));
+    }
+
+    static CheckIn encode(SeatCommand.Undo command) {
+        return CheckIn.newBuilder()
+                .setReservationId(command.reservation().value())
+                .setProof(PresenceCodec.encode(command.proof()))
+                .build();
+    }
+
+    static SeatCommand decodeUndo(CheckIn command) {
+        return new SeatCommand.Undo(
+                new ReservationId(command.getReservationId()), PresenceCodec.proof(command.getProof()));
     }
 
     static ChangeEnd encode(SeatCommand.ChangeEnd command) {

@@ -154,12 +154,16 @@ final class ArrivalRules {
                 case CHECKED_IN -> cameBack(context, arrival, each).ifPresent(events::add);
                 case NO_SHOW -> {
                     if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {
+                        Optional<Reservation> again = givenAgain(context, arrival, each, givenAgain);
+                        again.ifPresent(givenAgain::add);
                         if (context.isFrom(Level.THREE)) {
+                            Reservation excused = each.with(Status.CANCELLED);
                             events.add(SeatEvent.Changed.updated(
-                                    Cause.NO_SHOW_WITHDRAWN, each, each.with(Status.CANCELLED)));
+                                    Cause.NO_SHOW_WITHDRAWN,
+                                    each,
+                                    again.isEmpty() ? excused : Stays.continued(context, excused)));
                         }
                         NoShowRules.forgiven(context, each, done).ifPresent(events::add);
-                        givenAgain(context, arrival, each, givenAgain).ifPresent(givenAgain::add);
                     }
                 }
                 case COMPLETED -> {
@@ -208,8 +212,8 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns the time before which an arrival or departure says nothing about a checked-in user. A gate that catches up
-     * may have caused the check-in only now, so all its further passages count; the account keeps them in order.
+     * Returns the time before which an arrival or departure says nothing about a checked-in user. A gate that catches
+     * up may have caused the check-in only now, so all its further passages count; the account keeps them in order.
      */
     private static Instant presentSince(RuleContext context, Arrival arrival, Reservation reservation) {
         return context.isFrom(Level.THREE) && arrival.proof() == Proof.GATE && reservation.isCheckedInByGate()
@@ -250,9 +254,9 @@ final class ArrivalRules {
                 && !hasAnother(context, arrival, missed, rest)
                 && !PartyRules.hasGuestElsewhere(context, missed, rest);
         return isPossible
-                ? Optional.of(ReservationRules.reservation(context, missed.seat(), request)
-                        .with(ReservationDetails.movedFrom(missed))
-                        .checkedInAt(context.now(), Optional.of(arrival.proof())))
+                ? Optional.of(
+                        Stays.continuing(context, missed, ReservationRules.reservation(context, missed.seat(), request))
+                                .checkedInAt(context.now(), Optional.of(arrival.proof())))
                 : Optional.empty();
     }
 

@@ -90,15 +90,39 @@ public final class BookingRuleChecks {
                 : Optional.empty();
     }
 
-    static Optional<Outcome.Rejected> wrongTime(
-            BookingRules rules, SeatState state, Calendar calendar, Slot slot, Instant now) {
-        Optional<Outcome.Rejected> tooShort = tooShort(rules, slot);
-        if (tooShort.isPresent()) {
-            return tooShort;
+    /**
+     * Checks the length and the start. The rest of a stay may be shorter than the minimum. The maximum applies to the
+     * whole stay, which has already met it unless the new seat has another one.
+     */
+    static Optional<Outcome.Rejected> wrongTime(RuledRequest asked) {
+        RuleContext context = asked.context();
+        Optional<Reservation> old = asked.request().startedStay(context);
+        if (old.isEmpty()) {
+            return wrongTime(
+                    asked.rules(), context.state(), asked.calendar(), context.inMinutes(asked.slot()), asked.now());
         }
-        if (rules.has(BookingRule.MINUTES_MAX)
-                && slot.micros() > Micros.ofMinutes(rules.get(BookingRule.MINUTES_MAX))) {
-            return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(rules.get(BookingRule.MINUTES_MAX)));
+        Slot stay = context.inMinutes(old.get().until(asked.slot().end()).staySlot());
+        return context.isSameLimit(
+                        BookingRule.MINUTES_MAX,
+                        asked.user(),
+                        old.get().seat(),
+                        asked.seat().id())
+                ? Optional.empty()
+                : tooLong(asked.rules(), stay);
+    }
+
+    private static Optional<Outcome.Rejected> tooLong(BookingRules rules, Slot slot) {
+        return rules.has(BookingRule.MINUTES_MAX)
+                        && slot.micros() > Micros.ofMinutes(rules.get(BookingRule.MINUTES_MAX))
+                ? Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(rules.get(BookingRule.MINUTES_MAX)))
+                : Optional.empty();
+    }
+
+    private static Optional<Outcome.Rejected> wrongTime(
+            BookingRules rules, SeatState state, Calendar calendar, Slot slot, Instant now) {
+        Optional<Outcome.Rejected> wrongLength = tooShort(rules, slot).or(() -> tooLong(rules, slot));
+        if (wrongLength.isPresent()) {
+            return wrongLength;
         }
         if (!rules.has(BookingRule.START_STEP_MINUTES) || !slot.start().isAfter(now)) {
             return Optional.empty();

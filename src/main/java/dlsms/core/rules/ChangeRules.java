@@ -9,7 +9,6 @@ import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
@@ -62,6 +61,7 @@ final class ChangeRules {
 
     private Optional<Outcome.Rejected> extensionRefused(RuleContext context, Reservation reservation, Instant end) {
         Slot whole = reservation.until(end).slot();
+        Slot stay = reservation.until(end).staySlot();
         UserId user = reservation.user();
         var added = new SeatRequest(user, new Slot(reservation.slot().end(), end));
         var changed = SeatRequest.insteadOf(reservation, whole);
@@ -69,9 +69,9 @@ final class ChangeRules {
                 .seat(reservation.seat())
                 .flatMap(seat -> policy.refusesLength(whole, context.calendar(seat), context.now())
                         .or(() -> PartyRules.extensionRefused(context, reservation))
-                        .or(() -> DeadlineRules.tooEarlyToExtend(context, reservation, whole))
+                        .or(() -> DeadlineRules.tooEarlyToExtend(context, reservation, stay))
                         .or(() -> wrongForm(context, reservation, whole))
-                        .or(() -> tooLong(context, reservation, whole))
+                        .or(() -> tooLong(context, reservation, stay))
                         .or(() -> ReservationRules.seatRefused(context, seat, added))
                         .or(() -> UserRules.refused(context, user))
                         .or(() -> BookingRuleChecks.wrongGroup(context.binding(reservation)))
@@ -200,7 +200,7 @@ final class ChangeRules {
     private Decision moved(RuleContext context, Reservation from, Reservation there) {
         var done = new DoneSoFar();
         List<SeatEvent> events = new ArrayList<>();
-        events.add(SeatEvent.Changed.updated(Cause.MOVED, from, left(context, from)));
+        events.add(SeatEvent.Changed.updated(Cause.MOVED, from, Stays.continued(context, left(context, from))));
         events.addAll(ReservationRules.added(context, Cause.MOVED, List.of(there), done));
         Stream<Slot> freed =
                 from.seat().equals(there.seat()) ? from.slot().without(there.slot()) : Stream.of(from.slot());
@@ -219,9 +219,11 @@ final class ChangeRules {
                 ? made.checkedInAt(context.now())
                 : made.withCheckInDeadline(checkInDeadline(context, from, made));
         boolean isUncounted = from.details().uncounted() && context.rules(there).isOn(BookingRule.SITTING_DOWN_IS_FREE);
-        return context.isFrom(Level.TWO)
-                ? there.with(ReservationDetails.movedFrom(from).withUncounted(isUncounted))
-                : there;
+        if (!context.isFrom(Level.TWO)) {
+            return there;
+        }
+        Reservation next = Stays.continuing(context, from, there);
+        return next.with(next.details().withUncounted(isUncounted));
     }
 
     /**

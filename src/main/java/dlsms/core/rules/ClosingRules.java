@@ -140,8 +140,7 @@ final class ClosingRules {
         List<SeatEvent> events = new ArrayList<>();
         List<Reservation> made = new ArrayList<>();
         for (Reservation from : hit) {
-            var request =
-                    new SeatRequest(from.user(), context.rest(from.slot()), Optional.of(from.id()), List.copyOf(made));
+            var request = new SeatRequest(from.user(), context.rest(from.slot()), Optional.of(from), List.copyOf(made));
             Optional<Reservation> moved = others.stream()
                     .filter(seat -> isFree(context.state(), seat, request))
                     .findFirst()
@@ -149,7 +148,8 @@ final class ClosingRules {
             if (moved.isPresent()) {
                 Reservation there = changes.there(context, from, moved.get());
                 made.add(there);
-                events.add(SeatEvent.Changed.updated(Cause.MOVED, from, ChangeRules.left(context, from)));
+                events.add(SeatEvent.Changed.updated(
+                        Cause.MOVED, from, Stays.continued(context, ChangeRules.left(context, from))));
                 // A user who is away comes back to the new seat.
                 events.add(SeatEvent.Changed.added(
                         Cause.MOVED, from.isAway() ? there.withCheckInDeadline(from.checkInDeadline()) : there));

@@ -126,7 +126,9 @@ final class FairDeadlines {
                 .orElse(policy.noShowGrace());
     }
 
-    /** Postpones the check-in deadline or the end of a break to {@code moment}, but not beyond the reservation's end. */
+    /**
+     * Postpones the check-in deadline or the end of a break to {@code moment}, but not beyond the reservation's end.
+     */
     private Reservation notBefore(Reservation reservation, Instant moment) {
         Instant deadline = earlier(moment, reservation.slot().end());
         return deadline.isAfter(policy.releasedAt(reservation).orElseThrow())

@@ -97,11 +97,20 @@ final class LocalDayRules {
         return Optional.empty();
     }
 
+    /** Counts the user's other stays on that day. Below level 3 a stay is recognized by the times of its moves. */
     private static long count(RuledRequest asked, Slot day) {
-        return asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX).stream()
+        Stream<LiveReservation> then = asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX).stream()
                 .filter(each ->
-                        each.overlaps(Micros.of(day.start()), Micros.of(day.end())) && counts(each, asked.now()))
-                .filter(each -> !asked.context().hasMovedOn(each.reservation(), BookingRule.DAY_RESERVATIONS_MAX))
+                        each.overlaps(Micros.of(day.start()), Micros.of(day.end())) && counts(each, asked.now()));
+        if (!asked.context().isFrom(Level.THREE)) {
+            return then.filter(
+                            each -> !asked.context().hasMovedOn(each.reservation(), BookingRule.DAY_RESERVATIONS_MAX))
+                    .count();
+        }
+        int own = asked.request().instead().map(old -> old.stayId().value()).orElse(0);
+        return then.mapToInt(LiveReservation::stayNumber)
+                .filter(stay -> stay != own)
+                .distinct()
                 .count();
     }
 

@@ -76,11 +76,27 @@ final class PeriodRules {
                     .from(period.time().end()));
         }
         BookingRule numberMax = period.kind().reservationsMax();
-        return rules.has(numberMax) && had(asked, numberMax, period).reservations() >= rules.get(numberMax)
+        return rules.has(numberMax)
+                        && had(asked, numberMax, period).reservations() - countedBefore(asked, period)
+                                >= rules.get(numberMax)
                 ? Optional.of(hasEnough(period.kind())
                         .rejected(rules.get(numberMax))
                         .from(period.time().end()))
                 : Optional.empty();
+    }
+
+    /** Returns 1 if the request undoes a check-out at which the stay was counted in this period, and otherwise 0. */
+    private static int countedBefore(RuledRequest asked, Period period) {
+        return asked.request().instead().stream()
+                        .anyMatch(old -> isCounted(old)
+                                && period.time().contains(old.slot().start()))
+                ? 1
+                : 0;
+    }
+
+    private static boolean isCounted(Reservation reservation) {
+        return reservation.status() == Status.COMPLETED
+                && !reservation.details().uncounted();
     }
 
     private static Refusal tooLong(LimitPeriod kind) {
@@ -177,10 +193,9 @@ final class PeriodRules {
     private static Optional<Reservation> completed(SeatEvent.Changed changed) {
         return changed.before().isPresent()
                         && changed.before().get() instanceof Reservation before
-                        && before.status().isOpen()
+                        && (before.status().isOpen() || changed.cause() == Cause.UNDONE)
                         && changed.record() instanceof Reservation after
-                        && after.status() == Status.COMPLETED
-                        && !after.details().uncounted()
+                        && isCounted(after)
                 ? Optional.of(after)
                 : Optional.empty();
     }
@@ -200,16 +215,32 @@ final class PeriodRules {
     /** The use that a finished reservation adds to each period for which there is a limit. */
     private static Stream<PeriodUse> uses(RuleContext context, Reservation over, Cause cause, Decision decision) {
         BookingRules rules = context.rules(over);
-        return LimitPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).map(kind -> {
+        return LimitPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).flatMap(kind -> {
             Seat seat = context.seatOf(over);
             LocalDate first = kind.around(context.calendar(seat).day(over.slot().start()), rules)
                     .first();
+            if (cause == Cause.UNDONE) {
+                return takenBack(context, over, kind, first).stream();
+            }
             PeriodUse.Amount amount = amount(over.slot());
             boolean goesOn = cause == Cause.MOVED && goesOn(context, kind.reservationsMax(), over, decision);
             PeriodUse.Amount counted = goesOn ? amount.goingOn() : amount;
-            return context.isFrom(Level.TWO)
-                    ? PeriodUse.at(Scope.of(seat), kind, first, counted)
-                    : PeriodUse.somewhere(first, counted);
+            return Stream.of(
+                    context.isFrom(Level.TWO)
+                            ? PeriodUse.at(Scope.of(seat), kind, first, counted)
+                            : PeriodUse.somewhere(first, counted));
         });
+    }
+
+    /** Takes back the count of a stay that resumes, because it is counted again when it ends. Its minutes remain. */
+    private static Optional<PeriodUse> takenBack(
+            RuleContext context, Reservation over, LimitPeriod kind, LocalDate first) {
+        Scope area = Scope.of(context.seatOf(over));
+        return context.state()
+                .user(over.user())
+                .flatMap(user -> user.standing().history().use(kind, first))
+                .filter(use ->
+                        use.areas().getOrDefault(area, PeriodUse.Amount.NONE).reservations() > 0)
+                .map(any -> PeriodUse.at(area, kind, first, new PeriodUse.Amount(0, -1)));
     }
 }

@@ -7,8 +7,10 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,25 @@ public final class RuleTrial {
         this.state = state;
         this.countsMonths = state.rules().all().stream()
                 .anyMatch(rules -> LimitPeriod.MONTH.isLimitedBy(rules) || LimitPeriod.TERM.isLimitedBy(rules));
+    }
+
+    /** Returns the last reservation of a stay as if it had been made for the whole stay in the first place. */
+    public static Reservation asWholeStay(Reservation last) {
+        if (last.details().stay().start().isEmpty()) {
+            return last;
+        }
+        Instant created = ReservationDetails.Origin.of(last).created();
+        Slot stay = last.staySlot();
+        return new Reservation(
+                last.id(),
+                last.user(),
+                last.seat(),
+                stay,
+                last.status(),
+                created,
+                last.checkedIn().map(any -> stay.start()),
+                Optional.empty(),
+                last.details());
     }
 
     /** Why it would not have been made. To be asked in the order in which they were made. */

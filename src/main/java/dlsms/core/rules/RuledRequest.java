@@ -41,8 +41,7 @@ record RuledRequest(
         asked -> BookingRuleChecks.wrongGroup(asked.rules),
         asked -> DeadlineRules.tooLateToAsk(asked.rules, asked.request, asked.now()),
         SlotRules::refused,
-        asked -> BookingRuleChecks.wrongTime(
-                asked.rules, asked.context.state(), asked.calendar, asked.context.inMinutes(asked.slot()), asked.now()),
+        BookingRuleChecks::wrongTime,
         asked -> DeadlineRules.tooEarlyToAsk(asked.rules, asked.slot().start(), asked.now()),
         asked -> BookingRuleChecks.hasSeatThen(asked, asked.slot()),
         BookingRuleChecks::tooMany,

@@ -6,7 +6,6 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.LiveReservation;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.util.List;
@@ -19,28 +18,30 @@ import java.util.Optional;
  * @param made for them by the same command before: the state doesn't know these yet
  * @param sitsDown the user sits down without a reservation, or changes an uncounted one that began so
  */
-record SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List<Reservation> made, boolean sitsDown) {
+record SeatRequest(UserId user, Slot slot, Optional<Reservation> instead, List<Reservation> made, boolean sitsDown) {
 
     SeatRequest(UserId user, Slot slot) {
         this(user, slot, Optional.empty(), List.of());
     }
 
-    SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List<Reservation> made) {
+    SeatRequest(UserId user, Slot slot, Optional<Reservation> instead, List<Reservation> made) {
         this(user, slot, instead, made, false);
     }
 
     /** Asks for a slot in place of a reservation. */
     static SeatRequest insteadOf(Reservation old, Slot slot) {
         return new SeatRequest(
-                old.user(),
-                slot,
-                Optional.of(old.id()),
-                List.of(),
-                old.details().uncounted());
+                old.user(), slot, Optional.of(old), List.of(), old.details().uncounted());
+    }
+
+    /** Returns the reservation whose stay has started and is continued by this request, from level 3 on. */
+    Optional<Reservation> startedStay(RuleContext context) {
+        return instead.filter(
+                old -> context.isFrom(Level.THREE) && !old.slot().start().isAfter(context.now()));
     }
 
     boolean replaces(Reservation reservation) {
-        return instead.isPresent() && instead.get().equals(reservation.id());
+        return instead.isPresent() && instead.get().id().equals(reservation.id());
     }
 
     /** Whether the limits for a day, a week, a month and a term leave it out. */
@@ -63,8 +64,9 @@ record SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List
         for (Reservation each : made) {
             others.add(LiveReservation.of(each));
         }
-        if (instead.isPresent()) {
-            others.removeIf(each -> each.is(instead.get()));
+        // The time used before a check-out counts even if the check-out is undone.
+        if (instead.isPresent() && instead.get().status().isOpen()) {
+            others.removeIf(each -> each.is(instead.get().id()));
         }
         return others;
     }

@@ -26,6 +26,7 @@ public final class SeatRules {
     private final ReservationRules reservations;
     private final StayRules stays;
     private final ChangeRules changes;
+    private final UndoRules undoing;
     private final WaitlistRules waitlist;
     private final TickRules ticks;
     private final ClosingRules closing;
@@ -58,6 +59,7 @@ public final class SeatRules {
         this.reservations = new ReservationRules(policy, past, ticks);
         this.stays = new StayRules(reservations);
         this.changes = new ChangeRules(policy, reservations);
+        this.undoing = new UndoRules(policy, reservations);
         this.closing = new ClosingRules(policy, changes);
         this.names = new NamesRules(policy, past);
         this.history = new HistoryRules(policy, past);
@@ -113,6 +115,7 @@ public final class SeatRules {
             case SeatCommand.Cancel cancel -> reservations.cancel(context, cancel);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(context, change);
             case SeatCommand.Move move -> changes.move(context, move);
+            case SeatCommand.Undo undo -> undoing.undo(context, undo);
             case SeatCommand.ReserveSeveral several -> reservations.reserveSeveral(context, several);
             case SeatCommand.JoinWaitlist join -> waitlist.join(context, join);
             case SeatCommand.LeaveWaitlist leave -> waitlist.leave(context, leave);

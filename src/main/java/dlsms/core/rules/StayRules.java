@@ -65,7 +65,7 @@ final class StayRules {
     Decision end(RuleContext context, SeatCommand.End command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_END, status -> status != Status.CHECKED_IN);
         return reservations.change(context, command.reservation(), wrong, found -> {
-            Reservation ended = found.endedAt(context.now());
+            Reservation ended = Stays.givenBack(context, found, found.endedAt(context.now()));
             return ReservationRules.freeing(
                     context, new Outcome.Changed(ended), SeatEvent.Changed.updated(Cause.ENDED, found, ended), found);
         });

@@ -51,6 +51,8 @@ public enum Cause {
     SHORTENED,
     /** The rest of a reservation was moved to another seat. */
     MOVED,
+    /** A cancellation or check-out was undone, so a new reservation continues the stay. */
+    UNDONE,
     /** A user on the waitlist reserved the offered seat. */
     OFFER_TAKEN,
     /** A one-time code for setting a password was issued. */

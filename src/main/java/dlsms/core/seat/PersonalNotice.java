@@ -157,8 +157,8 @@ public record PersonalNotice(
         OWN_CANCELLED;
 
         /**
-         * Returns whether the kind was added with level 3. Nodes of a lower level can't queue it, and existing receivers
-         * don't expect it, so a webhook gets it only on request.
+         * Returns whether the kind was added with level 3. Nodes of a lower level can't queue it, and existing
+         * receivers don't expect it, so a webhook gets it only on request.
          */
         public boolean isOptional() {
             return this == SEAT_RESTORED || this == NO_SHOW_WITHDRAWN || this == PAUSE_LIFTED;

@@ -110,6 +110,8 @@ public enum Refusal {
     CANNOT_EXTEND(Kind.PRECONDITION, "Cannot extend: reservation status is %s"),
     /** Only a confirmed or checked-in reservation can be moved to another seat. Reports the actual status. */
     CANNOT_MOVE(Kind.PRECONDITION, "Cannot move: reservation status is %s"),
+    /** Only a user's own cancellation or check-out can be undone, once, and before the reservation would have ended. */
+    CANNOT_UNDO(Kind.PRECONDITION, "This reservation has no cancellation or check-out that can still be undone"),
     /** A reservation that has begun cannot be moved to another time. */
     ALREADY_BEGUN(Kind.PRECONDITION, "The reservation has begun, so only its seat and its end can be changed"),
     /** Only fixed periods can be reserved. Reports these periods and the start of the next one. */

@@ -75,6 +75,21 @@ public record Reservation(
         return new Reservation(id, user, seat, slot, status, created, checkedIn, checkInDeadline, other);
     }
 
+    /** Returns the id of the stay, which is the id of its first reservation. */
+    public ReservationId stayId() {
+        return ReservationDetails.Origin.of(this).id();
+    }
+
+    /** Returns the time from the start of the stay to the end of this reservation. */
+    public Slot staySlot() {
+        return details.stay().start().map(start -> new Slot(start, slot.end())).orElse(slot);
+    }
+
+    /** Returns whether a later reservation continues the stay, and counts for it in reports. */
+    public boolean isContinued() {
+        return details.stay().continued();
+    }
+
     /** Returns the start, or the time of creation if the reservation was made after its start. */
     public Instant usableFrom() {
         return created.isAfter(slot.start()) ? created : slot.start();

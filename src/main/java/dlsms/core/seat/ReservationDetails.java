@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Optional reservation properties; all need level 2. Add new fields here, because reservation copies and the compact
- * in-memory form carry this record over unchanged.
+ * Optional reservation properties; all need at least level 2. Add new fields here, because reservation copies and the
+ * compact in-memory form carry this record over unchanged.
  *
  * @param origin present if the reservation continues another one, after a move or a late proof of presence
  * @param proof the proof of presence given at check-in
@@ -18,11 +18,16 @@ import java.util.Optional;
  * @param report the latest report that the seat is empty
  */
 public record ReservationDetails(
-        Optional<Origin> origin, Optional<Proof> proof, boolean uncounted, Optional<EmptyReport> report, Party party) {
+        Optional<Origin> origin,
+        Optional<Proof> proof,
+        boolean uncounted,
+        Optional<EmptyReport> report,
+        Party party,
+        Stay stay) {
 
     /** The default details. Nearly all reservations share this instance. */
     public static final ReservationDetails USUAL =
-            new ReservationDetails(Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE);
+            new ReservationDetails(Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE, Stay.WHOLE);
 
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
     public record Origin(ReservationId id, Instant created) {
@@ -44,23 +49,27 @@ public record ReservationDetails(
     public static ReservationDetails movedFrom(Reservation before) {
         ReservationDetails old = before.details();
         return new ReservationDetails(
-                Optional.of(Origin.of(before)), old.proof, old.uncounted, Optional.empty(), old.party);
+                Optional.of(Origin.of(before)), old.proof, old.uncounted, Optional.empty(), old.party, Stay.WHOLE);
     }
 
     public ReservationDetails withProof(Optional<Proof> other) {
-        return other.equals(proof) ? this : new ReservationDetails(origin, other, uncounted, report, party);
+        return other.equals(proof) ? this : new ReservationDetails(origin, other, uncounted, report, party, stay);
     }
 
     public ReservationDetails withUncounted(boolean other) {
-        return other == uncounted ? this : new ReservationDetails(origin, proof, other, report, party);
+        return other == uncounted ? this : new ReservationDetails(origin, proof, other, report, party, stay);
     }
 
     public ReservationDetails with(EmptyReport other) {
-        return new ReservationDetails(origin, proof, uncounted, Optional.of(other), party);
+        return new ReservationDetails(origin, proof, uncounted, Optional.of(other), party, stay);
     }
 
     public ReservationDetails with(Party other) {
-        return other.equals(party) ? this : new ReservationDetails(origin, proof, uncounted, report, other);
+        return other.equals(party) ? this : new ReservationDetails(origin, proof, uncounted, report, other, stay);
+    }
+
+    public ReservationDetails with(Stay other) {
+        return other.equals(stay) ? this : new ReservationDetails(origin, proof, uncounted, report, party, other);
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -74,6 +83,9 @@ public record ReservationDetails(
                 latest -> hash.add("report").add(Micros.of(latest.time())).add(latest.isOpen()));
         if (!party.equals(Party.NONE)) {
             party.hashInto(hash);
+        }
+        if (!stay.equals(Stay.WHOLE)) {
+            stay.hashInto(hash);
         }
     }
 }

@@ -27,17 +27,24 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
 
     public void add(Reservation reservation) {
         LocalDate day = calendar.day(reservation.slot().start());
-        tally.add(day, Figure.RESERVATIONS, 0, 1);
+        count(day, reservation, Figure.RESERVATIONS, 0);
         if (reservation.status() != Reservation.Status.CANCELLED) {
             tally.add(day, Figure.SEATS, reservation.seat().value(), 1);
         }
         // Ignore the time before the reservation was created: it may belong to another user's no-show.
         var slot = new Slot(reservation.usableFrom(), reservation.slot().end());
         switch (reservation.status()) {
-            case CANCELLED -> tally.add(day, Figure.CANCELLED, 0, 1);
+            case CANCELLED -> count(day, reservation, Figure.CANCELLED, 0);
             case NO_SHOW -> addNoShow(day, reservation, slot);
             case CONFIRMED -> addTime(slot, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
             case CHECKED_IN, COMPLETED -> addUse(day, reservation, slot);
+        }
+    }
+
+    /** Counts a stay once, with its last reservation. */
+    private void count(LocalDate day, Reservation reservation, Figure figure, int key) {
+        if (!reservation.isContinued()) {
+            tally.add(day, figure, key, 1);
         }
     }
 
@@ -58,8 +65,8 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
     }
 
     private void addUse(LocalDate day, Reservation reservation, Slot slot) {
-        tally.add(day, Figure.USED, 0, 1);
-        reservation.details().proof().ifPresent(proof -> tally.add(day, Figure.PROVEN, proof.ordinal(), 1));
+        count(day, reservation, Figure.USED, 0);
+        reservation.details().proof().ifPresent(proof -> count(day, reservation, Figure.PROVEN, proof.ordinal()));
         // An early check-in counts only from the start, because the seat may be someone else's until then.
         Instant came = later(slot.start(), reservation.checkedIn().orElse(slot.start()));
         Duration delay = Duration.between(slot.start(), came);

@@ -50,7 +50,7 @@ final class GuestNotices {
         List<UserId> now = expectedGuests(after);
         switch (changed.cause()) {
             case RESERVED -> now.forEach(guest -> tell.accept(guest, PersonalNotice.Kind.INVITED));
-            case MOVED -> {
+            case MOVED, UNDONE -> {
                 if (changed.before().isEmpty()) {
                     now.forEach(guest -> tell.accept(guest, PersonalNotice.Kind.MEETING_MOVED));
                 }

@@ -5,7 +5,6 @@ import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
-import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
@@ -83,7 +82,8 @@ public final class PersonalNotices {
             case SeatEvent.WaiterNotified told -> Optional.of(seatFree(entry, told, id));
             case SeatEvent.Changed changed
             when changed.record() instanceof Reservation reservation ->
-                kind(entry, changed, reservation).map(kind -> ofReservation(entry, reservation, kind, id));
+                kind(changed, reservation, !entry.actor().user().equals(reservation.user()))
+                        .map(kind -> ofReservation(entry, reservation, kind, id));
             case SeatEvent.Changed changed when changed.cause() == Cause.NO_SHOW_COUNTED -> paused(entry, changed, id);
             case SeatEvent.Changed changed when changed.cause() == Cause.OFFER_OVER -> waitsOn(entry, changed, id);
             case SeatEvent.Changed changed
@@ -179,14 +179,16 @@ public final class PersonalNotices {
     }
 
     private static Optional<PersonalNotice.Kind> kind(
-            OutboxEntry entry, SeatEvent.Changed changed, Reservation reservation) {
-        boolean byOthers = !entry.actor().user().equals(reservation.user());
+            SeatEvent.Changed changed, Reservation reservation, boolean byOthers) {
         return switch (changed.cause()) {
             case NO_SHOW -> Optional.of(PersonalNotice.Kind.NO_SHOW);
             case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
             case GIVEN_AGAIN -> Optional.of(PersonalNotice.Kind.SEAT_RESTORED);
             case NO_SHOW_WITHDRAWN ->
-                Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN).filter(any -> !isRestored(entry, reservation));
+                Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN).filter(any -> !reservation.isContinued());
+            case UNDONE ->
+                Optional.of(PersonalNotice.Kind.RESERVED)
+                        .filter(any -> byOthers && changed.before().isEmpty());
             case NOT_CONFIRMED, NOT_APPROVED, APPROVED, APPROVAL_REFUSED, GUEST_DECLINED, REPORTED_EMPTY ->
                 Optional.of(PersonalNotice.Kind.valueOf(changed.cause().name()));
             case GUEST_CONFIRMED ->
@@ -201,14 +203,6 @@ public final class PersonalNotices {
                         .filter(any -> byOthers && changed.before().isEmpty());
             default -> Optional.empty();
         };
-    }
-
-    private static boolean isRestored(OutboxEntry entry, Reservation released) {
-        return entry.events().stream()
-                .flatMap(event -> event.changed().stream())
-                .filter(changed -> changed.cause() == Cause.GIVEN_AGAIN)
-                .map(changed -> ReservationDetails.Origin.of((Reservation) changed.record()))
-                .anyMatch(ReservationDetails.Origin.of(released)::equals);
     }
 
     /** Returns the notice for an expired offer. Offers withdrawn by staff produce different notices. */
@@ -247,7 +241,7 @@ public final class PersonalNotices {
             case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.OWN_CANCELLED);
             // The new reservation replaces the old reservation's calendar event.
-            case MOVED ->
+            case MOVED, UNDONE ->
                 Optional.of(PersonalNotice.Kind.OWN_RESERVED)
                         .filter(any -> changed.before().isEmpty());
             default -> Optional.empty();

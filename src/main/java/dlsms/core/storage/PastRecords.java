@@ -14,8 +14,8 @@ import java.util.Optional;
 
 /**
  * Stores past reservations by user, so that a user's history can be read sequentially. An index entry maps the
- * reservation id to the user. Readers need no lock, because records are written atomically and are deleted together with their
- * index entries. Any thread may read.
+ * reservation id to the user. Readers need no lock, because records are written atomically and are deleted together
+ * with their index entries. Any thread may read.
  */
 final class PastRecords {
 

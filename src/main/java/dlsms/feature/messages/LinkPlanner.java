@@ -26,6 +26,8 @@ import dlsms.service.Attempt;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,10 +57,19 @@ final class LinkPlanner {
             case TAKE_SEAT -> Optional.of(takeSeat());
             case LEAVE_WAITLIST -> Optional.of(leaveWaitlist());
             case CHECK_IN, GIVE_BACK, STAY_LONGER ->
-                state.reservation(new ReservationId(link.target())).map(this::change);
+                current(state.reservationsOf(link.user())).map(this::change);
             case ACCEPT_INVITATION, DECLINE_INVITATION ->
-                state.reservation(new ReservationId(link.target())).map(this::answer);
+                current(state.parties().invitationsOf(link.user())).map(this::answer);
         };
+    }
+
+    /** Returns the latest reservation of the link's stay. Links of older releases name a reservation instead. */
+    private Optional<Reservation> current(Collection<Reservation> own) {
+        var target = new ReservationId(link.target());
+        return own.stream()
+                .filter(each -> each.stayId().equals(target))
+                .max(Comparator.comparing(Reservation::id))
+                .or(() -> state.reservation(target));
     }
 
     private LinkPlan takeSeat() {

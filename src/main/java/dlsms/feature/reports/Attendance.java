@@ -45,6 +45,9 @@ public final class Attendance {
 
     /** Counts a reservation for its user. Reservations that survive only as totals have no user and are not counted. */
     void add(Reservation reservation) {
+        if (reservation.isContinued()) {
+            return;
+        }
         switch (reservation.status()) {
             case CHECKED_IN, COMPLETED -> users.merge(reservation.user(), new Counts(1, 0), Counts::plus);
             case NO_SHOW -> users.merge(reservation.user(), new Counts(0, 1), Counts::plus);

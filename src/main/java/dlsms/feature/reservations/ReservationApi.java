@@ -39,6 +39,7 @@ import dlsms.wire.v1.SeatActions;
 import dlsms.wire.v1.SeatTime;
 import dlsms.wire.v1.SitDownRequest;
 import dlsms.wire.v1.StepAwayRequest;
+import dlsms.wire.v1.UndoReservationRequest;
 import dlsms.wire.v1.UpdateReservationRequest;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
@@ -241,6 +242,12 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public void endReservation(EndReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
         write(to, incoming -> reservations.end(incoming.call("").because(request.getReason()), id));
+    }
+
+    @Override
+    public void undoReservation(UndoReservationRequest request, StreamObserver<Reservation> to) {
+        var id = new ReservationId(request.getReservationId());
+        write(to, incoming -> reservations.undo(incoming.call(""), id, request.getCode()));
     }
 
     @Override

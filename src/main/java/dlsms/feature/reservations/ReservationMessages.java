@@ -45,6 +45,7 @@ public final class ReservationMessages {
         }
         message.setAway(reservation.isAway())
                 .setUncounted(reservation.details().uncounted())
+                .setContinued(reservation.isContinued())
                 .setReportedEmpty(reservation.isReportedEmpty());
         return message.build();
     }

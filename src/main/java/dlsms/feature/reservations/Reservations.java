@@ -159,6 +159,18 @@ public final class Reservations {
         return change(call, new SeatCommand.End(id));
     }
 
+    /**
+     * Undoes the user's own cancellation or check-out.
+     *
+     * @param code the code shown on a screen; may be empty
+     */
+    public CompletableFuture<Result<Reservation>> undo(Call call, ReservationId id, String code) {
+        return get(call, id)
+                .thenCompose(found ->
+                        found.then(old -> proofs.of(call, code, state -> Proofs.Target.of(state, old.reservation()))))
+                .thenCompose(result -> result.then(proof -> change(call, new SeatCommand.Undo(id, proof))));
+    }
+
     private CompletableFuture<Result<Reservation>> change(Call call, SeatCommand command) {
         return gateway.change(call, command, Reservation.class);
     }

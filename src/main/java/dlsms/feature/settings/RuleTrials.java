@@ -156,7 +156,7 @@ public final class RuleTrials {
         return new User(user.id(), user.studentId(), "", "", user.role(), user.created(), standing);
     }
 
-    /** Returns the reservations made since the given time, in order of creation. */
+    /** Returns the stays reserved since the given time, in order of creation. */
     private List<Reservation> made(TrialInput moment, Instant since) {
         var found = new TreeMap<Integer, Reservation>();
         moment.seats().seats().stream()
@@ -171,6 +171,8 @@ public final class RuleTrials {
             return piece.stream().anyMatch(each -> each.endsSearchSince(since));
         });
         return found.values().stream()
+                .filter(each -> !each.isContinued())
+                .map(RuleTrial::asWholeStay)
                 .sorted(Comparator.comparing(Reservation::created))
                 .toList();
     }

@@ -48,7 +48,7 @@ public final class ActionLinks {
             case SEAT_FREE -> ofOffer(notice);
             case CHECK_IN_SOON -> ofReservation(notice, Action.CHECK_IN, Action.GIVE_BACK);
             case ENDS_SOON -> ofReservation(notice, Action.STAY_LONGER);
-            case INVITED -> ofReservation(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
+            case INVITED, MEETING_MOVED -> ofReservation(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
             default -> List.of();
         };
     }
@@ -72,7 +72,7 @@ public final class ActionLinks {
                         .map(action -> new ActionLink(
                                 action,
                                 notice.user(),
-                                reservation.number(),
+                                reservation.stayId().value(),
                                 reservation.slot().end(),
                                 reservation.slot().end().plus(GRACE_PERIOD))))
                 .toList();

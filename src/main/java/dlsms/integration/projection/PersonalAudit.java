@@ -52,6 +52,7 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
                     Cause.RESERVED,
                     Cause.CANCELLED,
                     Cause.MOVED,
+                    Cause.UNDONE,
                     Cause.EXTENDED,
                     Cause.SHORTENED,
                     Cause.ENDED,

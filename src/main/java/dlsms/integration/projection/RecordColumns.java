@@ -103,7 +103,8 @@ final class RecordColumns {
             optionalTime(
                     "reported_at",
                     reservation -> reservation.details().report().map(ReservationDetails.EmptyReport::time)),
-            new Column<>("party", reservation -> party(reservation.party())));
+            new Column<>("party", reservation -> party(reservation.party())),
+            flag("continued", Reservation::isContinued));
 
     static final List<Column<WaitlistEntry>> WAITLIST = List.of(
             number("user_id", entry -> entry.user().value()),

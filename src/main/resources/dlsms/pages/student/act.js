@@ -7,7 +7,6 @@ import { say } from '../words.js';
 import { refreshMine, refreshPlace } from './data.js';
 import { attempt, go, isPending, page, rememberSeat, seatName, seatNames } from './page.js';
 import { withProof } from './presence/proof.js';
-import { fromNow } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -175,25 +174,18 @@ export const giveBack = (all) => act(async () => {
 });
 
 /**
- * Undoes a cancellation or check-out by reserving again, and restores any check-in.
+ * Undoes cancellations or check-outs.
  * @param {Reservation[]} freed
  */
-async function takeAgain(freed) {
-  const all = freed.map((each) =>
-    ({ seat_id: each.seat_id, start_time: fromNow(time(each.start_time)), end_time: time(each.end_time) }));
-  const [{ party, status }] = freed;
-  const guests = party?.guests.filter((each) => each.answer !== 'DECLINED').map((each) => each.invited_as) ?? [];
-  if (party || status !== 'CHECKED_IN' || all.length > 1) {
-    await reserveAll(all, party && { people: party.people, guests });
-    const again = page.mine.filter((each) => !isPending(each)
-      && freed.some((old) => old.seat_id === each.seat_id && old.end_time === each.end_time));
-    return status === 'CHECKED_IN' && again.length && !page.notice ? change(again, 'checkIn') : undefined;
-  }
-  const [{ seat_id: seat, end_time: until }] = all;
-  return proven((code) => post(`/v1/seats/${seat}:sitDown`, { end_time: until, code }).then(
-    () => isYours(seat, until),
-    (error) => (error.reason === 'RESERVATION_NEEDED' ? make(all) : Promise.reject(error)),
-  ));
+function takeAgain(freed) {
+  const left = [...freed]; // a retry with a code skips completed ones
+  return proven(async (code) => {
+    for (; left.length; left.shift()) {
+      await post(`/v1/reservations/${left[0].id}:undo`, { code });
+    }
+    const [{ seat_id: seat, end_time: until }] = freed;
+    return freed.length > 1 ? say('several.said', { count: freed.length }) : isYours(seat, time(until));
+  });
 }
 
 /** @param {Reservation[]} group reservations for the same time @param {Date} end */

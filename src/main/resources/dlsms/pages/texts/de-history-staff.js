@@ -88,6 +88,7 @@ export const texts = {
   'did.NoShowCounted': 'Für {person} wurde eine versäumte Reservierung gezählt',
   'did.NoShowForgiven': '{person} war rechtzeitig da, daher zählt ein Versäumnis nicht mehr',
   'did.GivenAgain': '{person} war rechtzeitig da und hat {seat} zurückbekommen',
+  'did.Undone': '{person} hat die Rückgabe von {seat} für {when} rückgängig gemacht',
   'did.NoShowWithdrawn': '{person} war rechtzeitig da, daher gilt {seat} für {when} nicht mehr als versäumt',
   'did.DeadlineExtended': '{person} konnte an {seat} nicht einchecken, daher wurde die Frist verlängert',
   'did.OfferExtended': 'Das Platzangebot an {person} wurde nach einem Ausfall verlängert',

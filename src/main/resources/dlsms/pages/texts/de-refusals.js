@@ -81,6 +81,7 @@ export const texts = {
   TOO_LATE_TO_CHECK_IN: 'Diese Reservierung ist vorbei. Wer einen Platz braucht, wählt einen freien.',
   CANNOT_EXTEND: 'Verlängern geht nicht: Diese Reservierung {status}. Wer einen Platz braucht, wählt einen freien.',
   CANNOT_MOVE: 'Umziehen geht nicht: Diese Reservierung {status}. Wer einen Platz braucht, wählt einen freien.',
+  CANNOT_UNDO: 'Das lässt sich nicht mehr rückgängig machen. Bitte einen Platz neu reservieren.',
   ALREADY_BEGUN: 'Diese Reservierung hat begonnen. Sie können noch umziehen, verlängern oder sie zurückgeben.',
   NOT_A_SLOT: 'Hier sind nur diese Zeiten zu haben: {slots}. Bitte eine davon wählen.',
   LENGTH_BETWEEN_STEPS: 'Die Dauer geht hier in Schritten von {length_step_minutes}. Bitte ein anderes Ende wählen.',

@@ -88,6 +88,7 @@ export const texts = {
   'did.NoShowCounted': 'A missed reservation was counted for {person}',
   'did.NoShowForgiven': '{person} was there in time, so a missed reservation no longer counts',
   'did.GivenAgain': '{person} was there in time and got {seat} back',
+  'did.Undone': '{person} took back {seat} for {when}',
   'did.NoShowWithdrawn': '{person} came in time, so {seat} for {when} is no longer a no-show',
   'did.DeadlineExtended': '{person} could not check in at {seat}, so the deadline was extended',
   'did.OfferExtended': 'The offer of a seat to {person} was extended after an outage',

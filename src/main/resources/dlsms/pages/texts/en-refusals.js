@@ -76,6 +76,7 @@ export const texts = {
   TOO_LATE_TO_CHECK_IN: 'This reservation is over. If you need a seat, choose a free one.',
   CANNOT_EXTEND: 'You can’t stay longer: this reservation {status}. If you need a seat, choose a free one.',
   CANNOT_MOVE: 'You can’t change the seat: this reservation {status}. If you need a seat, choose a free one.',
+  CANNOT_UNDO: 'This can no longer be undone. Please reserve a seat again.',
   ALREADY_BEGUN: 'This reservation has begun. You can still change the seat, stay longer or give it back.',
   NOT_A_SLOT: 'Only these periods can be reserved here: {slots}. Please choose one of them.',
   LENGTH_BETWEEN_STEPS: 'Reservations are made in steps of {length_step_minutes} here. Please choose another end.',

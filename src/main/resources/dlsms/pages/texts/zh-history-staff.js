@@ -88,6 +88,7 @@ export const texts = {
   'did.NoShowCounted': '{person} 被记一次爽约',
   'did.NoShowForgiven': '{person} 已按时到馆，一次爽约记录已撤销',
   'did.GivenAgain': '{person} 已按时到馆，重新获得 {seat}',
+  'did.Undone': '{person} 撤销了对 {seat} 的退还（{when}）',
   'did.NoShowWithdrawn': '{person} 已按时到馆，{seat}（{when}）不再计为爽约',
   'did.DeadlineExtended': '{person} 此前无法在 {seat} 签到，时限已延长',
   'did.OfferExtended': '服务中断后，为 {person} 保留的候补机会已延长',

@@ -63,6 +63,7 @@ export const texts = {
   TOO_LATE_TO_CHECK_IN: '此预约已结束。如需座位，请选择空位。',
   CANNOT_EXTEND: '无法延长：此预约{status}。如需座位，请选择空位。',
   CANNOT_MOVE: '无法更换座位：此预约{status}。如需座位，请选择空位。',
+  CANNOT_UNDO: '此操作已无法撤销，请重新预约座位。',
   ALREADY_BEGUN: '此预约已开始。您仍可更换座位、延长或退还。',
   NOT_A_SLOT: '此处只能预约以下时段：{slots}。请从中选择。',
   LENGTH_BETWEEN_STEPS: '此处的预约时长须为 {length_step_minutes} 的整数倍，请选择其他结束时间。',

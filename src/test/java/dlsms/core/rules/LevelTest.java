@@ -83,9 +83,16 @@ class LevelTest {
     /** An older command needs level 2 if it includes a proof of presence, a party or a newer rule. */
     @Test
     void commandsForPresenceRoomsAndReservationImportsNeedLevelTwo() {
-        Set<Step.Kind> older = Set.of(Step.Kind.MAKE_ROOM, Step.Kind.RESERVE_HOURS);
-        assertThat(commands(kind -> kind.weight == 0 && !older.contains(kind)))
+        Set<Step.Kind> others = Set.of(Step.Kind.MAKE_ROOM, Step.Kind.RESERVE_HOURS, Step.Kind.OUTAGE, Step.Kind.UNDO);
+        assertThat(commands(kind -> kind.weight == 0 && !others.contains(kind)))
                 .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));
+    }
+
+    @Test
+    void undoNeedsLevelThree() {
+        assertThat(commands(kind -> kind == Step.Kind.UNDO))
+                .extracting(SeatCommand::since)
+                .containsOnly(Level.THREE);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -229,9 +230,14 @@ final class NaiveArrivals {
                 Optional.of(arrival.proof()),
                 false,
                 Optional.empty(),
-                missed.party());
+                missed.party(),
+                Stay.WHOLE);
         Reservation made = library.made(new SeatCommand.Reserve(missed.user(), missed.seat(), rest), now);
-        return Optional.of(library.add(made.checkedInAt(now).with(details)));
+        if (library.isAtLevelThree()) {
+            library.replace(library.continued(missed.with(Status.CANCELLED)));
+        }
+        return Optional.of(
+                library.add(library.continuing(missed, made.checkedInAt(now).with(details), now)));
     }
 
     /**

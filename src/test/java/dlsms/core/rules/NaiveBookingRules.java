@@ -39,14 +39,20 @@ final class NaiveBookingRules {
         }
         NaiveRules rules = library.book.of(command);
         Slot slot = command.slot();
+        Optional<Reservation> stay = library.changing.filter(
+                old -> way.isChange() && !old.slot().start().isAfter(now));
+        Instant start = stay.map(NaiveLibrary::stayStart).orElse(slot.start());
         boolean isRest = way.isChange() && !slot.start().isAfter(now);
         return barred(command.user(), now)
                 .or(() -> wrongGroup(rules, command.user()))
                 .or(() -> NaiveTimes.tooLateToAsk(rules, way, slot.start(), now))
                 .or(() -> isRest ? library.times.notASlot(now, command) : library.times.wrongForm(now, command))
-                .or(() -> tooShort(rules, slot))
+                .or(() -> stay.isPresent() ? Optional.empty() : tooShort(rules, slot))
                 .or(() -> rules.value(BookingRule.MINUTES_MAX)
-                        .filter(max -> slot.length().toMinutes() > max)
+                        .filter(max -> stay.stream()
+                                .noneMatch(old -> library.book.isSameLimit(
+                                        BookingRule.MINUTES_MAX, command, library.branchOf(old.seat()))))
+                        .filter(max -> start.until(slot.end()).toMinutes() > max)
                         .map(Refusal.LONGER_THAN_ALLOWED::rejected))
                 .or(() -> library.times.wrongStart(now, command))
                 .or(() -> NaiveTimes.tooEarlyToAsk(rules, slot.start(), now))

@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Guest;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
@@ -10,6 +11,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
@@ -122,7 +124,7 @@ final class NaiveChanges {
      * stay.
      */
     private static Instant extendedFrom(NaiveRules rules, Reservation old, Instant end) {
-        Instant usual = old.slot().start().plusSeconds(60L * rules.number(BookingRule.MINUTES_MAX));
+        Instant usual = NaiveLibrary.stayStart(old).plusSeconds(60L * rules.number(BookingRule.MINUTES_MAX));
         return rules.isOn(BookingRule.EXTRA_MINUTES) && usual.isAfter(old.slot().end()) && usual.isBefore(end)
                 ? usual
                 : old.slot().end();
@@ -144,7 +146,7 @@ final class NaiveChanges {
     }
 
     private Optional<Outcome> tooLong(NaiveRules rules, Reservation old, Slot added) {
-        long minutes = old.slot().start().until(added.end()).toMinutes();
+        long minutes = NaiveLibrary.stayStart(old).until(added.end()).toMinutes();
         int max = rules.value(BookingRule.MINUTES_MAX).orElse(1_000_000);
         int extra = old.status() == Status.CHECKED_IN ? rules.number(BookingRule.EXTRA_MINUTES) : 0;
         if (minutes > max + extra) {
@@ -178,6 +180,48 @@ final class NaiveChanges {
                             ? Optional.empty()
                             : library.times.tooLateToCancel(actor, now, old))
                     .orElseGet(() -> move(actor, now, old, wanted, command.proof()));
+        });
+    }
+
+    Outcome undo(Actor actor, Instant now, SeatCommand.Undo command) {
+        return library.own(actor, now, command.reservation(), old -> {
+            Instant end = old.details().stay().resumableUntil().orElse(now);
+            Party party = old.party().guests().stream()
+                    .map(Guest::user)
+                    .filter(guest -> library.user(guest).stream().allMatch(NaiveAccountEnds::isErased))
+                    .reduce(old.party(), Party::without, (one, other) -> other);
+            boolean wasThere = old.checkedIn().isPresent();
+            boolean isLate = Stream.concat(
+                            Stream.of(NaiveLibrary.releasedAt(old)), NaiveParties.deadlines(party).stream())
+                    .anyMatch(deadline -> !wasThere && !deadline.isAfter(now));
+            if (!end.isAfter(now) || isLate) {
+                return Refusal.CANNOT_UNDO.rejected();
+            }
+            var wanted = new SeatCommand.Reserve(
+                    old.user(), old.seat(), NaiveClosing.rest(old.until(end), now), false, party.wish());
+            var details = new ReservationDetails(
+                    Optional.of(origin(old)),
+                    old.details().proof(),
+                    old.details().uncounted(),
+                    Optional.empty(),
+                    party,
+                    Stay.WHOLE);
+            Reservation made = library.continuing(old, library.made(wanted, now).with(details), now);
+            Optional<Proof> proof = library.proofs.proof(actor, now, made, command.proof());
+            return library.reserving
+                    .refused(actor, now, wanted, library.reservations, NaiveWay.changing(old))
+                    .or(() -> Optional.<Outcome>of(Refusal.GUEST_ELSEWHERE.rejected())
+                            .filter(any -> library.parties.hasGuestElsewhere(made)))
+                    .or(() -> wasThere ? library.proofs.refused(made, proof) : Optional.empty())
+                    .orElseGet(() -> {
+                        library.periods.takeBack(library.replace(library.continued(old)));
+                        Reservation resumed = library.add(
+                                wasThere
+                                        ? made.checkedInAt(now, proof.or(details::proof))
+                                        : made.withCheckInDeadline(Optional.of(NaiveLibrary.releasedAt(old))));
+                        library.waitlist.taken(List.of(resumed), now);
+                        return new Outcome.Changed(resumed);
+                    });
         });
     }
 
@@ -270,7 +314,8 @@ final class NaiveChanges {
                 old.details().proof(),
                 NaiveWay.changing(old).isUncounted(library.book.of(made)),
                 Optional.empty(),
-                old.party());
+                old.party(),
+                library.continuing(old, made, now).details().stay());
         if (old.status() == Status.CHECKED_IN) {
             return made.with(details).checkedInAt(now);
         }

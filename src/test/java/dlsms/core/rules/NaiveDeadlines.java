@@ -1,6 +1,7 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
@@ -10,9 +11,7 @@ import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ final class NaiveDeadlines {
     private static final Duration GRACE = Duration.ofMinutes(15);
 
     private final NaiveLibrary library;
-    private final List<Instant> outageEnds = new ArrayList<>();
+    private Optional<Instant> outageEnd = Optional.empty();
 
     NaiveDeadlines(NaiveLibrary library) {
         this.library = library;
@@ -31,12 +30,19 @@ final class NaiveDeadlines {
 
     void outageEnded(Instant now) {
         if (library.isAtLevelThree()) {
-            outageEnds.add(now);
+            outageEnd = Optional.of(now);
         }
     }
 
+    Outcome timeSetBack(Outcome outcome, Instant to) {
+        if (outcome instanceof Outcome.Done) {
+            outageEnd = outageEnd.map(end -> min(end, to));
+        }
+        return outcome;
+    }
+
     private Stream<Instant> outagesAfter(Instant moment) {
-        return outageEnds.reversed().stream().limit(1).filter(moment::isBefore);
+        return outageEnd.stream().filter(moment::isBefore);
     }
 
     /** Returns when the user entered the building, if that checks the reservation in at its start. */

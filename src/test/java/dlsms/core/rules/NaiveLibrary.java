@@ -12,6 +12,7 @@ import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.ImportReservations;
@@ -75,6 +76,9 @@ final class NaiveLibrary {
     /** The number of reservations before the current command. */
     int madeBefore;
 
+    /** The reservation that the current command moves, extends or resumes, from level 3 on. */
+    Optional<Reservation> changing = Optional.empty();
+
     int removedUsers;
 
     NaiveLibrary(Policy policy) {
@@ -84,6 +88,7 @@ final class NaiveLibrary {
 
     Outcome does(Actor asks, Instant now, SeatCommand command) {
         madeBefore = reservations.size();
+        changing = Optional.empty();
         return spans.after(now, () -> decide(branchStaff.withRights(asks, command), now, command));
     }
 
@@ -95,6 +100,7 @@ final class NaiveLibrary {
             case SeatCommand.Reserve reserve -> reserving.reserve(actor, now, reserve);
             case SeatCommand.CheckIn checkIn -> reserving.checkIn(actor, now, checkIn);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
+            case SeatCommand.Undo undo -> changes.undo(actor, now, undo);
             case SeatCommand.Move move -> changes.move(actor, now, move);
             case SeatCommand.ReserveSeveral several -> changes.reserveSeveral(actor, now, several);
             case SeatCommand.Cancel(ReservationId id) -> reserving.cancel(actor, now, id);
@@ -105,7 +111,8 @@ final class NaiveLibrary {
             case SeatCommand.Tick tick -> tick(actor, now);
             case SeatCommand.SetRetention(int days) -> history.setRetention(actor, days);
             case SeatCommand.DropHistory drop -> history.drop(actor, now);
-            case SeatCommand.SetTimeBack(Instant to) -> NaiveHistory.setTimeBack(actor, now, to);
+            case SeatCommand.SetTimeBack(Instant to) ->
+                deadlines.timeSetBack(NaiveHistory.setTimeBack(actor, now, to), to);
             case SeatCommand.SitDown sitDown -> stays.sitDown(actor, now, sitDown);
             case SeatCommand.StepAway(ReservationId id) -> stays.stepAway(actor, now, id);
             case SeatCommand.End(ReservationId id) -> stays.end(actor, now, id);
@@ -239,6 +246,31 @@ final class NaiveLibrary {
                 ReservationDetails.USUAL);
     }
 
+    /** Returns the reservation with its part in a stay, which only level 3 records. */
+    Reservation with(Reservation reservation, Optional<Instant> start, Optional<Instant> resumable, boolean continued) {
+        return isAtLevelThree()
+                ? reservation.with(reservation.details().with(new Stay(start, resumable, continued)))
+                : reservation;
+    }
+
+    Reservation continued(Reservation old) {
+        return with(old, old.details().stay().start(), Optional.empty(), true);
+    }
+
+    Reservation continuing(Reservation old, Reservation next, Instant now) {
+        return with(next, Optional.of(stayStart(old)).filter(now::isAfter), Optional.empty(), false);
+    }
+
+    Reservation givenBack(Actor actor, Reservation open, Reservation over) {
+        Optional<Instant> end =
+                Optional.of(open.slot().end()).filter(any -> actor.user().equals(open.user()));
+        return with(over, open.details().stay().start(), end, false);
+    }
+
+    static Instant stayStart(Reservation reservation) {
+        return reservation.details().stay().start().orElse(reservation.slot().start());
+    }
+
     Reservation add(Reservation made) {
         reservations.add(made);
         return made;
@@ -263,9 +295,12 @@ final class NaiveLibrary {
         if (found.isEmpty()) {
             return Refusal.RESERVATION_UNKNOWN.rejected();
         }
-        return actor.mayActFor(found.get().user())
-                ? change.apply(endedIfDue(found.get(), now))
-                : Refusal.NOT_ALLOWED.rejected();
+        if (!actor.mayActFor(found.get().user())) {
+            return Refusal.NOT_ALLOWED.rejected();
+        }
+        Reservation current = endedIfDue(found.get(), now);
+        changing = Optional.of(current).filter(any -> isAtLevelThree());
+        return change.apply(current);
     }
 
     Reservation endedIfDue(Reservation before, Instant now) {

@@ -282,8 +282,13 @@ final class NaiveOpeningHours {
                             .filter(isThen)
                             .count();
                     long number = ofNumber.stream()
-                            .filter(each -> !library.periods.hasMovedOn(each, BookingRule.DAY_RESERVATIONS_MAX, command)
-                                    && pieces(each.slot()).anyMatch(isThen))
+                            .filter(each -> pieces(each.slot()).anyMatch(isThen))
+                            .filter(each -> library.isAtLevelThree()
+                                    ? library.changing.stream()
+                                            .noneMatch(own -> own.stayId().equals(each.stayId()))
+                                    : !library.periods.hasMovedOn(each, BookingRule.DAY_RESERVATIONS_MAX, command))
+                            .map(each -> library.isAtLevelThree() ? each.stayId() : each.id())
+                            .distinct()
                             .count();
                     Instant next = begins(seat, day.plusDays(1));
                     if (5 * pieces > minutesMax) {

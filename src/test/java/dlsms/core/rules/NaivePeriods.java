@@ -110,7 +110,14 @@ final class NaivePeriods {
             if (had(limit.minutes(), command, then, used).minutes() + wanted > minutesMax) {
                 return Optional.of(limit.tooLong().rejected(minutesMax).from(from));
             }
-            if (had(limit.number(), command, then, used).reservations() >= numberMax) {
+            long resumed = library
+                    .changing
+                    .filter(NaivePeriods::isCounted)
+                    .map(old -> day(old.seat(), old.slot()))
+                    .filter(start -> !start.isBefore(first) && start.isBefore(next))
+                    .stream()
+                    .count();
+            if (had(limit.number(), command, then, used).reservations() - resumed >= numberMax) {
                 return Optional.of(limit.hasEnough().rejected(numberMax).from(from));
             }
         }
@@ -140,7 +147,7 @@ final class NaivePeriods {
 
     /** Stores the part of a reservation before a move. Its time counts now, and the rest counts at the next seat. */
     void moveOn(Reservation left, SeatId next) {
-        library.reservations.set(left.id().value() - 1, left);
+        library.reservations.set(left.id().value() - 1, library.continued(left));
         if (left.status() == Status.COMPLETED) {
             over(left, Optional.of(next));
         }
@@ -180,6 +187,30 @@ final class NaivePeriods {
                 boolean goesOn = next.isPresent() && library.book.isSameLimit(limit.number(), used, next.get());
                 var amount = new PeriodUse.Amount((int) used.slot().length().toMinutes(), goesOn ? 0 : 1);
                 remember(used, limit, limit.boundary(day(used.seat(), used.slot()), -1, rules), amount);
+            }
+        }
+    }
+
+    private static boolean isCounted(Reservation reservation) {
+        return reservation.status() == Status.COMPLETED
+                && !reservation.details().uncounted();
+    }
+
+    /** Removes a stay that resumes from the number of the user's reservations. */
+    void takeBack(Reservation over) {
+        NaiveRules rules = library.book.of(over);
+        for (Limit limit : LIMITS) {
+            LocalDate first = limit.boundary(day(over.seat(), over.slot()), -1, rules);
+            boolean wasCounted = library.user(over.user())
+                    .orElseThrow()
+                    .standing()
+                    .history()
+                    .use(limit.period(), first)
+                    .map(use -> use.areas().get(library.areaOf(over.seat())))
+                    .filter(amount -> amount.reservations() > 0)
+                    .isPresent();
+            if (limit.isSet(rules) && isCounted(over) && wasCounted) {
+                remember(over, limit, first, new PeriodUse.Amount(0, -1));
             }
         }
     }

@@ -37,6 +37,8 @@ final class NewerSteps {
             Kind.MOVE_IN_TIME,
             Kind.CHANGE_END,
             Kind.CANCEL,
+            Kind.END,
+            Kind.UNDO,
             Kind.ARRIVE,
             Kind.REPORT_EMPTY,
             Kind.CHANGE_PARTY,
@@ -106,7 +108,13 @@ final class NewerSteps {
             all.add(new Step(Kind.SET_NEWER_RULES, 0, 0, first.user(), first.seat(), topic.ordinal(), variant));
             all.add(first);
             all.add(new Step(Kind.TICK, pauseAfter(topic, first), 0, 1, 1, 0, 0));
-            more.forEach(step -> all.add(after(first, step)));
+            for (Step step : more) {
+                Step next = after(first, step);
+                all.add(next);
+                if ((step.kind() == Kind.CANCEL || step.kind() == Kind.END) && step.length() % 3 > 0) {
+                    all.add(new Step(Kind.UNDO, step.from() & 1, next.actor(), next.user(), 1, step.seat(), 0));
+                }
+            }
             return all;
         });
     }
@@ -158,6 +166,7 @@ final class NewerSteps {
                         Kind.CHANGE_PARTY,
                         Kind.CHECK_IN,
                         Kind.OUTAGE,
+                        Kind.CANCEL,
                         Kind.MOVE,
                         Kind.MOVE_IN_TIME,
                         Kind.CHANGE_END,
@@ -168,6 +177,7 @@ final class NewerSteps {
                         Kind.CHECK_IN_WITH_PROOF,
                         Kind.CHECK_IN,
                         Kind.ARRIVE,
+                        Kind.END,
                         Kind.PASS_GATE,
                         Kind.STEP_AWAY,
                         Kind.MOVE_WITH_PROOF,

@@ -19,6 +19,7 @@ import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.LastIds;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
@@ -101,6 +102,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         // Only NewerSteps generates the following kinds, after raising the level.
         SET_NEWER_RULES(0),
         OUTAGE(0),
+        UNDO(0),
         MAKE_ROOM(0),
         RESERVE_HOURS(0),
         RESERVE_ROOM(0),
@@ -216,6 +218,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
             case TICK -> new SeatCommand.Tick();
             case SIT_DOWN -> new SeatCommand.SitDown(new UserId(user), new SeatId(seat), now.plus(minutes(length)));
             case STEP_AWAY -> new SeatCommand.StepAway(newest);
+            case UNDO -> new SeatCommand.Undo(newest, Optional.of(Proof.CODE).filter(any -> from % 2 == 0));
             case END -> new SeatCommand.End(newest);
             default -> kind.weight == 0 ? NewerCommands.of(this, now, newest) : ofStaff(now);
         };

@@ -65,6 +65,14 @@ record Student(Library library, UserId id) {
         return does(new SeatCommand.Move(reservation.id(), seat));
     }
 
+    Outcome checksOut(Reservation reservation) {
+        return does(new SeatCommand.End(reservation.id()));
+    }
+
+    Outcome undoes(Reservation reservation) {
+        return does(new SeatCommand.Undo(reservation.id(), Optional.empty()));
+    }
+
     Outcome cancels(Reservation reservation) {
         return does(new SeatCommand.Cancel(reservation.id()));
     }

@@ -211,6 +211,22 @@ class MessagesOverHttpTest extends OnOneNode {
     }
 
     @Test
+    void linkActsOnTheCurrentReservationOfItsStay() {
+        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant until = from.plus(Duration.ofHours(2));
+        int first = reserve(BOB, from, until).get("id").getAsInt();
+        String cancel = link(Action.GIVE_BACK, first, until);
+        JsonObject moved =
+                json(node.send(post(node.by(BOB, "/v1/reservations/" + first + ":move"), "{\"seat_id\":4}")));
+
+        assertThat(state(preview(cancel))).isEqualTo("POSSIBLE");
+        assertThat(state(use(cancel))).isEqualTo("DONE");
+        assertThat(node.send(node.by(BOB, "/v1/reservations/" + moved.get("id")))
+                        .body())
+                .contains("CANCELLED");
+    }
+
+    @Test
     void linkRemovesTheUserFromTheWaitlist() {
         JsonObject entry = json(node.send(post(node.by(BOB, "/v1/waitlist"), "{\"branch\":\"Main Library\"}")));
         String leave = link(

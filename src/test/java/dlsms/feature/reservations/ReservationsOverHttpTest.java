@@ -178,6 +178,22 @@ class ReservationsOverHttpTest extends OnOneNode {
                 .isEqualTo("CONFIRMED");
     }
 
+    @Test
+    void ownCancellationCanBeUndoneOnce() {
+        int id = json(reserve(ALICE, slot(3, 10, 60))).get("id").getAsInt();
+        String path = "/v1/reservations/" + id;
+        node.send(post(node.by(ALICE, path + ":cancel"), "{}"));
+        assertThat(node.send(post(node.by(BOB, path + ":undo"), "{}")).statusCode())
+                .isEqualTo(403);
+
+        JsonObject resumed = json(node.send(post(node.by(ALICE, path + ":undo"), "{}")));
+        assertThat(resumed.get("status").getAsString()).isEqualTo("CONFIRMED");
+        assertThat(resumed.get("first_id").getAsInt()).isEqualTo(id);
+        assertThat(json(node.send(node.by(ALICE, path))).get("continued").getAsBoolean())
+                .isTrue();
+        assertThat(node.send(post(node.by(ALICE, path + ":undo"), "{}")).body()).contains("CANNOT_UNDO");
+    }
+
     private JsonObject reserveSeveral(String rest) {
         return json(node.send(post(node.by(ALICE, "/v1/reservations:batchCreate"), "{\"reservations\":[" + rest)));
     }

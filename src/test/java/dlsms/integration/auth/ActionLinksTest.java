@@ -82,6 +82,8 @@ class ActionLinksTest {
         assertThat(actions(PersonalNotice.Kind.SEAT_FREE)).containsExactly(Action.TAKE_SEAT, Action.LEAVE_WAITLIST);
         assertThat(actions(PersonalNotice.Kind.CHECK_IN_SOON)).containsExactly(Action.CHECK_IN, Action.GIVE_BACK);
         assertThat(actions(PersonalNotice.Kind.ENDS_SOON)).containsExactly(Action.STAY_LONGER);
+        assertThat(actions(PersonalNotice.Kind.MEETING_MOVED))
+                .containsExactly(Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
         assertThat(actions(PersonalNotice.Kind.CANCELLED)).isEmpty();
     }
 

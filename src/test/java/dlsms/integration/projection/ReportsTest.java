@@ -3,6 +3,7 @@ package dlsms.integration.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -69,6 +70,17 @@ class ReportsTest {
         assertThat(site.rows("SELECT week AT TIME ZONE 'UTC', branch, kept, no_shows, cancelled, percent"
                         + " FROM report_no_shows ORDER BY branch"))
                 .containsExactly("2026-11-02 00:00:00|Main|0|0|1|null", "2026-11-02 00:00:00|Science|1|1|0|50.0");
+    }
+
+    @Test
+    void movedReservationIsNotCountedAsCancelled() {
+        site.library.apply(new SeatCommand.RaiseLevel(Level.THREE, 0));
+        site.library.apply(new SeatCommand.Move(new ReservationId(4), new SeatId(1)));
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT id FROM reservations WHERE continued")).containsExactly("4");
+        assertThat(site.rows("SELECT cancelled FROM report_no_shows WHERE branch = 'Science'"))
+                .containsExactly("0");
     }
 
     @Test

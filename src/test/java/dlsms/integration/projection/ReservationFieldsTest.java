@@ -7,6 +7,7 @@ import dlsms.core.seat.Guest;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
@@ -39,6 +40,8 @@ class ReservationFieldsTest {
             ReservationDetails.movedFrom(USUAL),
             "proof",
             ReservationDetails.USUAL.withProof(Optional.of(Proof.GATE)),
+            "continued",
+            ReservationDetails.USUAL.with(new Stay(Optional.of(NOW), Optional.of(NOW.plusSeconds(60)), true)),
             "uncounted",
             ReservationDetails.USUAL.withUncounted(true),
             "reported_at",

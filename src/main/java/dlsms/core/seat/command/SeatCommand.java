@@ -188,6 +188,19 @@ public sealed interface SeatCommand {
     /** Checks the user out and frees the seat. */
     record End(ReservationId reservation) implements SinceOne, OfReservation {}
 
+    /**
+     * Undoes the user's own cancellation or check-out: a new reservation continues the stay until its planned end.
+     *
+     * @param proof needed if the user had checked in, and the place requires a proof of presence
+     */
+    record Undo(ReservationId reservation, Optional<Proof> proof) implements SeatCommand, OfReservation {
+
+        @Override
+        public Level since() {
+            return Level.THREE;
+        }
+    }
+
     /** Cancels a reservation. */
     record Cancel(ReservationId reservation) implements SeatCommand, OfReservation {}
 

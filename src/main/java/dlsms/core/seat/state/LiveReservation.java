@@ -61,6 +61,11 @@ public final class LiveReservation {
         return id == other.value();
     }
 
+    /** Returns the number of the stay's first reservation. */
+    public int stayNumber() {
+        return details.origin().map(first -> first.id().value()).orElse(id);
+    }
+
     public SeatId seat() {
         return seat;
     }

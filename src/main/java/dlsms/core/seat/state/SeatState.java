@@ -1,7 +1,6 @@
 package dlsms.core.seat.state;
 
 import dlsms.core.seat.BookingRules;
-import dlsms.core.seat.Cause;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.NamesEvent;
@@ -99,7 +98,7 @@ public final class SeatState {
             case User gone when changed.after().isEmpty() -> users.remove(gone.id());
             case User user -> restore(user);
             case Seat seat -> restore(seat);
-            case Reservation past when changed.cause() == Cause.NO_SHOW_WITHDRAWN -> {} // only in the history
+            case Reservation past when isInHistory(changed.before().orElseThrow()) -> {}
             case Reservation reservation -> update(reservation);
             case WaitlistEntry entry -> {
                 waitlistEntry(entry.id()).ifPresent(this::offerChanged);
@@ -112,6 +111,11 @@ public final class SeatState {
             case PlaceRecord set -> restore(changed.record());
             case LoanRecord record -> loans.apply(changed);
         }
+    }
+
+    private static boolean isInHistory(StateRecord record) {
+        return record instanceof Reservation reservation
+                && !reservation.status().blocks();
     }
 
     private void update(Reservation reservation) {
@@ -366,8 +370,8 @@ public final class SeatState {
     }
 
     /**
-     * Returns the time from which an outage would put somebody at a disadvantage: a check-in window, a break or an offer
-     * is open, or a deadline has passed. Empty below level 3, which doesn't detect outages.
+     * Returns the time from which an outage would put somebody at a disadvantage: a check-in window, a break or an
+     * offer is open, or a deadline has passed. Empty below level 3, which doesn't detect outages.
      */
     public Optional<Instant> neededSince() {
         if (level.compareTo(Level.THREE) < 0) {

@@ -180,7 +180,7 @@ const choiceButtons = ({ of, all }) => html`<div class="tools log-choices">${all
 /** Maps each dot colour to its events. The colours are only a visual aid; the sentence has the same information. */
 const tones = {
   came: /^(CheckedIn|SatDown|CameBack|GivenAgain|Approved)$/,
-  booked: /^(Reserved|Moved|Extended|Shortened|OfferTaken|WaiterNotified)$/,
+  booked: /^(Reserved|Moved|Undone|Extended|Shortened|OfferTaken|WaiterNotified)$/,
   missed: /^(NoShow|NoShowCounted|StayedAway|NotConfirmed|NotApproved|ApprovalRefused|ReportedEmpty|Gap)$/,
 };
 

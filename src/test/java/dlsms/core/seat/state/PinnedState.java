@@ -49,6 +49,7 @@ import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.Webhook;
@@ -161,7 +162,8 @@ public final class PinnedState {
                 Optional.of(Proof.GATE),
                 true,
                 Optional.of(new ReservationDetails.EmptyReport(time(2), true)),
-                new Party(4, guests, 2, some(3), some(4), true));
+                new Party(4, guests, 2, some(3), some(4), true),
+                Stay.WHOLE);
         return new Reservation(
                 new ReservationId(3),
                 ANN,

@@ -1,0 +1,84 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.Slot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Undoes a cancellation or a check-out. The user gets back what they had and no more, including the old check-in
+ * deadline. The seat and the limits are checked again, because other reservations may have been made since.
+ */
+final class UndoRules {
+
+    private final Policy policy;
+    private final ReservationRules reservations;
+
+    UndoRules(Policy policy, ReservationRules reservations) {
+        this.policy = policy;
+        this.reservations = reservations;
+    }
+
+    Decision undo(RuleContext context, SeatCommand.Undo command) {
+        var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_UNDO, status -> false);
+        return reservations.change(
+                context,
+                command.reservation(),
+                wrong,
+                old -> old.details()
+                        .stay()
+                        .resumableUntil()
+                        .filter(context.now()::isBefore)
+                        .map(end ->
+                                resume(context, old, context.rest(old.until(end).slot()), command.proof()))
+                        .orElseGet(() -> Decision.of(Refusal.CANNOT_UNDO.rejected())));
+    }
+
+    private Decision resume(RuleContext context, Reservation old, Slot rest, Optional<Proof> shown) {
+        var request = SeatRequest.insteadOf(old, rest);
+        Reservation made = Stays.continuing(context, old, ReservationRules.reservation(context, old.seat(), request));
+        made = made.with(made.details().with(withoutErasedGuests(context, old.party())));
+        Optional<Proof> proof = ProofRules.proof(context, made, shown);
+        Reservation resumed = old.checkedIn().isPresent()
+                ? made.checkedInAt(context.now(), proof.or(old.details()::proof))
+                : made.withCheckInDeadline(policy.releasedAt(old.confirmed()));
+        if (!policy.dueAt(resumed).orElseThrow().isAfter(context.now())) {
+            return Decision.of(Refusal.CANNOT_UNDO.rejected());
+        }
+        return reservations
+                .refused(context, old.seat(), request, resumed.party().wish())
+                .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
+                        .filter(any -> PartyRules.hasGuestElsewhere(context, resumed, rest)))
+                .or(() -> old.checkedIn().flatMap(any -> ProofRules.refused(context, resumed, proof)))
+                .map(Decision::of)
+                .orElseGet(() -> resumed(context, old, resumed));
+    }
+
+    /** Erasure removes a guest only from the reservations that are open at the time. */
+    private static Party withoutErasedGuests(RuleContext context, Party party) {
+        Party remaining = party;
+        for (Guest guest : party.guests()) {
+            if (context.state().accounts().orErased(guest.user()).isErased()) {
+                remaining = remaining.without(guest.user());
+            }
+        }
+        return remaining;
+    }
+
+    private static Decision resumed(RuleContext context, Reservation old, Reservation resumed) {
+        List<SeatEvent> events = new ArrayList<>();
+        events.add(SeatEvent.Changed.updated(Cause.UNDONE, old, Stays.continued(context, old)));
+        events.addAll(ReservationRules.added(context, Cause.UNDONE, List.of(resumed), new DoneSoFar()));
+        return new Decision(new Outcome.Changed(resumed), List.copyOf(events));
+    }
+}

@@ -1,0 +1,25 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.StableHash;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A reservation's part in a stay. Moving, undoing and restoring a seat each replace a reservation with a new one; those
+ * with the same {@link ReservationDetails.Origin} form one stay, which limits and reports count once. Needs level 3.
+ *
+ * @param start when the stay began, if that was before this reservation
+ * @param resumableUntil the planned end, if the user cancelled or checked out and may undo that
+ * @param continued true if a later reservation continues the stay
+ */
+public record Stay(Optional<Instant> start, Optional<Instant> resumableUntil, boolean continued) {
+
+    /** The value for a reservation that is the whole stay. */
+    public static final Stay WHOLE = new Stay(Optional.empty(), Optional.empty(), false);
+
+    void hashInto(StableHash hash) {
+        hash.add("stay").add(start.map(Micros::of).orElse(0L));
+        hash.add(resumableUntil.map(Micros::of).orElse(0L)).add(continued);
+    }
+}
