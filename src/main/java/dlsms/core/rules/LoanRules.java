@@ -16,6 +16,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.state.LoanBook;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
@@ -126,12 +127,33 @@ final class LoanRules {
         if (loan.isOver(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
-        if (draft.book().loansAt(loan.place()).anyMatch(each -> each.key().isOut())) {
+        Optional<Loan> holding = draft.book()
+                .loansAt(loan.place())
+                .filter(each -> each.key().isOut())
+                .findFirst();
+        boolean hasItAlready = draft.context().isFrom(Level.THREE)
+                && holding.filter(old -> old.user().equals(loan.user()) && old.isOver(draft.now()))
+                        .isPresent();
+        if (holding.isPresent() && !hasItAlready) {
             return Decision.of(Refusal.KEY_STILL_OUT.rejected());
         }
+        holding.ifPresent(old -> releaseKey(draft, old));
         settle(draft, loan);
         var key = new LoanKey(LoanKey.State.OUT, command.key(), command.isCode(), draft.now(), List.of());
         return draft.done(draft.change(Cause.KEY_GIVEN, loan, loan.with(key)));
+    }
+
+    /** Moves the key of a loan that has ended to the holder's next loan of the place. */
+    static void passKeyOn(LoanDraft draft, Loan old) {
+        Loan next = draft.loan(draft.book().next(old).orElseThrow().number());
+        releaseKey(draft, old);
+        settle(draft, next);
+        LoanKey key = old.key().withoutReminders().in(LoanKey.State.OUT, draft.now());
+        draft.change(Cause.KEY_PASSED_ON, next, next.with(key));
+    }
+
+    private static void releaseKey(LoanDraft draft, Loan old) {
+        draft.change(Cause.KEY_PASSED_ON, old, old.with(old.key().in(LoanKey.State.RETURNED, draft.now())));
     }
 
     /** Somebody with a key or an extension no longer moves to a better wish. */
@@ -165,7 +187,8 @@ final class LoanRules {
         LocalDate latest = term.latestDay();
         LocalDate last = wanted.orElse(latest);
 
-        if (loan.isOver(draft.now())) {
+        boolean isLate = draft.context().isFrom(Level.THREE) && loan.canBeExtendedLate(draft.now());
+        if (loan.isOver(draft.now()) && !isLate) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
         if (!term.canBeExtended()) {
@@ -180,11 +203,15 @@ final class LoanRules {
         }
         LoanPlace place = draft.book().place(loan.place()).orElseThrow();
         Instant end = calendar(draft.context(), place.branch()).begin(last.plusDays(1));
+        if (!end.isAfter(draft.now())) {
+            return Decision.of(Refusal.LOAN_OVER.rejected());
+        }
         return draft.refusesOrReserved(place, new Slot(loan.end(), end))
                 .map(Decision::of)
                 .orElseGet(() -> {
                     settle(draft, loan);
-                    Loan longer = loan.with(term.extendedTo(last, end));
+                    Loan longer = loan.with(term.extendedTo(last, end))
+                            .with(loan.key().withoutReminders());
                     return draft.done(draft.change(
                             Cause.LOAN_EXTENDED,
                             loan,

@@ -58,6 +58,7 @@ final class LoanTicks {
                         Cause.LOAN_ENDS_SOON,
                         draft.loan(number),
                         draft.loan(number).withToldOfEnd(true));
+            case PASS_KEY_ON -> LoanRules.passKeyOn(draft, draft.loan(number));
             case REMIND -> LoanRules.reminded(draft, draft.loan(number));
             case FORGET_HOLDER ->
                 forget(Cause.LOAN_FORGOTTEN, draft.loan(number).withoutUser());

@@ -143,6 +143,8 @@ public enum Cause {
     /** The key was returned, or the lock code was changed. */
     KEY_RETURNED,
     KEY_LOST,
+    /** The holder keeps the key for their next loan of the same place. */
+    KEY_PASSED_ON,
     /** The loan's holder was reminded of an overdue key. */
     KEY_REMINDED,
     /** Staff have announced an allocation. */

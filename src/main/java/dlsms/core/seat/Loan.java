@@ -2,6 +2,7 @@ package dlsms.core.seat;
 
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -66,6 +67,23 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
     /** Returns whether the loan is over but the key has not been returned, or the lock code not changed. */
     public boolean isOverdue(Instant now) {
         return isOver(now) && key.isOut();
+    }
+
+    /** Returns whether the loan has run out with its key not returned, and an extension could still make it current. */
+    public boolean canBeExtendedLate(Instant now) {
+        return isOverdue(now)
+                && term.ended().isEmpty()
+                && term.canBeExtended()
+                && now.isBefore(end().plus(Duration.ofDays(term.extensionDays())));
+    }
+
+    /** Returns whether the other loan gives the same user the same place without interruption. */
+    public boolean isFollowedBy(Loan next) {
+        return next.place == place
+                && next.user.equals(user)
+                && term.ended().isEmpty()
+                && next.term.ended().isEmpty()
+                && next.term.slot().start().equals(end());
     }
 
     /** Returns whether the loan has not ended yet, or its key is still out. */

@@ -41,6 +41,10 @@ public record LoanKey(State state, String name, boolean isCode, Instant since, L
         return new LoanKey(next, name, isCode, now, reminded);
     }
 
+    public LoanKey withoutReminders() {
+        return new LoanKey(state, name, isCode, since, List.of());
+    }
+
     public LoanKey remindedAt(Instant now) {
         int dropped = Math.max(0, reminded.size() + 1 - LoanLimits.KEY_REMINDERS_MAX);
         return new LoanKey(

@@ -26,7 +26,11 @@ record LoanNewsCheck(LoanNews news, LoanBook book) {
                 inLine().filter(this::hasSameAward).isPresent();
             case LOAN_MADE, LOAN_EXTENDED, LOAN_ENDS_SOON ->
                 current().map(Loan::term).equals(news.loan().map(Loan::term));
-            case KEY_OVERDUE -> current().filter(now -> now.key().isToBring()).isPresent();
+            case KEY_OVERDUE ->
+                current()
+                        .filter(now ->
+                                now.key().isToBring() && !now.key().reminded().isEmpty())
+                        .isPresent();
             case PLACE_LOST, LINE_LEFT, OFFER_LAPSED, TICKET_REMOVED, ALLOCATION_CANCELLED -> true;
             case LOAN_GIVEN_BACK, LOAN_ENDED, KEY_GIVEN, CODE_GIVEN, KEY_RETURNED, KEY_LOST -> true;
         };

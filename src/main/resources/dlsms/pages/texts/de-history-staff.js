@@ -181,6 +181,7 @@ export const texts = {
   'did.KeyReturned': '{actor} hat den Schlüssel für {lent} von {person} zurückgenommen',
   'did.KeyReturned-code': '{actor} hat den Code für {lent} geändert, den {person} hatte',
   'did.KeyLost': '{actor} hat vermerkt, dass {person} den Schlüssel für {lent} verloren hat',
+  'did.KeyPassedOn': '{person} behält Schlüssel oder Code für die nächste Ausleihe',
   'did.KeyReminded': '{person} wurde an den Schlüssel für {lent} erinnert',
   'did.AllocationAnnounced': '{actor} hat die Verlosung „{title}“ für {days} angekündigt',
   'did.AllocationFrozen': 'Die Liste von „{title}“ wurde geschlossen',

@@ -182,6 +182,7 @@ export const texts = {
   'did.KeyReturned': '{actor} took the key of {lent} back from {person}',
   'did.KeyReturned-code': '{actor} changed the code of {lent}, which {person} had',
   'did.KeyLost': '{actor} noted that {person} has lost the key of {lent}',
+  'did.KeyPassedOn': '{person} keeps the key or code for the next loan',
   'did.KeyReminded': '{person} was reminded of the key of {lent}',
   'did.AllocationAnnounced': '{actor} announced the allocation “{title}” for {days}',
   'did.AllocationFrozen': 'The list of “{title}” was closed',

@@ -181,6 +181,7 @@ export const texts = {
   'did.KeyReturned': '{actor} 从 {person} 处收回了 {lent} 的钥匙',
   'did.KeyReturned-code': '{actor} 更换了 {person} 所用的 {lent} 的密码',
   'did.KeyLost': '{actor} 登记了 {person} 遗失 {lent} 的钥匙',
+  'did.KeyPassedOn': '{person} 的钥匙或密码已转至下一次借用',
   'did.KeyReminded': '已提醒 {person} 归还 {lent} 的钥匙',
   'did.AllocationAnnounced': '{actor} 发布了抽签“{title}”（{days}）',
   'did.AllocationFrozen': '“{title}”的名单已冻结',

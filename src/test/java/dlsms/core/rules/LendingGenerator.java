@@ -19,6 +19,7 @@ import dlsms.core.seat.command.AllocationCommand.EnterNumber;
 import dlsms.core.seat.command.AllocationCommand.RemoveTicket;
 import dlsms.core.seat.command.AllocationCommand.TakeOut;
 import dlsms.core.seat.command.AllocationCommand.Withdraw;
+import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.command.LoanCommand.AddLoanPlaces;
 import dlsms.core.seat.command.LoanCommand.EndLoan;
 import dlsms.core.seat.command.LoanCommand.ExtendLoan;
@@ -38,6 +39,7 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -151,8 +153,15 @@ public final class LendingGenerator implements CommandGenerator {
                                 loan,
                                 Optional.of(Term.days(now, 0, dice.nextInt(60)).last())));
             case 9 -> staff(new EndLoan(loan, dice.nextBoolean()));
+            case 10 -> staff(book.loan(loan).map(LendingGenerator::renewal).orElse(new Remind(loan)));
             default -> by(holder, new EndLoan(loan, false));
         };
+    }
+
+    /** Lends the place to the same user for the following month. */
+    private static LoanCommand renewal(Loan loan) {
+        LocalDate last = loan.term().days().last();
+        return new Lend(loan.place(), loan.user(), new RuleTerms.Days(last.plusDays(1), last.plusDays(30)), 30, false);
     }
 
     /**

@@ -5,11 +5,14 @@ import static dlsms.core.rules.Term.SEAT_PLACE;
 import static dlsms.core.rules.Term.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.hours.SpecialDay;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.LoanKey;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.LoanCommand.AddLoanPlaces;
 import dlsms.core.seat.command.LoanCommand.EndLoan;
@@ -23,8 +26,11 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -94,6 +100,62 @@ class LoanRulesTest {
         assertThat(said(library.does(extend))).isEqualTo("NO_EXTENSION");
         term.later(DAY.multipliedBy(20));
         assertThat(term.count(Cause.LOAN_ENDS_SOON)).isEqualTo(2);
+    }
+
+    @Test
+    void holderKeepsTheKeyForTheirNextLoanOfThePlace() {
+        lend(1, 1, 0, 30);
+        library.does(new HandOver(1, "K1", false));
+        lend(1, 1, 31, 90);
+
+        term.later(DAY.multipliedBy(45));
+        assertThat(term.book().loan(1).orElseThrow().isOverdue(library.now())).isFalse();
+        assertThat(term.book().loan(2).orElseThrow().key())
+                .matches(key -> key.isOut() && key.name().equals("K1"));
+        assertThat(term.count(Cause.KEY_REMINDED)).isZero();
+    }
+
+    @Test
+    void staffPassAKeyOnInOneStepAfterAGap() {
+        lend(1, 1, 0, 9);
+        library.does(new HandOver(1, "K1", false));
+        lend(1, 1, 20, 90);
+        assertThat(said(library.does(new HandOver(2, "K1", false)))).isEqualTo("KEY_STILL_OUT");
+
+        term.later(DAY.multipliedBy(10));
+        assertThat(term.book().loan(1).orElseThrow().isOverdue(library.now())).isTrue();
+        assertThat(said(library.does(new HandOver(2, "K1", false)))).isEqualTo("done");
+        assertThat(term.book().loan(1).orElseThrow().isOverdue(library.now())).isFalse();
+    }
+
+    @Test
+    void overdueLoanCanBeExtendedUntilItsLatestDay() {
+        for (int number = 1; number <= 2; number++) {
+            lend(number, number, 0, 9);
+            library.does(new HandOver(number, "K", false));
+        }
+        term.later(DAY.multipliedBy(15));
+        assertThat(said(term.by(1, new ExtendLoan(1, Optional.empty())))).isEqualTo("done");
+        assertThat(term.loan(1).isOverdue(library.now())).isFalse();
+        assertThat(term.loan(1).key().reminded()).isEmpty();
+
+        term.later(DAY.multipliedBy(20));
+        assertThat(said(term.by(2, new ExtendLoan(2, Optional.empty())))).isEqualTo("LOAN_OVER");
+    }
+
+    @Test
+    void overdueReminderWaitsUntilTheLibraryOpens() {
+        lend(1, 1, 0, 9);
+        library.does(new HandOver(1, "K1", false));
+        var closed = new TreeMap<LocalDate, SpecialDay>();
+        RuleTerms.Days holidays = term.days(10, 20);
+        holidays.first().datesUntil(holidays.last()).forEach(day -> closed.put(day, new SpecialDay(List.of(), "")));
+        library.does(new SeatCommand.SetOpeningHours(Scope.ALL, Optional.empty(), closed, new TreeSet<>(), false));
+
+        term.later(DAY.multipliedBy(19));
+        assertThat(term.count(Cause.KEY_REMINDED)).isZero();
+        term.later(DAY);
+        assertThat(term.count(Cause.KEY_REMINDED)).isEqualTo(1);
     }
 
     @Test

@@ -1,12 +1,15 @@
 package dlsms.core.seat.state;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.seat.Allocation;
 import dlsms.core.seat.Application;
 import dlsms.core.seat.KeptNames;
 import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.Collection;
@@ -45,7 +48,12 @@ public final class LoanBook {
     private final NavigableSet<LoanChore> chores = new TreeSet<>();
     private final SortedMap<Integer, LoanChore> allocationChores = new TreeMap<>();
     private final SortedSet<Integer> changedAllocations = new TreeSet<>(); // their chores must be recomputed
-    private KeptNames names = KeptNames.FOR_EVER;
+    private final SortedMap<Integer, LoanChore> loanChores = new TreeMap<>();
+    private final SortedSet<Integer> changedPlaces = new TreeSet<>(); // their loans' chores must be recomputed
+    private Settings settings = new Settings(0, Level.ZERO, Calendars.NONE);
+
+    /** What the chores depend on besides the records. */
+    private record Settings(int namesKeptDays, Level level, Calendars calendars) {}
 
     void apply(SeatEvent.Changed changed) {
         if (changed.after().isPresent()) {
@@ -67,7 +75,7 @@ public final class LoanBook {
                 loansByUser
                         .computeIfAbsent(loan.user().value(), any -> new TreeSet<>())
                         .add(loan.number());
-                LoanChore.of(loan, names).ifPresent(chores::add);
+                changedPlaces.add(loan.place());
             }
             case Allocation allocation -> {
                 allocations.put(allocation.number(), allocation);
@@ -95,7 +103,8 @@ public final class LoanBook {
                 Loan loan = loans.remove(named.number());
                 unindex(loansByPlace, loan.place(), loan);
                 unindex(loansByUser, loan.user().value(), loan);
-                LoanChore.of(loan, names).ifPresent(chores::remove);
+                Optional.ofNullable(loanChores.remove(loan.number())).ifPresent(chores::remove);
+                changedPlaces.add(loan.place());
             }
             case Allocation allocation -> throw new IllegalStateException("an allocation is never removed");
             case Application application -> {
@@ -136,12 +145,14 @@ public final class LoanBook {
     }
 
     /** Returns the scheduled steps, earliest first. Each loan and each allocation has at most one. */
-    SortedSet<LoanChore> chores(KeptNames kept) {
-        if (kept.days() != names.days()) {
-            names = kept;
-            chores.clear();
-            loans.values().forEach(loan -> LoanChore.of(loan, names).ifPresent(chores::add));
+    SortedSet<LoanChore> chores(KeptNames names, Level level, Calendars calendars) {
+        if (names.days() != settings.namesKeptDays || level != settings.level || calendars != settings.calendars) {
+            settings = new Settings(names.days(), level, calendars);
+            changedPlaces.addAll(loansByPlace.keySet());
             changedAllocations.addAll(byAllocation.keySet());
+        }
+        while (!changedPlaces.isEmpty()) {
+            loansAt(changedPlaces.removeFirst()).forEach(loan -> schedule(loan, names));
         }
         while (!changedAllocations.isEmpty()) {
             int number = changedAllocations.removeFirst();
@@ -153,6 +164,25 @@ public final class LoanBook {
             }
         }
         return chores;
+    }
+
+    private void schedule(Loan loan, KeptNames names) {
+        Optional.ofNullable(loanChores.remove(loan.number())).ifPresent(chores::remove);
+        boolean isKeyWatched = loan.key().isOut() && settings.level.compareTo(Level.THREE) >= 0;
+        Calendar calendar = place(loan.place())
+                .filter(any -> isKeyWatched)
+                .map(place -> settings.calendars.at(new Scope(place.branch(), "")))
+                .orElse(Calendar.ALWAYS);
+        LoanChore.of(loan, names, isKeyWatched && next(loan).isPresent(), calendar)
+                .ifPresent(chore -> {
+                    loanChores.put(loan.number(), chore);
+                    chores.add(chore);
+                });
+    }
+
+    /** Returns the loan with which the holder keeps the place after this one. */
+    public Optional<Loan> next(Loan loan) {
+        return loansAt(loan.place()).filter(loan::isFollowedBy).findFirst();
     }
 
     public Optional<LoanPlace> place(int number) {

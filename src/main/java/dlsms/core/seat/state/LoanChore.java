@@ -1,5 +1,6 @@
 package dlsms.core.seat.state;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.seat.Allocation;
 import dlsms.core.seat.Application.Status;
 import dlsms.core.seat.DrawProgress;
@@ -23,9 +24,10 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
     private static final Duration FIRST_REMINDER = Duration.ofDays(1);
     private static final Duration NEXT_REMINDER = Duration.ofDays(7);
 
-    /** The kind of step. The first four apply to a loan, the others to an allocation. */
+    /** The kind of step. The first five apply to a loan, the others to an allocation. */
     public enum Kind {
         TELL_END,
+        PASS_KEY_ON,
         REMIND,
         FORGET_HOLDER,
         DELETE_LOAN,
@@ -42,8 +44,16 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
         }
     }
 
-    /** Returns the next step for a loan, or empty if its key is still out and no more reminders are due. */
-    static Optional<LoanChore> of(Loan loan, KeptNames names) {
+    /**
+     * Returns the next step for a loan, or empty if its key is still out and no more reminders are due.
+     *
+     * @param keepsKey true if the holder's next loan takes over the key
+     * @param calendar postpones reminders until the key can be returned
+     */
+    static Optional<LoanChore> of(Loan loan, KeptNames names, boolean keepsKey, Calendar calendar) {
+        if (keepsKey && loan.key().isOut()) {
+            return Optional.of(new LoanChore(loan.end(), Kind.PASS_KEY_ON, loan.number()));
+        }
         if (!loan.toldOfEnd() && loan.term().ended().isEmpty()) {
             return Optional.of(new LoanChore(loan.end().minus(LoanLimits.ENDS_SOON), Kind.TELL_END, loan.number()));
         }
@@ -52,7 +62,8 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
             Instant due = key.reminded().isEmpty()
                     ? loan.end().plus(FIRST_REMINDER)
                     : key.reminded().getLast().plus(NEXT_REMINDER);
-            return Optional.of(new LoanChore(due, Kind.REMIND, loan.number()))
+            return Optional.of(new LoanChore(
+                            calendar.openFor(Duration.ofMinutes(1), due).orElse(due), Kind.REMIND, loan.number()))
                     .filter(any -> key.isToBring() && key.reminded().size() < LoanLimits.KEY_REMINDERS_MAX);
         }
         Instant settled = Collections.max(List.of(loan.end(), key.since()));

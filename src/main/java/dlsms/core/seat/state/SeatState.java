@@ -215,7 +215,7 @@ public final class SeatState {
 
     /** Returns the scheduled steps for loans and allocations, earliest first. Callers must not modify the set. */
     public SortedSet<LoanChore> loanChores() {
-        return loans.chores(retention.names());
+        return loans.chores(retention.names(), level, calendars);
     }
 
     /** Returns the booking rules. */

@@ -63,7 +63,7 @@ const takeBack = (loan) => ({
 /** @param {Loan} loan @returns {Action[]} */
 function actions(loan) {
   const lasts = loan.state !== 'OVER';
-  const mayExtend = loan.state === 'ACTIVE' && Boolean(loan.extend_until_day);
+  const mayExtend = (loan.state === 'ACTIVE' || loan.overdue) && Boolean(loan.extend_until_day);
   const isOut = loan.key_state === 'OUT';
   const hasKey = isOut && !loan.is_code;
   const remind = () => attempt(() => post(loan, 'remind'), say('lending.said-reminded', names(loan)));

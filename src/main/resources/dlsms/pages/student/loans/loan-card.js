@@ -29,7 +29,8 @@ export function loanCard(loan, allocation, application) {
       <p class=${loan.overdue ? 'key alert' : 'key'}>${keyState(loan)}</p>
       ${allocation && application && canMoveUp(allocation, application) ? html`
         <p>${tell('moves-up')}</p>${keepButton(application)}` : nothing}
-      ${loan.state === 'OVER' ? nothing : [extension(loan, zone), givingBack(loan)]}
+      ${loan.state !== 'OVER' || loan.extend_until_day ? extension(loan, zone) : nothing}
+      ${loan.state === 'OVER' ? nothing : givingBack(loan)}
     </section>`;
 }
 
