@@ -56,10 +56,18 @@ final class PresenceInvariants {
         }
         for (Reservation each : done.reservations()) {
             boolean isThere = each.status() == Reservation.Status.CHECKED_IN && !each.isAway();
-            if (isThere && (checkedIn.add(each.id()) || reported.remove(each.id())) && !needsNoProof.test(each)) {
+            boolean isNew = isThere && checkedIn.add(each.id()) && !hasEntered(each);
+            if ((isNew || isThere && reported.remove(each.id())) && !needsNoProof.test(each)) {
                 watch.holds(CHECK_IN_IS_PROVEN, areScreensOff || isProven(done, each), () -> "no proof in " + done);
             }
         }
+    }
+
+    /** Returns whether a gate passage accounts for the check-in, which a tick may have made without any command. */
+    private boolean hasEntered(Reservation reservation) {
+        return reservation.isCheckedInByGate()
+                && passages.getOrDefault(reservation.user(), new TreeMap<>()).values().stream()
+                        .anyMatch(Passage::entered);
     }
 
     private void passed(RegularsLog.Accepted done, PresenceCommand.PassGate pass) {
@@ -98,7 +106,7 @@ final class PresenceInvariants {
         for (Reservation each : RegularWishes.open(state)) {
             watch.holds(
                     CHECK_IN_IS_PROVEN,
-                    each.status() != Reservation.Status.CHECKED_IN || checkedIn.contains(each.id()),
+                    each.status() != Reservation.Status.CHECKED_IN || checkedIn.contains(each.id()) || hasEntered(each),
                     () -> "no command has checked in " + each);
         }
     }

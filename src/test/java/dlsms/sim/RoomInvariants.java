@@ -28,6 +28,7 @@ final class RoomInvariants {
     private final SortedMap<ReservationId, Meeting> meetings = new TreeMap<>();
     private final SortedSet<ReservationId> approved = new TreeSet<>();
     private final SortedSet<ReservationId> checkedIn = new TreeSet<>();
+    private final SortedSet<ReservationId> settledOnce = new TreeSet<>();
 
     private record Meeting(Reservation made, SortedSet<UserId> confirmed) {}
 
@@ -49,11 +50,14 @@ final class RoomInvariants {
                 change(command, meetings.get(command.reservation()).confirmed());
             default -> {}
         }
+        meetings.keySet().stream().filter(this::isSettled).forEach(settledOnce::add);
         for (Reservation each : done.reservations()) {
             if (isRoom(each) && each.status() == Reservation.Status.CHECKED_IN && checkedIn.add(each.id())) {
                 // A reservation that is reinstated after a no-show has a new id, so use the original id.
                 ReservationId first = ReservationDetails.Origin.of(each).id();
-                watch.holds(PENDING_IS_NOT_USED, isSettled(first), () -> "the room still waits in " + done);
+                // A tick checks in a host who is inside, so the first outcome that shows it may come later.
+                boolean wasSettled = each.isCheckedInByGate() ? settledOnce.contains(first) : isSettled(first);
+                watch.holds(PENDING_IS_NOT_USED, wasSettled, () -> "the room still waits in " + done);
             }
         }
     }

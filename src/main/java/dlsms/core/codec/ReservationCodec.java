@@ -49,6 +49,7 @@ public final class ReservationCodec {
                 .ifPresent(
                         report -> record.setReported(Micros.of(report.time())).setReportOpen(report.isOpen()));
         details.stay().start().map(Micros::of).ifPresent(record::setStayStart);
+        details.stay().givenBack().map(Micros::of).ifPresent(record::setGivenBack);
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
         record.setContinued(details.stay().continued());
         if (!details.party().equals(Party.NONE)) {
@@ -83,6 +84,7 @@ public final class ReservationCodec {
                 record.hasParty() ? PartyCodec.decode(record.getParty()) : Party.NONE,
                 new Stay(
                         ValueCodec.optional(record.hasStayStart(), record.getStayStart()),
+                        ValueCodec.optional(record.hasGivenBack(), record.getGivenBack()),
                         ValueCodec.optional(record.hasResumableUntil(), record.getResumableUntil()),
                         record.getContinued()));
     }

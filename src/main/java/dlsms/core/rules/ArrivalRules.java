@@ -281,7 +281,15 @@ final class ArrivalRules {
                                 && each.created().isAfter(arrival.time()));
     }
 
-    /** Where there are no breaks, leaving changes nothing. */
+    /** Returns whether a delayed entry has checked the user in, although they had left again before the start. */
+    private static boolean neverCame(RuleContext context, Reservation there, Instant left) {
+        return context.isFrom(Level.THREE)
+                && there.isCheckedInByGate()
+                && left.isBefore(there.staySlot().start())
+                && !context.now().isBefore(there.slot().start());
+    }
+
+    /** Starts a break. Where breaks aren't allowed, leaving changes nothing for a user who was really there. */
     private static List<SeatEvent> left(RuleContext context, Arrival passage) {
         Instant time = passage.time();
         Instant earliest =
@@ -291,7 +299,9 @@ final class ArrivalRules {
                         && !each.isAway()
                         && !time.isBefore(presentSince(context, passage, each))
                         && context.now().isBefore(each.slot().end()))
-                .<SeatEvent>flatMap(there -> LocalDayRules.awayTime(context, there, time).stream()
+                .<SeatEvent>flatMap(there -> LocalDayRules.awayTime(context, there, time)
+                        .or(() -> Optional.of(Duration.ZERO).filter(any -> neverCame(context, there, time)))
+                        .stream()
                         .map(time::plus)
                         .map(back -> there.withCheckInDeadline(Optional.of(back.isBefore(earliest) ? earliest : back)))
                         .map(away -> SeatEvent.Changed.updated(Cause.WENT_AWAY, there, away)))

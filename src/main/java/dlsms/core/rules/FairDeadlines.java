@@ -5,6 +5,7 @@ import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.value.Level;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class FairDeadlines {
         }
         return notBefore(
                 notBefore(extended, windowEnd(context, reservation)),
-                extended.party().approveBy().orElse(Instant.EPOCH));
+                extended.heldForApprovalUntil().orElse(Instant.EPOCH));
     }
 
     /** Returns the entry with its offer extended, or empty if an outage didn't shorten the time to answer. */
@@ -59,8 +60,13 @@ final class FairDeadlines {
 
     /** Returns whether the reservation's time ran out before its user had a whole check-in window. */
     boolean wasCutShort(RuleContext context, Reservation reservation) {
-        return context.isFrom(Level.THREE)
-                && windowEnd(context, reservation).isAfter(reservation.slot().end());
+        if (!context.isFrom(Level.THREE)) {
+            return false;
+        }
+        Instant deadline = policy.releasedAt(reservation).orElseThrow();
+        boolean isExtended = deadline.isAfter(reservation.usableFrom().plus(window(context, reservation)));
+        return later(windowEnd(context, reservation), isExtended ? deadline : Instant.EPOCH)
+                .isAfter(reservation.slot().end());
     }
 
     /** Starts a new check-in window for a reservation that staff approve after its start. */
@@ -76,15 +82,19 @@ final class FairDeadlines {
      */
     Reservation confirmed(RuleContext context, Reservation reservation) {
         Duration window = window(context, reservation);
-        Instant usualEnd = reservation.usableFrom().plus(window);
+        Instant begin = later(
+                reservation.staySlot().start(),
+                ReservationDetails.Origin.of(reservation).created());
+        Instant deadline = earlier(context.now(), begin.plus(window)).plus(window);
         return hasStarted(context, reservation)
-                ? notBefore(reservation, earlier(context.now(), usualEnd).plus(window))
+                        && deadline.isAfter(policy.releasedAt(reservation).orElseThrow())
+                ? reservation.withCheckInDeadline(Optional.of(deadline))
                 : reservation;
     }
 
     private static boolean hasStarted(RuleContext context, Reservation reservation) {
         return context.isFrom(Level.THREE)
-                && context.now().isAfter(reservation.slot().start());
+                && context.now().isAfter(reservation.staySlot().start());
     }
 
     /** Returns the end of a whole check-in window after an outage or a closure, or the epoch if there was neither. */

@@ -187,7 +187,7 @@ final class LoanRules {
         LocalDate latest = term.latestDay();
         LocalDate last = wanted.orElse(latest);
 
-        boolean isLate = draft.context().isFrom(Level.THREE) && loan.canBeExtendedLate(draft.now());
+        boolean isLate = draft.context().state().canExtendLate(loan, draft.now());
         if (loan.isOver(draft.now()) && !isLate) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
@@ -203,7 +203,7 @@ final class LoanRules {
         }
         LoanPlace place = draft.book().place(loan.place()).orElseThrow();
         Instant end = calendar(draft.context(), place.branch()).begin(last.plusDays(1));
-        if (!end.isAfter(draft.now())) {
+        if (isLate && !end.isAfter(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
         return draft.refusesOrReserved(place, new Slot(loan.end(), end))
@@ -211,7 +211,7 @@ final class LoanRules {
                 .orElseGet(() -> {
                     settle(draft, loan);
                     Loan longer = loan.with(term.extendedTo(last, end))
-                            .with(loan.key().withoutReminders());
+                            .with(isLate ? loan.key().withoutReminders() : loan.key());
                     return draft.done(draft.change(
                             Cause.LOAN_EXTENDED,
                             loan,

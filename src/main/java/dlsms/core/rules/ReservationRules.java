@@ -243,7 +243,9 @@ final class ReservationRules {
             if (late.isPresent()) {
                 return Decision.of(late.get());
             }
-            Reservation over = keepsUse(context, found) ? found.endedAt(context.now()) : found.with(Status.CANCELLED);
+            Reservation over = LocalDayRules.countsUse(context, found)
+                    ? found.endedAt(context.now())
+                    : found.with(Status.CANCELLED);
             Reservation cancelled = Stays.givenBack(context, found, over);
             return freeing(
                     context,
@@ -251,14 +253,6 @@ final class ReservationRules {
                     SeatEvent.Changed.updated(Cause.CANCELLED, found, cancelled),
                     found);
         });
-    }
-
-    /** Returns whether the time before a cancellation counts as used: under a quota, or if staff cancel. */
-    private static boolean keepsUse(RuleContext context, Reservation reservation) {
-        return LocalDayRules.countsUse(context, reservation)
-                || context.isFrom(Level.THREE)
-                        && reservation.status() == Status.CHECKED_IN
-                        && !context.actor().user().equals(reservation.user());
     }
 
     /** A decision by which {@code given} back is free for those who wait. */

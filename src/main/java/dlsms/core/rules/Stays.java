@@ -14,20 +14,24 @@ final class Stays {
 
     /** Marks a reservation that another one replaces. */
     static Reservation continued(RuleContext context, Reservation old) {
-        return with(context, old, new Stay(old.details().stay().start(), Optional.empty(), true));
+        Stay stay = old.details().stay();
+        return with(context, old, new Stay(stay.start(), stay.givenBack(), Optional.empty(), true));
     }
 
     /** Returns {@code next} as the continuation of {@code old}, with its guests, approval and proof of presence. */
     static Reservation continuing(RuleContext context, Reservation old, Reservation next) {
         Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
-        return with(context, next.with(ReservationDetails.movedFrom(old)), new Stay(start, Optional.empty(), false));
+        return with(
+                context,
+                next.with(ReservationDetails.movedFrom(old)),
+                new Stay(start, Optional.empty(), Optional.empty(), false));
     }
 
-    /** Returns {@code over} with the right to undo its end, unless somebody else has ended it. */
+    /** Records a cancellation or check-out. Users can undo only their own. */
     static Reservation givenBack(RuleContext context, Reservation before, Reservation over) {
-        var resumable = new Stay(
-                before.details().stay().start(), Optional.of(before.slot().end()), false);
-        return context.actor().user().equals(before.user()) ? with(context, over, resumable) : over;
+        Optional<Instant> until = Optional.of(before.slot().end())
+                .filter(any -> context.actor().user().equals(before.user()));
+        return with(context, over, new Stay(before.details().stay().start(), Optional.of(context.now()), until, false));
     }
 
     private static Reservation with(RuleContext context, Reservation reservation, Stay stay) {

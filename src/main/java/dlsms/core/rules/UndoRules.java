@@ -11,6 +11,8 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,9 @@ import java.util.Optional;
  * deadline. The seat and the limits are checked again, because other reservations may have been made since.
  */
 final class UndoRules {
+
+    /** A later undo must meet the deadline for reserving, because it is a new decision rather than a correction. */
+    private static final Duration CORRECTION_TIME = Duration.ofMinutes(15);
 
     private final Policy policy;
     private final ReservationRules reservations;
@@ -39,9 +44,27 @@ final class UndoRules {
                         .stay()
                         .resumableUntil()
                         .filter(context.now()::isBefore)
+                        .filter(any -> canFollow(context, old))
                         .map(end ->
                                 resume(context, old, context.rest(old.until(end).slot()), command.proof()))
                         .orElseGet(() -> Decision.of(Refusal.CANNOT_UNDO.rejected())));
+    }
+
+    /**
+     * Returns whether a new reservation can follow the old one. A completed one must still be in memory, which it
+     * leaves early on a 25-hour day, and must not end in the future, as it may after the time was set back.
+     */
+    private static boolean canFollow(RuleContext context, Reservation old) {
+        return !old.status().blocks()
+                || context.state().reservation(old.id()).isPresent()
+                        && !old.slot().end().isAfter(context.now());
+    }
+
+    private static Optional<Outcome.Rejected> tooLate(RuleContext context, Reservation old, Slot rest) {
+        Instant givenBack = old.details().stay().givenBack().orElseThrow();
+        return old.checkedIn().isEmpty() && context.now().isAfter(givenBack.plus(CORRECTION_TIME))
+                ? DeadlineRules.tooLateToAsk(context.binding(old), new SeatRequest(old.user(), rest), context.now())
+                : Optional.empty();
     }
 
     private Decision resume(RuleContext context, Reservation old, Slot rest, Optional<Proof> shown) {
@@ -57,6 +80,7 @@ final class UndoRules {
         }
         return reservations
                 .refused(context, old.seat(), request, resumed.party().wish())
+                .or(() -> tooLate(context, old, rest))
                 .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
                         .filter(any -> PartyRules.hasGuestElsewhere(context, resumed, rest)))
                 .or(() -> old.checkedIn().flatMap(any -> ProofRules.refused(context, resumed, proof)))

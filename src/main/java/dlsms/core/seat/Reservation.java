@@ -6,6 +6,8 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -80,6 +82,13 @@ public record Reservation(
         return ReservationDetails.Origin.of(this).id();
     }
 
+    /** Returns the newest of the given reservations that belongs to the same stay. */
+    public Optional<Reservation> latestOfStay(Collection<Reservation> others) {
+        return others.stream()
+                .filter(each -> each.stayId().equals(stayId()))
+                .max(Comparator.comparing(Reservation::id));
+    }
+
     /** Returns the time from the start of the stay to the end of this reservation. */
     public Slot staySlot() {
         return details.stay().start().map(start -> new Slot(start, slot.end())).orElse(slot);
@@ -135,6 +144,23 @@ public record Reservation(
     /** Returns whether the reservation is waiting for guests to confirm or for staff to approve. */
     public boolean isPending() {
         return status == Status.CONFIRMED && party().deadline().isPresent();
+    }
+
+    /**
+     * Returns until when the room is kept for staff to decide, although nobody checks in. Empty for a stay that moved
+     * here after its start, because users could otherwise renew their check-in deadline by moving in and out.
+     */
+    public Optional<Instant> heldForApprovalUntil() {
+        return party().approveBy().filter(any -> details.stay().start().isEmpty());
+    }
+
+    /** Returns the reservation as reports count it: if it was cancelled while in use, it was completed at that time. */
+    public Reservation asUsed() {
+        return details.stay()
+                .givenBack()
+                .filter(any -> status == Status.CANCELLED && checkedIn.isPresent())
+                .map(this::endedAt)
+                .orElse(this);
     }
 
     /** Returns a copy that ends early at {@code moment}, freeing the unused time. */

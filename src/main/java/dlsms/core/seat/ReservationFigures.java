@@ -25,7 +25,8 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
     private static final int MINUTE_SECONDS = 60;
     private static final int HOUR_SECONDS = 3_600;
 
-    public void add(Reservation reservation) {
+    public void add(Reservation stored) {
+        Reservation reservation = stored.asUsed();
         LocalDate day = calendar.day(reservation.slot().start());
         count(day, reservation, Figure.RESERVATIONS, 0);
         if (reservation.status() != Reservation.Status.CANCELLED) {

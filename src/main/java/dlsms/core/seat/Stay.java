@@ -10,16 +10,20 @@ import java.util.Optional;
  * with the same {@link ReservationDetails.Origin} form one stay, which limits and reports count once. Needs level 3.
  *
  * @param start when the stay began, if that was before this reservation
+ * @param givenBack when the reservation was cancelled or its user checked out
  * @param resumableUntil the planned end, if the user cancelled or checked out and may undo that
  * @param continued true if a later reservation continues the stay
  */
-public record Stay(Optional<Instant> start, Optional<Instant> resumableUntil, boolean continued) {
+public record Stay(
+        Optional<Instant> start, Optional<Instant> givenBack, Optional<Instant> resumableUntil, boolean continued) {
 
     /** The value for a reservation that is the whole stay. */
-    public static final Stay WHOLE = new Stay(Optional.empty(), Optional.empty(), false);
+    public static final Stay WHOLE = new Stay(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     void hashInto(StableHash hash) {
-        hash.add("stay").add(start.map(Micros::of).orElse(0L));
+        hash.add("stay")
+                .add(start.map(Micros::of).orElse(0L))
+                .add(givenBack.map(Micros::of).orElse(0L));
         hash.add(resumableUntil.map(Micros::of).orElse(0L)).add(continued);
     }
 }

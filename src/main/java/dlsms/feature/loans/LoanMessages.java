@@ -51,7 +51,7 @@ public final class LoanMessages {
                 .setOverdue(loan.isOverdue(view.now()));
         view.holder().ifPresent(user -> message.setStudentId(user.studentId()).setUserName(user.name()));
         term.ended().map(Convert::timestamp).ifPresent(message::setEndedTime);
-        if (term.canBeExtended() && !loan.isOver(view.now()) || loan.canBeExtendedLate(view.now())) {
+        if (term.canBeExtended() && !loan.isOver(view.now()) || view.canExtendLate()) {
             message.setExtendUntilDay(term.latestDay().toString())
                     .setExtendFromTime(Convert.timestamp(loan.end().minus(LoanLimits.EXTEND_WITHIN)));
         }

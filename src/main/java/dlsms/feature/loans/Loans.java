@@ -47,10 +47,15 @@ public final class Loans {
      *
      * @param holder empty if the account or the name was removed
      */
-    public record LoanView(Loan loan, LoanPlace place, Optional<User> holder, Instant now) {
+    public record LoanView(Loan loan, LoanPlace place, Optional<User> holder, Instant now, boolean canExtendLate) {
 
         public static LoanView of(SeatState state, Loan loan, Instant now) {
-            return new LoanView(loan, state.loans().place(loan.place()).orElseThrow(), state.user(loan.user()), now);
+            return new LoanView(
+                    loan,
+                    state.loans().place(loan.place()).orElseThrow(),
+                    state.user(loan.user()),
+                    now,
+                    state.canExtendLate(loan, now));
         }
     }
 

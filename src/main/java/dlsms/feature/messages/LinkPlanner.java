@@ -27,7 +27,6 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,25 +50,26 @@ final class LinkPlanner {
         this.now = gateway.now();
     }
 
-    /** Returns the link's plan, or empty if its reservation is no longer in the state. */
-    Optional<LinkPlan> plan() {
+    /**
+     * Returns the link's plan, or empty if no reservation of its stay is in the state.
+     *
+     * @param past the link's reservation, if it is known from the history
+     */
+    Optional<LinkPlan> plan(Optional<Reservation> past) {
         return switch (link.action()) {
             case TAKE_SEAT -> Optional.of(takeSeat());
             case LEAVE_WAITLIST -> Optional.of(leaveWaitlist());
             case CHECK_IN, GIVE_BACK, STAY_LONGER ->
-                current(state.reservationsOf(link.user())).map(this::change);
+                current(past, state.reservationsOf(link.user())).map(this::change);
             case ACCEPT_INVITATION, DECLINE_INVITATION ->
-                current(state.parties().invitationsOf(link.user())).map(this::answer);
+                current(past, state.parties().invitationsOf(link.user())).map(this::answer);
         };
     }
 
-    /** Returns the latest reservation of the link's stay. Links of older releases name a reservation instead. */
-    private Optional<Reservation> current(Collection<Reservation> own) {
-        var target = new ReservationId(link.target());
-        return own.stream()
-                .filter(each -> each.stayId().equals(target))
-                .max(Comparator.comparing(Reservation::id))
-                .or(() -> state.reservation(target));
+    /** Returns the latest reservation of the link's stay. */
+    private Optional<Reservation> current(Optional<Reservation> past, Collection<Reservation> own) {
+        Optional<Reservation> live = state.reservation(new ReservationId(link.target()));
+        return live.or(() -> past).flatMap(named -> named.latestOfStay(own)).or(() -> live);
     }
 
     private LinkPlan takeSeat() {

@@ -2,6 +2,7 @@ package dlsms.feature.messages;
 
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.state.SeatState;
@@ -9,7 +10,6 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
-import dlsms.net.gate.CallerAddress;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
  * regardless of the recipient's role. Thread-safe.
  */
 public final class LinkedActions {
+
+    private static final int PAST_SEARCHED_MAX = 200;
 
     private final Gateway gateway;
     private final ActionLinks links;
@@ -101,20 +103,31 @@ public final class LinkedActions {
     private record Found(ActionLink link, Optional<LinkPlan> plan) {}
 
     private CompletableFuture<Result<LinkPlan>> plan(Call call, String text) {
-        return gateway.read(call, state -> find(state, text, call.from()))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)))
+        return find(call, text, Optional.empty())
                 .thenCompose(result -> result.then(found -> found.plan()
                         .map(plan -> CompletableFuture.completedFuture(result.map(same -> plan)))
-                        .orElseGet(() -> gateway.runAsync(() -> result.map(same -> LinkPlan.ofPast(
-                                found.link(),
-                                gateway.machine()
-                                        .past(new ReservationId(found.link().target()))))))));
+                        .orElseGet(() -> planFromHistory(call, text, found.link()))));
     }
 
-    private Optional<Found> find(SeatState state, String text, CallerAddress from) {
-        return ActionLinks.read(text)
-                .flatMap(link -> state.user(link.user())
-                        .filter(user -> links.isValid(text, user, gateway.now()))
-                        .map(user -> new Found(link, new LinkPlanner(gateway, state, link, user, from).plan())));
+    /** Plans a link whose reservation has left the state. Another reservation may continue its stay. */
+    private CompletableFuture<Result<LinkPlan>> planFromHistory(Call call, String text, ActionLink link) {
+        return gateway.runAsync(() -> gateway.machine()
+                        .past(new ReservationId(link.target()))
+                        .map(named -> named.latestOfStay(gateway.machine().pastOf(named.user(), PAST_SEARCHED_MAX))
+                                .orElse(named)))
+                .thenCompose(past -> find(call, text, past)
+                        .thenApply(result ->
+                                result.map(found -> found.plan().orElseGet(() -> LinkPlan.ofPast(link, past)))));
+    }
+
+    private CompletableFuture<Result<Found>> find(Call call, String text, Optional<Reservation> past) {
+        return gateway.read(
+                        call,
+                        state -> ActionLinks.read(text)
+                                .flatMap(link -> state.user(link.user())
+                                        .filter(user -> links.isValid(text, user, gateway.now()))
+                                        .map(user -> new LinkPlanner(gateway, state, link, user, call.from()))
+                                        .map(planner -> new Found(link, planner.plan(past)))))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)));
     }
 }

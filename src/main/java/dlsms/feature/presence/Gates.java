@@ -10,6 +10,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TextRule;
@@ -117,6 +118,7 @@ public final class Gates {
 
     /**
      * Handles a passage. It is stored only if it can affect a seat, to avoid recording people's movements needlessly.
+     * From level 3 on every entry can, because it checks in the reservations that the user makes later.
      */
     private CompletableFuture<Result<Effect>> pass(Call call, Found found, User user, Report report) {
         var passage = new Passage(found.gate().place().branch(), report.time(), report.number(), report.entered());
@@ -124,13 +126,15 @@ public final class Gates {
         if (!newest.stream().allMatch(passage::isNewerThan)) {
             return done(Effect.OUTDATED);
         }
+        boolean countsLater = found.needsGate()
+                || passage.entered() && gateway.tooNew(Level.THREE).isEmpty();
         return gateway.runAsync(() -> Proofs.recent(gateway, user.id(), found.live(), report.time()).stream()
                         .filter(each -> found.seats().seat(each.seat()).stream()
                                 .anyMatch(there -> found.gate().place().has(there.seat())))
                         .map(Reservation::id)
                         .toList())
                 .thenCompose(recent -> recent.isEmpty()
-                                && !found.needsGate()
+                                && !countsLater
                                 && newest.filter(Passage::entered).isEmpty()
                         ? done(Effect.NOTHING_DUE)
                         : gateway.propose(

@@ -48,7 +48,7 @@ public final class Attendance {
         if (reservation.isContinued()) {
             return;
         }
-        switch (reservation.status()) {
+        switch (reservation.asUsed().status()) {
             case CHECKED_IN, COMPLETED -> users.merge(reservation.user(), new Counts(1, 0), Counts::plus);
             case NO_SHOW -> users.merge(reservation.user(), new Counts(0, 1), Counts::plus);
             case CONFIRMED, CANCELLED -> {}

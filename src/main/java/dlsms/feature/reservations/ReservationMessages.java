@@ -69,8 +69,10 @@ public final class ReservationMessages {
                 .setApproved(party.approved());
         party.guests().forEach(guest -> message.addGuests(guest(detail, guest)));
         if (detail.reservation().isPending()) {
-            // Cap the confirmation and approval deadlines at the check-in deadline, when the seat is released anyway.
-            Instant latest = detail.releasedAt().orElseThrow();
+            // Cap the confirmation and approval deadlines at the time when the seat is released anyway.
+            Instant latest = detail.reservation().heldForApprovalUntil().isPresent()
+                    ? detail.reservation().slot().end()
+                    : detail.releasedAt().orElseThrow();
             Function<Instant, Timestamp> shown = by -> Convert.timestamp(by.isBefore(latest) ? by : latest);
             party.confirmBy().map(shown).ifPresent(message::setConfirmDeadline);
             party.approveBy().map(shown).ifPresent(message::setApprovalDeadline);

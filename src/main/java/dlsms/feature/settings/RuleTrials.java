@@ -165,6 +165,7 @@ public final class RuleTrials {
                 .forEach(each -> found.put(each.number(), each));
         PastReservations.show(gateway.machine(), moment.last(), TRIED_MAX, piece -> {
             piece.stream()
+                    .map(Reservation::asUsed)
                     .filter(each -> each.status() != Reservation.Status.CANCELLED)
                     .filter(each -> !each.created().isBefore(since))
                     .forEach(each -> found.putIfAbsent(each.number(), each));

@@ -72,7 +72,7 @@ public final class ActionLinks {
                         .map(action -> new ActionLink(
                                 action,
                                 notice.user(),
-                                reservation.stayId().value(),
+                                reservation.number(),
                                 reservation.slot().end(),
                                 reservation.slot().end().plus(GRACE_PERIOD))))
                 .toList();

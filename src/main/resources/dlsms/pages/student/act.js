@@ -7,6 +7,7 @@ import { say } from '../words.js';
 import { refreshMine, refreshPlace } from './data.js';
 import { attempt, go, isPending, page, rememberSeat, seatName, seatNames } from './page.js';
 import { withProof } from './presence/proof.js';
+import { fromNow } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -158,7 +159,8 @@ export const giveBack = (all) => act(async () => {
     try {
       await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
       freed.push(each);
-      page.undo = { text: say('undo.given-back', { seat: seatNames(freed) }), freed, act: () => takeAgain(freed) };
+      const left = [...freed];
+      page.undo = { text: say('undo.given-back', { seat: seatNames(freed) }), freed, act: () => takeAgain(left) };
     } catch (error) {
       if (!(error instanceof Problem) || error.isPassing) {
         throw error;
@@ -174,19 +176,43 @@ export const giveBack = (all) => act(async () => {
 });
 
 /**
- * Undoes cancellations or check-outs.
- * @param {Reservation[]} freed
+ * Undoes cancellations or check-outs. If one seat is gone, the others are still taken back.
+ * @param {Reservation[]} left loses each reservation that is dealt with, so that a retry skips it
  */
-function takeAgain(freed) {
-  const left = [...freed]; // a retry with a code skips completed ones
-  return proven(async (code) => {
-    for (; left.length; left.shift()) {
-      await post(`/v1/reservations/${left[0].id}:undo`, { code });
+const takeAgain = (left) => proven(async (code) => {
+  const [{ seat_id: seat, end_time: until }, ...more] = left;
+  let refusal;
+  for (; left.length; left.shift()) {
+    try {
+      await undoOne(left[0], code);
+    } catch (error) {
+      if (!(error instanceof Problem) || error.allowsAnotherCode) {
+        throw error;
+      }
+      refusal ??= error;
     }
-    const [{ seat_id: seat, end_time: until }] = freed;
-    return freed.length > 1 ? say('several.said', { count: freed.length }) : isYours(seat, time(until));
-  });
-}
+  }
+  if (refusal) {
+    throw refusal;
+  }
+  return more.length ? say('several.said', { count: more.length + 1 }) : isYours(seat, time(until));
+});
+
+/**
+ * A cluster that is being upgraded can't undo yet, so the seat is reserved again instead.
+ * @param {Reservation} old @param {string} [code]
+ */
+const undoOne = (old, code) => post(`/v1/reservations/${old.id}:undo`, { code }).catch((error) => {
+  if (error.reason !== 'UPGRADE_UNDER_WAY') {
+    throw error;
+  }
+  if (old.status === 'CHECKED_IN' && !old.party) {
+    return post(`/v1/seats/${old.seat_id}:sitDown`, { end_time: old.end_time, code });
+  }
+  const guests = old.party?.guests.filter((each) => each.answer !== 'DECLINED').map((each) => each.invited_as);
+  const times = { start_time: fromNow(time(old.start_time)), end_time: old.end_time };
+  return post('/v1/reservations', { seat_id: old.seat_id, ...times, people: old.party?.people, guests });
+});
 
 /** @param {Reservation[]} group reservations for the same time @param {Date} end */
 export const changeEnd = (group, end) => act(async () => {

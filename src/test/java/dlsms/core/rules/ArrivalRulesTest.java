@@ -119,6 +119,19 @@ class ArrivalRulesTest {
     }
 
     @Test
+    void restoredSeatIsReleasedIfTheUserHadLeftBeforeTheStart() {
+        campus.sets("""
+                {"no_shows_max": 1}""");
+        reserves(DESK, "10:00", "14:00");
+        campus.waitsUntil("11:00");
+        passes("08:00", true);
+        passes("08:05", false);
+        campus.waitsUntil("11:05");
+
+        assertThat(statuses()).noneMatch(Status::isOpen);
+    }
+
+    @Test
     void restoredSeatDoesNotExceedALimit() {
         campus.sets("""
                 {"day_reservations_max": 1}""");

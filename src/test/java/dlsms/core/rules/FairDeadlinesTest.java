@@ -117,6 +117,7 @@ class FairDeadlinesTest {
         campus.sets("""
                 {"branch": "Main", "area": "Rooms", "confirmations_min": 1, "confirm_minutes": 30}""");
         Reservation room = reserves(ROOM, "14:00", "16:00", campus.ben);
+        assertThat(library.state.neededSince()).contains(campus.at("08:15"));
         library.outage(ofMinutes(60));
 
         assertKeptUntil(room, "09:15");
@@ -145,6 +146,24 @@ class FairDeadlinesTest {
     }
 
     @Test
+    void approvalJustBeforeTheEndCausesNoNoShow() {
+        Reservation room = reserves(ROOM, "08:00", "09:00");
+        campus.waitsUntil("08:59");
+        accepted(campus.decides(room, true));
+        campus.waitsUntil("09:30");
+
+        assertThat(campus.status(room)).isEqualTo(Status.CANCELLED);
+    }
+
+    @Test
+    void movingThroughARoomThatNeedsApprovalDoesNotRenewTheDeadline() {
+        Reservation desk = reserves(DESK, "08:00", "12:00");
+        campus.waitsUntil("08:14");
+
+        assertKeptUntil(accepted(ann.moves(accepted(ann.moves(desk, ROOM)), DESK)), "08:15");
+    }
+
+    @Test
     void roomThatIsNeverApprovedIsCancelledAtItsEnd() {
         Reservation room = reserves(ROOM, "08:00", "10:00");
 
@@ -168,9 +187,11 @@ class FairDeadlinesTest {
         campus.waitsUntil("08:14");
         accepted(campus.ben.confirms(room));
         campus.waitsUntil("08:28");
-        accepted(campus.ben.declines(room));
-        accepted(campus.ben.confirms(room));
+        accepted(ann.cancels(room));
+        Reservation resumed = accepted(ann.undoes(room));
+        accepted(campus.ben.declines(resumed));
+        accepted(campus.ben.confirms(resumed));
 
-        assertKeptUntil(room, "08:30");
+        assertKeptUntil(resumed, "08:30");
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
@@ -76,9 +77,12 @@ class LoopholesTest {
         var scan = new PresenceCommand.Arrive(
                 new UserId(1), Scope.ALL, library.now().minus(Duration.ofMinutes(2)), List.of(missed.id()));
         library.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(true))));
-        assertThat(library.does(student(1), scan)).isEqualTo(Refusal.NOTHING_DUE.rejected());
-        library.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(false))));
-        assertThat(library.does(student(1), scan)).isInstanceOf(Outcome.ReservedSeveral.class);
+        Library unblocked = library.restarted(Policy.DEFAULT);
+        assertThat(library.does(student(1), scan)).isEqualTo(new Outcome.ReservedSeveral(List.of()));
+
+        unblocked.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(false))));
+        assertThat(((Outcome.ReservedSeveral) unblocked.does(student(1), scan)).reservations())
+                .hasSize(1);
     }
 
     @Test

@@ -248,7 +248,14 @@ final class NaiveArrivals {
         Instant time = passage.time();
         Instant soon = passage.now().plus(Duration.ofMinutes(5));
         for (Reservation each : passage.known()) {
-            Optional<Instant> back = library.times.awayTime(each, time).map(time::plus);
+            boolean neverCame = library.isAtLevelThree()
+                    && isByGate(each)
+                    && time.isBefore(NaiveLibrary.stayStart(each))
+                    && !passage.now().isBefore(each.slot().start());
+            Optional<Instant> back = library.times
+                    .awayTime(each, time)
+                    .map(time::plus)
+                    .or(() -> Optional.of(time).filter(any -> neverCame));
             if (NaiveProofs.isThere(each, passage.now())
                     && !time.isBefore(presentSince(passage, each))
                     && back.isPresent()) {

@@ -210,6 +210,20 @@ final class NaiveChanges {
             Optional<Proof> proof = library.proofs.proof(actor, now, made, command.proof());
             return library.reserving
                     .refused(actor, now, wanted, library.reservations, NaiveWay.changing(old))
+                    .or(() -> wasThere
+                                    || old.details()
+                                                    .stay()
+                                                    .givenBack()
+                                                    .orElseThrow()
+                                                    .until(now)
+                                                    .toMinutes()
+                                            <= 15
+                            ? Optional.empty()
+                            : NaiveTimes.tooLateToAsk(
+                                    library.book.of(old).binding(actor),
+                                    NaiveWay.RESERVES,
+                                    wanted.slot().start(),
+                                    now))
                     .or(() -> Optional.<Outcome>of(Refusal.GUEST_ELSEWHERE.rejected())
                             .filter(any -> library.parties.hasGuestElsewhere(made)))
                     .or(() -> wasThere ? library.proofs.refused(made, proof) : Optional.empty())

@@ -97,12 +97,26 @@ final class NaiveDeadlines {
         Reservation extended = reservation.with(reservation.details().with(party));
         return now.isBefore(reservation.slot().start())
                 ? extended
-                : postponed(extended, Stream.concat(windowEnds(reservation), party.approveBy().stream()));
+                : postponed(
+                        extended,
+                        Stream.concat(
+                                windowEnds(reservation),
+                                party
+                                        .approveBy()
+                                        .filter(any -> reservation
+                                                .details()
+                                                .stay()
+                                                .start()
+                                                .isEmpty())
+                                        .stream()));
     }
 
     boolean wasCutShort(Reservation reservation) {
+        Stream<Instant> extended = Stream.of(NaiveLibrary.releasedAt(reservation))
+                .filter(begin(reservation).plus(window(reservation))::isBefore);
         return library.isAtLevelThree()
-                && windowEnds(reservation).anyMatch(reservation.slot().end()::isBefore);
+                && Stream.concat(windowEnds(reservation), extended)
+                        .anyMatch(reservation.slot().end()::isBefore);
     }
 
     /** Returns the new end of an expired offer that was open during an outage. */
@@ -115,17 +129,21 @@ final class NaiveDeadlines {
     }
 
     Reservation approved(Reservation reservation, Instant now) {
-        return library.isAtLevelThree() && now.isAfter(reservation.slot().start())
+        return library.isAtLevelThree() && now.isAfter(NaiveLibrary.stayStart(reservation))
                 ? reservation.withCheckInDeadline(Optional.of(now.plus(window(reservation))))
                 : reservation;
     }
 
     Reservation confirmed(Reservation reservation, Instant now) {
         Duration window = window(reservation);
-        return library.isAtLevelThree() && now.isAfter(reservation.slot().start())
-                ? postponed(
-                        reservation,
-                        Stream.of(min(now.plus(window), begin(reservation).plus(window.multipliedBy(2)))))
+        Instant begin = max(
+                NaiveLibrary.stayStart(reservation),
+                NaiveChanges.origin(reservation).created());
+        Instant deadline = min(now.plus(window), begin.plus(window.multipliedBy(2)));
+        return library.isAtLevelThree()
+                        && now.isAfter(NaiveLibrary.stayStart(reservation))
+                        && deadline.isAfter(NaiveLibrary.releasedAt(reservation))
+                ? reservation.withCheckInDeadline(Optional.of(deadline))
                 : reservation;
     }
 

@@ -247,24 +247,25 @@ final class NaiveLibrary {
     }
 
     /** Returns the reservation with its part in a stay, which only level 3 records. */
-    Reservation with(Reservation reservation, Optional<Instant> start, Optional<Instant> resumable, boolean continued) {
-        return isAtLevelThree()
-                ? reservation.with(reservation.details().with(new Stay(start, resumable, continued)))
-                : reservation;
+    Reservation with(Reservation reservation, Stay stay) {
+        return isAtLevelThree() ? reservation.with(reservation.details().with(stay)) : reservation;
     }
 
     Reservation continued(Reservation old) {
-        return with(old, old.details().stay().start(), Optional.empty(), true);
+        return with(
+                old, new Stay(old.details().stay().start(), old.details().stay().givenBack(), Optional.empty(), true));
     }
 
     Reservation continuing(Reservation old, Reservation next, Instant now) {
-        return with(next, Optional.of(stayStart(old)).filter(now::isAfter), Optional.empty(), false);
+        return with(
+                next,
+                new Stay(Optional.of(stayStart(old)).filter(now::isAfter), Optional.empty(), Optional.empty(), false));
     }
 
-    Reservation givenBack(Actor actor, Reservation open, Reservation over) {
+    Reservation givenBack(Actor actor, Instant now, Reservation open, Reservation over) {
         Optional<Instant> end =
                 Optional.of(open.slot().end()).filter(any -> actor.user().equals(open.user()));
-        return with(over, open.details().stay().start(), end, false);
+        return with(over, new Stay(open.details().stay().start(), Optional.of(now), end, false));
     }
 
     static Instant stayStart(Reservation reservation) {

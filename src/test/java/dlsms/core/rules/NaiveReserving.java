@@ -155,10 +155,12 @@ final class NaiveReserving {
                 return Refusal.CANNOT_CANCEL.rejected(status);
             }
             return library.times.tooLateToCancel(actor, now, standing).orElseGet(() -> {
-                boolean isByStaff = library.isAtLevelThree() && !actor.user().equals(standing.user());
-                boolean counts = status == Status.CHECKED_IN && (isByStaff || library.periods.isLimited(standing));
+                boolean counts = status == Status.CHECKED_IN && library.periods.isLimited(standing);
                 Reservation cancelled = library.replace(library.givenBack(
-                        actor, standing, counts ? NaiveStays.cut(standing, now) : standing.with(Status.CANCELLED)));
+                        actor,
+                        now,
+                        standing,
+                        counts ? NaiveStays.cut(standing, now) : standing.with(Status.CANCELLED)));
                 library.waitlist.tellAWaiter(standing, now);
                 return new Outcome.Cancelled(cancelled);
             });

@@ -77,7 +77,7 @@ final class NaiveStays {
 
     Outcome end(Actor actor, Instant now, ReservationId id) {
         return whoIsThere(actor, now, id, Refusal.CANNOT_END, there -> {
-            Reservation ended = library.replace(library.givenBack(actor, there, cut(there, now)));
+            Reservation ended = library.replace(library.givenBack(actor, now, there, cut(there, now)));
             library.waitlist.tellAWaiter(there, now);
             return new Outcome.Changed(ended);
         });

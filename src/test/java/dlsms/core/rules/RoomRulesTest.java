@@ -138,9 +138,15 @@ class RoomRulesTest {
     }
 
     @Test
-    void approvalDeadlineIsCappedAtTheCheckInDeadline() {
+    void approvalDeadlineIsCappedAtTheEnd() {
         roomsHave("approval_hours: 48");
-        assertLapses(accepted(ann.reserves(ROOM, afternoon)), "14:15", Cause.NOT_APPROVED);
+        Reservation made = accepted(ann.reserves(ROOM, afternoon));
+        campus.waitsUntil(afternoon.end().minusSeconds(1));
+        assertThat(campus.status(made)).isEqualTo(Reservation.Status.CONFIRMED);
+
+        campus.waitsUntil(afternoon.end());
+        assertThat(library.events.getLast().changed().orElseThrow().cause()).isEqualTo(Cause.NOT_APPROVED);
+        assertThat(ann.standing().pausedUntil()).isEmpty();
     }
 
     @Test

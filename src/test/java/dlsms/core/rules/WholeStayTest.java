@@ -84,7 +84,7 @@ class WholeStayTest {
     void useRemainsWhenStaffCancel() {
         Reservation desk = sitsUntil("12:00");
         campus.waitsUntil("09:00");
-        accepted(library.cancel(desk));
+        assertThat(accepted(library.cancel(desk)).status()).isEqualTo(Status.CANCELLED);
 
         assertThat(report()).containsExactly(1L, 1L, 0L);
         refused(Refusal.CANNOT_UNDO, ann.undoes(desk));
@@ -119,6 +119,30 @@ class WholeStayTest {
         accepted(ann.cancels(room));
 
         assertThat(accepted(ann.undoes(room)).party()).isEqualTo(approved.party());
+    }
+
+    @Test
+    void lateUndoMustMeetTheDeadlineForReserving() {
+        campus.sets("""
+                {"reserve_before_minutes": 60}""");
+        Reservation desk = accepted(ann.reserves(DESK, campus.from("10:00", "12:00")));
+        campus.waitsUntil("09:10");
+        accepted(ann.cancels(desk));
+        Reservation resumed = accepted(ann.undoes(desk));
+
+        accepted(ann.cancels(resumed));
+        campus.waitsUntil("09:30");
+        refused(Refusal.TOO_LATE_TO_RESERVE, ann.undoes(resumed));
+    }
+
+    @Test
+    void checkOutCannotBeUndoneBeforeItsTimeAfterTheClockWasSetBack() {
+        Reservation desk = sitsUntil("12:00");
+        campus.waitsUntil("10:00");
+        accepted(ann.checksOut(desk));
+        library.waitUntil(campus.at("09:00"));
+
+        refused(Refusal.CANNOT_UNDO, ann.undoes(desk));
     }
 
     @Test

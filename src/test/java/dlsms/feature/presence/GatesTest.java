@@ -81,6 +81,14 @@ class GatesTest {
     }
 
     @Test
+    void userWhoEnteredBeforeReservingIsCheckedInWithoutAPresenceRule() {
+        lane.rules("'presence':'none'");
+        assertThat(pass("IN", now())).isEqualTo("NOTHING_DUE");
+
+        lane.after(20, lane.reserve(ALICE, seat), "CHECKED_IN");
+    }
+
+    @Test
     void lateEntryReportRemovesTheNoShowButKeepsTheNextReservation() {
         String hers = lane.reserve(ALICE, seat);
         Instant entered = now();

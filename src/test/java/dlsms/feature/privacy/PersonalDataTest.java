@@ -140,7 +140,7 @@ class PersonalDataTest {
                 new ApplicationView.Rank(1, 0),
                 Optional.of(user));
         return new StoredData.Lending(
-                List.of(new Loans.LoanView(full(Loan.class), place, Optional.of(user), NOW)),
+                List.of(new Loans.LoanView(full(Loan.class), place, Optional.of(user), NOW, false)),
                 List.of(application),
                 true);
     }

@@ -41,7 +41,8 @@ class ReservationFieldsTest {
             "proof",
             ReservationDetails.USUAL.withProof(Optional.of(Proof.GATE)),
             "continued",
-            ReservationDetails.USUAL.with(new Stay(Optional.of(NOW), Optional.of(NOW.plusSeconds(60)), true)),
+            ReservationDetails.USUAL.with(new Stay(
+                    Optional.of(NOW), Optional.of(NOW.plusSeconds(1)), Optional.of(NOW.plusSeconds(60)), true)),
             "uncounted",
             ReservationDetails.USUAL.withUncounted(true),
             "reported_at",

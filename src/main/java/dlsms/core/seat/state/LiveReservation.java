@@ -113,9 +113,16 @@ public final class LiveReservation {
         return moment == NEVER ? Optional.empty() : Optional.of(Micros.toInstant(moment));
     }
 
-    /** Returns since when the user has been able to check in or return, in microseconds. Zero during a break. */
-    long awaitedSince() {
-        return status == Reservation.Status.CONFIRMED ? start : 0;
+    /**
+     * Returns since when somebody must be able to act, in microseconds: from the start, during the last minutes for
+     * guests or an approval, and throughout a break.
+     */
+    long awaitedSince(long graceMicros) {
+        if (status != Reservation.Status.CONFIRMED) {
+            return 0;
+        }
+        Optional<Instant> pendingUntil = party().deadline();
+        return pendingUntil.isEmpty() ? start : Math.min(start, Micros.of(pendingUntil.get()) - graceMicros);
     }
 
     /** Returns whether the user has yet to check in or to return from a break. */

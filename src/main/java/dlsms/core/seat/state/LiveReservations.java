@@ -42,7 +42,7 @@ final class LiveReservations {
         queueOf(live).add(queuedUntil(live), live.id, live);
         parties.add(live);
         if (live.isAwaited()) {
-            awaited.add(live.awaitedSince(), live.id, live);
+            awaited.add(live.awaitedSince(graceMicros), live.id, live);
         }
     }
 
@@ -91,9 +91,9 @@ final class LiveReservations {
         return openByDue.values(Long.MIN_VALUE, Micros.of(now), max);
     }
 
-    /** Returns the earliest start of a reservation whose user has yet to check in, or the epoch during any break. */
+    /** Returns the earliest {@link LiveReservation#awaitedSince} of the reservations whose users are not present. */
     Optional<Instant> awaitedSince() {
-        return awaited.first().map(live -> Micros.toInstant(live.awaitedSince()));
+        return awaited.first().map(live -> Micros.toInstant(live.awaitedSince(graceMicros)));
     }
 
     Optional<Instant> nextDue() {
@@ -113,7 +113,7 @@ final class LiveReservations {
     private void remove(LiveReservation live) {
         bySeat.remove(live);
         parties.remove(live);
-        awaited.remove(live.awaitedSince(), live.id);
+        awaited.remove(live.awaitedSince(graceMicros), live.id);
         byId.remove(live.id, live.id);
         byUser.remove(live.user.value(), live.id);
         queueOf(live).remove(queuedUntil(live), live.id);

@@ -2,6 +2,7 @@ package dlsms.core.seat.state;
 
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Offer;
@@ -216,6 +217,13 @@ public final class SeatState {
     /** Returns the scheduled steps for loans and allocations, earliest first. Callers must not modify the set. */
     public SortedSet<LoanChore> loanChores() {
         return loans.chores(retention.names(), level, calendars);
+    }
+
+    /** Returns whether an overdue loan can still be extended. */
+    public boolean canExtendLate(Loan loan, Instant now) {
+        return level.compareTo(Level.THREE) >= 0
+                && loan.canBeExtendedLate(now)
+                && !users.orErased(loan.user()).isErased();
     }
 
     /** Returns the booking rules. */

@@ -48,6 +48,8 @@ const movingUp = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved'
  * @type {Record<string, (after: Row) => string | false>}
  */
 const cases = {
+  Undone: (after) => after.continued && 'old',
+  KeyPassedOn: (after) => after.key_state !== 'OUT' && 'old',
   LoanPlaceChanged: (after) => !after.out_of_order && 'repaired',
   AllocationChanged: (after) => after.last_change?.startsWith('PUT_BACK') && 'back',
   ApplicationLeft: (after) => !['DECLINED', 'GAVE_BACK', 'GAVE_BACK_AT_DESK'].includes(after.left_because)

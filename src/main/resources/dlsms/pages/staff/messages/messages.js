@@ -92,7 +92,8 @@ const newWebhook = () => form(say('staff.webhook-add'), [
 ], {
   text: say('staff.webhook-add'),
   send: async (body) => {
-    const added = await ask('/v1/webhooks', { verb: 'POST', body });
+    const kinds = state.webhooks.find((each) => each.name === body.name)?.extra_kinds; // kept if it is added again
+    const added = await ask('/v1/webhooks', { verb: 'POST', body: { ...body, extra_kinds: kinds } });
     await refresh();
     open(() => form(say('staff.webhook-key'), html`
       <p>${say('staff.webhook-key-how')}</p><p><code>${added.secret}</code></p>`));
