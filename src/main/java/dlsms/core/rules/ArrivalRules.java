@@ -1,6 +1,7 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
@@ -236,37 +237,23 @@ final class ArrivalRules {
     private Optional<Reservation> givenAgain(
             RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
         Slot rest = context.rest(missed.slot());
-        var request = new SeatRequest(missed.user(), rest, Optional.empty(), List.copyOf(made));
-        boolean isDue = context.isFrom(Level.THREE)
-                ? context.now().isBefore(missed.slot().end()) && isWithinLimits(context, missed, request)
-                : isInTime(context, arrival, missed);
+        var request = new SeatRequest(BookingPath.RESTORE, missed.user(), rest).with(missed.party().wish()).after(made);
+        boolean isDue = context.isFrom(Level.THREE) ? context.now().isBefore(missed.slot().end()) : isInTime(context, arrival, missed);
+        // Below level 3 the rules for users did not apply.
+        RuleContext asker = context.isFrom(Level.THREE)
+                ? context.by(missed.user())
+                : new RuleContext(context.state(), Actor.SYSTEM, context.now());
         boolean isPossible = isDue
-                && !context.state()
-                        .accounts()
-                        .orErased(missed.user())
-                        .standing()
-                        .blocked()
-                && ReservationRules.seatRefused(context, context.seatOf(missed), request)
-                        .isEmpty()
+                && !context.state().accounts().orErased(missed.user()).standing().blocked()
                 && context.state().offersOf(missed.seat()).stream()
                         .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(rest))
-                && reservations.full(context.state(), made.size()).isEmpty()
                 && !hasAnother(context, arrival, missed, rest)
-                && !PartyRules.hasGuestElsewhere(context, missed, rest);
+                && Eligibility.refused(asker, context.seatOf(missed), request).isEmpty();
         return isPossible
                 ? Optional.of(
                         Stays.continuing(context, missed, ReservationRules.reservation(context, missed.seat(), request))
                                 .checkedInAt(context.now(), Optional.of(arrival.proof())))
                 : Optional.empty();
-    }
-
-    /** Returns whether the opening hours and the user's limits still allow the seat, given what has happened since. */
-    private static boolean isWithinLimits(RuleContext context, Reservation missed, SeatRequest request) {
-        var asked = RuledRequest.of(context.by(missed.user()).about(request.slot()), context.seatOf(missed), request);
-        return BookingRuleChecks.hasSeatThen(asked, request.slot())
-                .or(() -> BookingRuleChecks.tooMany(asked))
-                .or(asked::refusedByLocalDays)
-                .isEmpty();
     }
 
     /** Whether the user has got the seat again before, or has reserved another one for that time since. */

@@ -73,7 +73,7 @@ public final class BookingRuleChecks {
             BookingRules rules, SeatState state, Scope place, Slot slot, Instant now) {
         Calendar calendar = state.calendars().at(place.of(""));
         return wrongGroup(rules)
-                .or(() -> SlotRules.refused(rules, calendar, slot, now))
+                .or(() -> SlotRules.refused(state, rules, calendar, slot, now))
                 .or(() -> wrongTime(rules, state, calendar, slot, now));
     }
 

@@ -1,22 +1,17 @@
 package dlsms.core.rules;
 
-import dlsms.core.hours.Calendar;
 import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
-import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,67 +45,14 @@ final class ChangeRules {
     }
 
     private Decision extend(RuleContext context, Reservation reservation, Instant end) {
-        return extensionRefused(context, reservation, end).map(Decision::of).orElseGet(() -> {
+        var request = SeatRequest.insteadOf(BookingPath.EXTEND, reservation, reservation.until(end).slot());
+        return Eligibility.refused(context, context.seatOf(reservation), request).map(Decision::of).orElseGet(() -> {
             Reservation extended = reservation.until(end);
             List<SeatEvent> events = new ArrayList<>();
             events.add(SeatEvent.Changed.updated(Cause.EXTENDED, reservation, extended));
             events.addAll(OfferRules.taken(context, List.of(extended), new DoneSoFar()));
             return new Decision(new Outcome.Changed(extended), List.copyOf(events));
         });
-    }
-
-    private Optional<Outcome.Rejected> extensionRefused(RuleContext context, Reservation reservation, Instant end) {
-        Slot whole = reservation.until(end).slot();
-        Slot stay = reservation.until(end).staySlot();
-        UserId user = reservation.user();
-        var added = new SeatRequest(user, new Slot(reservation.slot().end(), end));
-        var changed = SeatRequest.insteadOf(reservation, whole);
-        return context.state()
-                .seat(reservation.seat())
-                .flatMap(seat -> policy.refusesLength(whole, context.calendar(seat), context.now())
-                        .or(() -> PartyRules.extensionRefused(context, reservation))
-                        .or(() -> DeadlineRules.tooEarlyToExtend(context, reservation, stay))
-                        .or(() -> wrongForm(context, reservation, whole))
-                        .or(() -> tooLong(context, reservation, stay))
-                        .or(() -> ReservationRules.seatRefused(context, seat, added))
-                        .or(() -> UserRules.refused(context, user))
-                        .or(() -> BookingRuleChecks.wrongGroup(context.binding(reservation)))
-                        .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
-                                .filter(any -> PartyRules.hasGuestElsewhere(context, reservation, added.slot())))
-                        .or(() -> BookingRuleChecks.hasSeatThen(RuledRequest.of(context, seat, changed), added.slot()))
-                        .or(() -> RuledRequest.of(context, seat, changed).refusedByLocalDays()));
-    }
-
-    private static Optional<Outcome.Rejected> wrongForm(RuleContext context, Reservation reservation, Slot slot) {
-        Calendar calendar = context.calendar(context.seatOf(reservation));
-        return SlotRules.refused(context.binding(reservation), calendar, slot, context.now());
-    }
-
-    /** Somebody who is there may have extra time while nobody waits for it. */
-    private static Optional<Outcome.Rejected> tooLong(RuleContext context, Reservation reservation, Slot whole) {
-        BookingRules rules = context.binding(reservation);
-        int extra = reservation.status() == Status.CHECKED_IN
-                ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
-                : 0;
-        Duration length = context.inMinutes(whole).length();
-        return rules.value(BookingRule.MINUTES_MAX)
-                .filter(max -> length.compareTo(Duration.ofMinutes(max)) > 0)
-                .flatMap(max -> length.compareTo(Duration.ofMinutes(max + extra)) > 0
-                        ? Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra))
-                        : Optional.of(Refusal.OTHERS_WAIT.rejected(max))
-                                .filter(any -> isAwaited(context, reservation, whole.end())));
-    }
-
-    /** Whether somebody else waits for the seat, its area or its branch in the time that would be added. */
-    private static boolean isAwaited(RuleContext context, Reservation reservation, Instant end) {
-        Seat seat = context.seatOf(reservation);
-        var added = new Slot(reservation.slot().end(), end);
-        return context.state().waitlist().all().stream()
-                .filter(entry -> entry.notified().isEmpty() && !entry.user().equals(reservation.user()))
-                .filter(entry -> entry.seat().map(seat.id()::equals).orElseGet(() -> entry.isForPlaceOf(seat)))
-                .anyMatch(entry -> entry.span()
-                        .map(added::overlaps)
-                        .orElseGet(() -> entry.desired().map(added::contains).orElse(true)));
     }
 
     /** The shortest length holds only before check-in: afterwards one may leave at any time. */
@@ -124,7 +66,7 @@ final class ChangeRules {
         Reservation shorter = reservation.until(end);
         Optional<Outcome.Rejected> tooShort = reservation.status() == Status.CONFIRMED
                 ? DeadlineRules.tooLateToCancel(context, reservation)
-                        .or(() -> wrongForm(context, reservation, shorter.slot()))
+                        .or(() -> SlotRules.refused(context.state(), context.binding(reservation), context.calendar(context.seatOf(reservation)), shorter.slot(), context.now()))
                         .or(() -> BookingRuleChecks.tooShort(
                                 context.binding(reservation), context.inMinutes(shorter.slot())))
                 : Optional.empty();
@@ -157,26 +99,18 @@ final class ChangeRules {
             return Decision.of(Refusal.ALREADY_BEGUN.rejected());
         }
         Slot slot = time.end().isAfter(context.now()) ? context.rest(time) : time;
-        var request = SeatRequest.insteadOf(from, slot);
+        var request = SeatRequest.insteadOf(BookingPath.RESCHEDULE, from, slot);
         Reservation made = ReservationRules.reservation(context, to, request);
         return DeadlineRules.tooLateToCancel(context, from)
-                .or(() ->
-                        reservations.refused(context, to, request, from.party().wish()))
-                .or(() -> DeadlineRules.tooLateToAsk(
-                        context.binding(made), new SeatRequest(from.user(), slot), context.now()))
-                .or(() -> wrongForm(context, made, slot))
-                .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
-                        .filter(any -> PartyRules.hasGuestElsewhere(context, from, slot)))
+                .or(() -> ReservationRules.refused(context, to, request))
                 .map(Decision::of)
                 .orElseGet(() -> moved(context, from, PartyRules.moved(context, there(context, from, made), true)));
     }
 
     private Decision move(RuleContext context, Reservation from, SeatCommand.Move command) {
         SeatId to = command.seat();
-        var request = SeatRequest.insteadOf(from, context.rest(from.slot()));
-        Optional<Outcome.Rejected> refused = reservations
-                .refused(context, to, request, from.party().wish())
-                .or(() -> DeadlineRules.tooLateToMoveIn(context, from, to))
+        var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot()));
+        Optional<Outcome.Rejected> refused = ReservationRules.refused(context, to, request)
                 // Else people would move to a place without the rule, and cancel there.
                 .or(() -> DeadlineRules.tooLateToCancel(context, from)
                         .filter(any ->

@@ -140,7 +140,7 @@ final class ClosingRules {
         List<SeatEvent> events = new ArrayList<>();
         List<Reservation> made = new ArrayList<>();
         for (Reservation from : hit) {
-            var request = new SeatRequest(from.user(), context.rest(from.slot()), Optional.of(from), List.copyOf(made));
+            var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot())).after(made);
             Optional<Reservation> moved = others.stream()
                     .filter(seat -> isFree(context.state(), seat, request))
                     .findFirst()

@@ -6,8 +6,6 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -17,6 +15,9 @@ final class DeadlineRules {
 
     /** A phone's clock may be ahead, and its "now" with it. */
     private static final Duration STILL_NOW = Duration.ofMinutes(1);
+
+    /** A later undo must meet the deadline for reserving, because it is a new decision rather than a correction. */
+    private static final Duration CORRECTION_TIME = Duration.ofMinutes(15);
 
     private DeadlineRules() {}
 
@@ -34,33 +35,50 @@ final class DeadlineRules {
                 : Optional.empty();
     }
 
-    /** It doesn't apply to a change of a reservation, which was made in time. */
-    static Optional<Outcome.Rejected> tooLateToAsk(BookingRules rules, SeatRequest request, Instant now) {
-        if (request.instead().isPresent()) {
-            return Optional.empty();
-        }
-        if (request.sitsDown()) {
-            return rules.isOn(BookingRule.RESERVATION_NEEDED)
-                    ? Optional.of(Refusal.RESERVATION_NEEDED.rejected())
-                    : Optional.empty();
-        }
+    /** Checks that the request is made at the right time before its start. */
+    static Optional<Outcome.Rejected> wrongNotice(RuledRequest asked) {
+        return switch (asked.path()) {
+            case RESERVE, WAIT, RESTORE, OFFER, GUEST -> tooLateToReserve(asked.rules(), asked);
+            case SIT_DOWN ->
+                asked.rules().isOn(BookingRule.RESERVATION_NEEDED)
+                        ? Optional.of(Refusal.RESERVATION_NEEDED.rejected())
+                        : Optional.empty();
+            case EXTEND -> ExtensionRules.tooEarly(asked);
+            case MOVE -> tooLateToMoveIn(asked);
+            // A new time that starts now must have a valid length, unlike the rest of a moved reservation.
+            case RESCHEDULE -> tooLateToReserve(asked.rules(), asked).or(() -> SlotRules.refusedAsNew(asked));
+            case UNDO -> tooLateToUndo(asked);
+        };
+    }
+
+    private static Optional<Outcome.Rejected> tooLateToReserve(BookingRules rules, RuledRequest asked) {
         return rules.positive(BookingRule.RESERVE_BEFORE_MINUTES).flatMap(minutes -> {
-            Instant earliest = now.plus(Duration.ofMinutes(minutes));
-            return request.slot().start().isBefore(earliest)
+            Instant earliest = asked.now().plus(Duration.ofMinutes(minutes));
+            return asked.slot().start().isBefore(earliest)
                     ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).from(earliest))
                     : Optional.empty();
         });
     }
 
-    /** A move into the place for which the last moment is set counts as reserving, or as sitting down, there. */
-    static Optional<Outcome.Rejected> tooLateToMoveIn(RuleContext context, Reservation from, SeatId to) {
-        if (context.isSameLimit(BookingRule.RESERVE_BEFORE_MINUTES, from.user(), from.seat(), to)) {
+    /** A move into a place with its own deadline counts as reserving there, or as sitting down. */
+    private static Optional<Outcome.Rejected> tooLateToMoveIn(RuledRequest asked) {
+        Reservation from = asked.old();
+        RuleContext context = asked.context().about(from.slot());
+        if (context.isSameLimit(BookingRule.RESERVE_BEFORE_MINUTES, from.user(), from.seat(), asked.seat().id())) {
             return Optional.empty();
         }
-        BookingRules rules = context.binding(context.state().seat(to).orElseThrow(), from.user());
+        BookingRules rules = context.binding(asked.seat(), from.user());
         return from.status() == Reservation.Status.CHECKED_IN && !rules.isOn(BookingRule.RESERVATION_NEEDED)
                 ? Optional.empty()
-                : tooLateToAsk(rules, new SeatRequest(from.user(), context.rest(from.slot())), context.now());
+                : tooLateToReserve(rules, asked);
+    }
+
+    private static Optional<Outcome.Rejected> tooLateToUndo(RuledRequest asked) {
+        Reservation old = asked.old();
+        Instant givenBack = old.details().stay().givenBack().orElseThrow();
+        return old.checkedIn().isEmpty() && asked.now().isAfter(givenBack.plus(CORRECTION_TIME))
+                ? tooLateToReserve(asked.context().binding(old), asked)
+                : Optional.empty();
     }
 
     /** A reservation that was made after the last moment, or is still pending, can always be cancelled. */
@@ -79,28 +97,4 @@ final class DeadlineRules {
                 .map(Refusal.TOO_LATE_TO_CANCEL::rejected);
     }
 
-    static Optional<Outcome.Rejected> tooEarlyToExtend(RuleContext context, Reservation reservation, Slot whole) {
-        return context.binding(reservation)
-                .positive(BookingRule.EXTEND_WITHIN_MINUTES)
-                .flatMap(minutes -> {
-                    Instant first = extendedFrom(context, reservation, whole).minus(Duration.ofMinutes(minutes));
-                    return context.now().isBefore(first)
-                            ? Optional.of(Refusal.TOO_EARLY_TO_EXTEND
-                                    .rejected(minutes)
-                                    .from(first))
-                            : Optional.empty();
-                });
-    }
-
-    /** Extra time follows the longest usual stay. Else people would shorten a reservation to get it at once. */
-    private static Instant extendedFrom(RuleContext context, Reservation reservation, Slot whole) {
-        BookingRules rules = context.binding(reservation);
-        Slot wanted = context.inMinutes(whole);
-        Instant end = reservation.slot().end();
-        return rules.value(BookingRule.MINUTES_MAX)
-                .filter(any -> rules.isOn(BookingRule.EXTRA_MINUTES))
-                .map(max -> wanted.start().plus(Duration.ofMinutes(max)))
-                .filter(usual -> usual.isAfter(end) && usual.isBefore(wanted.end()))
-                .orElse(end);
-    }
 }

@@ -13,14 +13,12 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.state.RuleBook;
-import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Rules for rooms: the number of people, guests who must confirm, and approval by staff. */
 final class PartyRules {
@@ -50,7 +48,7 @@ final class PartyRules {
         if (!needsMore && wish.isAlone()) {
             return Optional.empty();
         }
-        if (request.sitsDown() && request.instead().isEmpty()) {
+        if (request.path() == BookingPath.SIT_DOWN) {
             return Optional.of(Refusal.RESERVATION_NEEDED.rejected());
         }
         long invited =
@@ -165,7 +163,7 @@ final class PartyRules {
                     .map(named -> found.party().guest(named.user()).orElse(named))
                     .toList();
             var wish = new PartyWish(command.party().people(), guests);
-            return refused(context, context.seatOf(found), SeatRequest.insteadOf(found, found.slot()), wish)
+            return refused(context, context.seatOf(found), SeatRequest.insteadOf(BookingPath.MOVE, found, found.slot()), wish)
                     .map(Decision::of)
                     .orElseGet(() -> changed(context, Cause.PARTY_CHANGED, found, wish));
         });
@@ -173,6 +171,9 @@ final class PartyRules {
 
     private Decision changed(RuleContext context, Cause cause, Reservation before, PartyWish wish) {
         Party party = before.party().with(wish.people(), wish.guests(), confirmDeadline(context, before));
+        if (GuestChecks.releasesNeededGuest(context, before, party)) {
+            return Decision.of(Refusal.GUEST_NEEDED.rejected());
+        }
         Reservation changed = before.with(before.details().with(party));
         Reservation after =
                 before.isPending() && !changed.isPending() ? deadlines.confirmed(context, changed) : changed;
@@ -204,33 +205,8 @@ final class PartyRules {
                 .map(each -> each.user().equals(guest) ? each.answering(command.accepted()) : each)
                 .toList();
         Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
-        return elsewhere(context, guest, room)
-                .filter(any -> command.accepted())
-                .map(slot -> Decision.of(Refusal.GUEST_BUSY.rejected(slot)))
+        return GuestChecks.refused(context, guest, room).filter(any -> command.accepted()).map(Decision::of)
                 .orElseGet(() -> changed(context, cause, room, new PartyWish(party.people(), guests)));
-    }
-
-    /** Whether a guest who has confirmed is in another room at that time. */
-    static boolean hasGuestElsewhere(RuleContext context, Reservation room, Slot time) {
-        return room.party().guests().stream()
-                .filter(Guest::hasConfirmed)
-                .anyMatch(
-                        guest -> elsewhere(context, guest.user(), room.in(time)).isPresent());
-    }
-
-    /** The time of another room in which the guest is then. Else the same friends could confirm a room each. */
-    private static Optional<Slot> elsewhere(RuleContext context, UserId guest, Reservation wanted) {
-        return Stream.concat(
-                        context.state().parties().invitationsOf(guest).stream()
-                                .filter(each ->
-                                        each.party().guest(guest).orElseThrow().hasConfirmed()),
-                        context.state().reservationsOf(guest).stream()
-                                .filter(each -> each.status().isOpen()
-                                        && !each.party().guests().isEmpty()))
-                .filter(each -> !each.user().equals(wanted.user()))
-                .map(Reservation::slot)
-                .filter(wanted.slot()::overlaps)
-                .findFirst();
     }
 
     private Decision approval(RuleContext context, PartyCommand.DecideApproval command) {

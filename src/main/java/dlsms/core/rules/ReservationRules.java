@@ -2,7 +2,6 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
-import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
@@ -11,7 +10,6 @@ import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
@@ -40,12 +38,12 @@ final class ReservationRules {
 
     Decision reserve(RuleContext context, SeatCommand.Reserve command) {
         Slot slot = command.late() ? command.slot() : context.sinceFree(command.seat(), command.slot());
-        return reserve(context, command, new SeatRequest(command.user(), slot));
+        return reserve(context, command, new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()));
     }
 
     Decision reserve(RuleContext asked, SeatCommand.Reserve command, SeatRequest request) {
         RuleContext context = asked.about(request.slot());
-        return refused(context, command.seat(), request, command.party())
+        return refused(context, command.seat(), request)
                 .map(Decision::of)
                 .orElseGet(() -> {
                     Reservation reservation =
@@ -76,10 +74,10 @@ final class ReservationRules {
         List<Reservation> made = new ArrayList<>();
         for (SeatCommand.SeatTime wanted : command.wanted()) {
             Slot slot = context.sinceFree(wanted.seat(), wanted.slot());
-            var request = new SeatRequest(command.user(), slot, Optional.empty(), List.copyOf(made));
+            var request = new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()).after(made);
             Reservation next = reservation(context, wanted.seat(), request);
             Optional<Outcome.Rejected> refused =
-                    refused(context, wanted.seat(), request, command.party()).or(() -> lost(context, next));
+                    refused(context, wanted.seat(), request).or(() -> lost(context, next));
             if (refused.isPresent()) {
                 return Decision.of(refused.get().ofItem(made.size() + 1));
             }
@@ -116,81 +114,18 @@ final class ReservationRules {
         return List.copyOf(events);
     }
 
-    /** Why the user can't have the seat then. */
-    Optional<Outcome.Rejected> refused(RuleContext asked, SeatId id, SeatRequest request, PartyWish party) {
-        RuleContext context = asked.about(request.slot());
+    /** Checks that the actor may book for the user, that the user and the seat exist, and {@link Eligibility}. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, SeatId id, SeatRequest request) {
         if (!context.actor().mayActFor(request.user())) {
             return Optional.of(Refusal.NOT_ALLOWED.rejected());
         }
-        if (context.state().user(request.user()).isEmpty()) {
+        if (!context.hasAccount(request.user())) {
             return Optional.of(Refusal.USER_UNKNOWN.rejected());
         }
-        Optional<Seat> found = context.state().seat(id);
-        if (found.isEmpty()) {
-            return Optional.of(Refusal.SEAT_UNKNOWN.rejected());
-        }
-        Seat seat = found.get();
-        return context.refuses(policy, seat, request.slot())
-                .or(() -> seatRefused(context, seat, request))
-                .or(() -> byRules(context, seat, request))
-                .or(() -> PartyRules.refused(context, seat, request, party))
-                .or(() -> full(context.state(), request.made().size()));
-    }
-
-    /** Why the library's own rules don't let the user have the seat then. */
-    static Optional<Outcome.Rejected> byRules(RuleContext asked, Seat seat, SeatRequest request) {
-        return asked.actor().staff()
-                ? Optional.empty()
-                : RuledRequest.of(asked.about(request.slot()), seat, request).refused();
-    }
-
-    /** Why nobody, or not this user, can have the seat then. */
-    static Optional<Outcome.Rejected> seatRefused(RuleContext context, Seat seat, SeatRequest request) {
-        if (seat.maintenance()) {
-            return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
-        }
-        Slot slot = request.slot();
-        if (seat.isClosed(slot)) {
-            Optional<Slot> lent = seat.lentIn(slot);
-            Slot closed =
-                    lent.orElseGet(() -> seat.details().closing().orElseThrow().slot());
-            Refusal why = lent.isPresent() ? Refusal.SEAT_LENT : Refusal.SEAT_CLOSED_THEN;
-            return Optional.of(why.rejected(closed).from(closed.end()));
-        }
-        return firstTaken(context, seat, request)
-                .map(Refusal.SEAT_TAKEN::rejected)
-                .or(() -> OfferRules.refused(context, request.user(), seat, slot));
-    }
-
-    /** Returns the earliest time in the way, of the state's reservations and those that the same command has made. */
-    private static Optional<Slot> firstTaken(RuleContext context, Seat seat, SeatRequest request) {
-        Optional<Reservation> found = context.state().overlapping(seat.id(), request.slot());
-        if (found.isPresent() && request.replaces(found.get())) {
-            var after = new Slot(found.get().slot().end(), request.slot().end());
-            found = after.start().isBefore(after.end())
-                    ? context.state().overlapping(seat.id(), after)
-                    : Optional.empty();
-        }
-        Optional<Slot> first = found.map(Reservation::slot);
-        for (Reservation made : request.made()) {
-            boolean isEarlier =
-                    first.isEmpty() || made.slot().start().isBefore(first.get().start());
-            if (isEarlier && made.seat().equals(seat.id()) && made.slot().overlaps(request.slot())) {
-                first = Optional.of(made.slot());
-            }
-        }
-        return first;
-    }
-
-    Optional<Outcome.Rejected> full(SeatState state, int made) {
-        if (state.liveReservations() >= policy.liveReservationsMax() - made) {
-            return Optional.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()));
-        }
-        // Numbers are never given twice, so one day they may run out.
-        if (state.lastIds().reservation() >= Integer.MAX_VALUE - made) {
-            return Optional.of(Refusal.limitReached("reservationNumbersMax", Integer.MAX_VALUE));
-        }
-        return Optional.empty();
+        Optional<Seat> seat = context.state().seat(id);
+        return seat.isEmpty()
+                ? Optional.of(Refusal.SEAT_UNKNOWN.rejected())
+                : Eligibility.refused(context, seat.get(), request);
     }
 
     Decision checkIn(RuleContext context, SeatCommand.CheckIn command) {

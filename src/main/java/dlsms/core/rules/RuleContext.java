@@ -60,6 +60,12 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return state.level().compareTo(level) >= 0;
     }
 
+    /** Returns whether the user exists. Below level 3 an erased account counts as existing. */
+    boolean hasAccount(UserId id) {
+        Optional<User> user = state.user(id);
+        return user.isPresent() && !(isFrom(Level.THREE) && user.get().isErased());
+    }
+
     /** The user, whose sessions end now. */
     User signedOut(User user) {
         return user.with(user.standing().signedOutAt(now));

@@ -64,9 +64,9 @@ public final class RuleTrial {
         }
         var context = new RuleContext(state, new Actor(made.user(), Role.STUDENT, ""), made.created());
         boolean satDown = made.checkedIn().equals(Optional.of(made.created()));
-        var request = new SeatRequest(made.user(), made.slot(), Optional.empty(), List.copyOf(before), satDown);
+        var request = new SeatRequest(satDown ? BookingPath.SIT_DOWN : BookingPath.RESERVE, made.user(), made.slot()).after(before);
         Optional<Outcome.Rejected> refused =
-                state.seat(made.seat()).flatMap(seat -> ReservationRules.byRules(context, seat, request));
+                state.seat(made.seat()).flatMap(seat -> Eligibility.refusedByRules(context, seat, request));
         if (refused.isEmpty()) {
             boolean isUncounted = request.isUncounted(context.rules(made));
             before.add(made.confirmed().with(ReservationDetails.USUAL.withUncounted(isUncounted)));

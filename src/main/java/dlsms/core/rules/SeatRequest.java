@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.LiveReservation;
 import dlsms.core.seat.state.SeatState;
@@ -11,27 +12,35 @@ import dlsms.core.seat.value.UserId;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Somebody wants to have a seat.
+    /**
+ * A user's request for a seat.
  *
- * @param instead of this reservation of theirs, which goes or changes by it
- * @param made for them by the same command before: the state doesn't know these yet
- * @param sitsDown the user sits down without a reservation, or changes an uncounted one that began so
+ * @param instead the reservation that the request changes or replaces; for a guest, the host's reservation
+ * @param made the user's reservations that are not in the state yet, because the same command made them
  */
-record SeatRequest(UserId user, Slot slot, Optional<Reservation> instead, List<Reservation> made, boolean sitsDown) {
+record SeatRequest(
+        BookingPath path,
+        UserId user,
+        Slot slot,
+        Optional<Reservation> instead,
+        List<Reservation> made,
+        PartyWish party) {
 
-    SeatRequest(UserId user, Slot slot) {
-        this(user, slot, Optional.empty(), List.of());
+    SeatRequest(BookingPath path, UserId user, Slot slot) {
+        this(path, user, slot, Optional.empty(), List.of(), PartyWish.ALONE);
     }
 
-    SeatRequest(UserId user, Slot slot, Optional<Reservation> instead, List<Reservation> made) {
-        this(user, slot, instead, made, false);
+    /** Returns a request for a slot in place of a reservation, with the same people. */
+    static SeatRequest insteadOf(BookingPath path, Reservation old, Slot slot) {
+        return new SeatRequest(path, old.user(), slot, Optional.of(old), List.of(), old.party().wish());
     }
 
-    /** Asks for a slot in place of a reservation. */
-    static SeatRequest insteadOf(Reservation old, Slot slot) {
-        return new SeatRequest(
-                old.user(), slot, Optional.of(old), List.of(), old.details().uncounted());
+    SeatRequest with(PartyWish people) {
+        return new SeatRequest(path, user, slot, instead, made, people);
+    }
+
+    SeatRequest after(List<Reservation> earlier) {
+        return new SeatRequest(path, user, slot, instead, List.copyOf(earlier), party);
     }
 
     /** Returns the reservation whose stay has started and is continued by this request, from level 3 on. */
@@ -40,17 +49,27 @@ record SeatRequest(UserId user, Slot slot, Optional<Reservation> instead, List<R
                 old -> context.isFrom(Level.THREE) && !old.slot().start().isAfter(context.now()));
     }
 
+    /** Returns whether the reservation belongs to the stay that the request continues. */
+    boolean isSameStay(Reservation other) {
+        return instead.isPresent() && instead.get().stayId().equals(other.stayId());
+    }
+
     boolean replaces(Reservation reservation) {
         return instead.isPresent() && instead.get().id().equals(reservation.id());
     }
 
     /** Whether the limits for a day, a week, a month and a term leave it out. */
     boolean isUncounted(BookingRules rules) {
-        return sitsDown && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);
+        boolean isWalkIn = path == BookingPath.SIT_DOWN
+                || instead.isPresent() && instead.get().details().uncounted();
+        return isWalkIn && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);
     }
 
     /** The user's other reservations, if a rule at this place counts them. */
     List<LiveReservation> others(RuleContext context, BookingRules rules) {
+        if (path == BookingPath.WAIT || context.actor().staff()) {
+            return List.of();
+        }
         // From level 2 on the seats that they have elsewhere may have such a limit, too.
         boolean isCounted = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)

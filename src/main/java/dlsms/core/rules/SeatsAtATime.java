@@ -6,6 +6,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.LiveReservation;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
 import java.time.Instant;
@@ -31,9 +32,6 @@ final class SeatsAtATime {
 
     /** Why the user can't have one more seat in that time. */
     static Optional<Outcome.Rejected> refused(RuledRequest asked, Slot slot) {
-        if (asked.context().actor().staff()) {
-            return Optional.empty();
-        }
         long from = Micros.of(slot.start());
         long until = Micros.of(slot.end());
         List<Held> held = new ArrayList<>();
@@ -42,6 +40,9 @@ final class SeatsAtATime {
                 Reservation then = each.reservation();
                 held.add(new Held(then.slot(), max(asked.context().rules(then))));
             }
+        }
+        if (asked.context().isFrom(Level.THREE) && asked.context().state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX)) {
+            held.addAll(meetings(asked, slot));
         }
         if (held.isEmpty()) {
             return Optional.empty();
@@ -56,6 +57,17 @@ final class SeatsAtATime {
                 .sorted()
                 .flatMap(moment -> refused(held, moment, max).stream())
                 .findFirst();
+    }
+
+    /** Returns the other meetings in the slot that the user has confirmed as a guest. */
+    private static List<Held> meetings(RuledRequest asked, Slot slot) {
+        RuleContext context = asked.context();
+        return GuestChecks.confirmedBy(context.state(), asked.user())
+                .filter(room -> room.slot().overlaps(slot)
+                        && room.slot().end().isAfter(asked.now())
+                        && !asked.request().isSameStay(room))
+                .map(room -> new Held(room.slot(), max(context.about(room.slot()).rules(context.seatOf(room), asked.user()))))
+                .toList();
     }
 
     private static Optional<Outcome.Rejected> refused(List<Held> held, Instant moment, int max) {

@@ -10,12 +10,14 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.RuleText;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -26,23 +28,30 @@ public final class SlotRules {
 
     private SlotRules() {}
 
-    static Optional<Outcome.Rejected> refused(RuledRequest asked) {
-        // The rest of a reservation that moves has any length.
-        return asked.request().instead().isPresent() && !asked.slot().start().isAfter(asked.now())
-                ? notASlot(asked.rules(), asked.calendar(), asked.slot(), asked.now())
-                : refused(asked.rules(), asked.calendar(), asked.slot(), asked.now());
+            static Optional<Outcome.Rejected> refused(RuledRequest asked) {
+        // The rest of a reservation that moves or resumes may have any length.
+        boolean isRest = asked.request().instead().isPresent()
+                && asked.path() != BookingPath.EXTEND
+                && !asked.slot().start().isAfter(asked.now());
+        return isRest
+                ? notASlot(asked.context().state(), asked.rules(), asked.calendar(), asked.slot(), asked.now())
+                : refusedAsNew(asked);
     }
 
-    /** Why the rules allow no reservation of exactly this time. */
-    static Optional<Outcome.Rejected> refused(BookingRules rules, Calendar calendar, Slot slot, Instant now) {
-        Optional<Outcome.Rejected> notASlot = notASlot(rules, calendar, slot, now);
+    static Optional<Outcome.Rejected> refusedAsNew(RuledRequest asked) {
+        return refused(asked.context().state(), asked.rules(), asked.calendar(), asked.slot(), asked.now());
+    }
+
+    /** Returns why the rules allow no reservation of exactly this time. */
+    static Optional<Outcome.Rejected> refused(SeatState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
+        Optional<Outcome.Rejected> notASlot = notASlot(state, rules, calendar, slot, now);
         return notASlot.isPresent() ? notASlot : betweenSteps(rules, calendar, slot, now);
     }
 
     private static Optional<Outcome.Rejected> notASlot(
-            BookingRules rules, Calendar calendar, Slot wanted, Instant now) {
+            SeatState state, BookingRules rules, Calendar calendar, Slot wanted, Instant now) {
         return rules.text(BookingRule.SLOTS).flatMap(text -> {
-            List<Slot> slots = around(text, calendar, wanted.start());
+            List<Slot> slots = slots(state, text, calendar, wanted.start());
             boolean hasBegun = !wanted.start().isAfter(now);
             boolean fits = slots.stream()
                     .filter(first -> hasBegun
@@ -59,6 +68,31 @@ public final class SlotRules {
                             .rejected(BookingRule.SLOTS.field(), text)
                             .from(next));
         });
+    }
+
+    /** Returns the slots near a moment, in order. From level 3 on, the open parts of a partly closed slot are slots too. */
+    private static List<Slot> slots(SeatState state, String text, Calendar calendar, Instant moment) {
+        List<Slot> whole = around(text, calendar, moment);
+        return state.level().compareTo(Level.THREE) < 0
+                ? whole
+                : whole.stream()
+                        .flatMap(slot -> Stream.concat(openParts(calendar, slot).stream(), Stream.of(slot)))
+                        .distinct()
+                        .sorted(Slot.ORDER)
+                        .toList();
+    }
+
+    private static List<Slot> openParts(Calendar calendar, Slot slot) {
+        List<Slot> parts = new ArrayList<>();
+        Instant from = slot.start();
+        while (from.isBefore(slot.end())) {
+            Instant closes = calendar.openUntil(from, slot.end());
+            if (closes.isAfter(from)) {
+                parts.add(new Slot(from, closes));
+            }
+            from = closes.isBefore(slot.end()) ? calendar.nextOpening(closes).orElse(slot.end()) : slot.end();
+        }
+        return parts;
     }
 
     /** Whether slots without gaps lead from one moment to the other. */
@@ -109,7 +143,7 @@ public final class SlotRules {
         BookingRules rules = new RuleContext(state, Actor.SYSTEM, after).rules(seat, user);
         Calendar calendar = state.calendars().at(seat);
         Stream<Instant> ofSlots = rules.text(BookingRule.SLOTS).stream()
-                .flatMap(text -> around(text, calendar, after).stream())
+                .flatMap(text -> slots(state, text, calendar, after).stream())
                 .filter(slot -> slot.contains(after))
                 .map(Slot::end);
         Stream<Instant> ofSteps = rules.value(BookingRule.LENGTH_STEP_MINUTES).stream()

@@ -7,7 +7,6 @@ import dlsms.core.seat.Cause;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
-import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Reservation;
@@ -275,15 +274,10 @@ public final class SpanOffers {
                 .computeIfAbsent(slot, then -> context.calendar(seat).isOpen(then.start(), then.end()));
     }
 
-    /** Whether the rules allow it. The user's other reservations don't count, because the user may give them up. */
+    /** Returns whether the rules and the user's limits allow the seat for the rest of the entry's period. */
     private boolean mayHave(Seat seat, WaitlistEntry entry) {
-        return refused(context, seat, entry.user(), context.rest(entry.span().orElseThrow()))
-                .isEmpty();
-    }
-
-    /** Why the library's rules don't let the user have the seat then, even without any other reservation. */
-    static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, UserId id, Slot slot) {
-        return RuledRequest.alone(context.by(id).about(slot), seat, new SeatRequest(id, slot))
-                .refused();
+        Slot rest = context.rest(entry.span().orElseThrow());
+        var request = new SeatRequest(BookingPath.WAIT, entry.user(), rest);
+        return Eligibility.refusedByRules(context.by(entry.user()), seat, request).isEmpty();
     }
 }

@@ -24,7 +24,7 @@ final class StayRules {
     /** Reserved and checked in with one entry, so that nobody comes between. */
     Decision sitDown(RuleContext context, SeatCommand.SitDown command) {
         var slot = new Slot(context.now(), command.end());
-        var request = new SeatRequest(command.user(), slot, Optional.empty(), List.of(), true);
+        var request = new SeatRequest(BookingPath.SIT_DOWN, command.user(), slot);
         Decision reserved =
                 reservations.reserve(context, new SeatCommand.Reserve(command.user(), command.seat(), slot), request);
         if (!(reserved.outcome() instanceof Outcome.Reserved(Reservation reservation))) {

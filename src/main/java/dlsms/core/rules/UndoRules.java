@@ -11,8 +11,6 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +20,6 @@ import java.util.Optional;
  * deadline. The seat and the limits are checked again, because other reservations may have been made since.
  */
 final class UndoRules {
-
-    /** A later undo must meet the deadline for reserving, because it is a new decision rather than a correction. */
-    private static final Duration CORRECTION_TIME = Duration.ofMinutes(15);
 
     private final Policy policy;
     private final ReservationRules reservations;
@@ -60,15 +55,8 @@ final class UndoRules {
                         && !old.slot().end().isAfter(context.now());
     }
 
-    private static Optional<Outcome.Rejected> tooLate(RuleContext context, Reservation old, Slot rest) {
-        Instant givenBack = old.details().stay().givenBack().orElseThrow();
-        return old.checkedIn().isEmpty() && context.now().isAfter(givenBack.plus(CORRECTION_TIME))
-                ? DeadlineRules.tooLateToAsk(context.binding(old), new SeatRequest(old.user(), rest), context.now())
-                : Optional.empty();
-    }
-
     private Decision resume(RuleContext context, Reservation old, Slot rest, Optional<Proof> shown) {
-        var request = SeatRequest.insteadOf(old, rest);
+        var request = SeatRequest.insteadOf(BookingPath.UNDO, old, rest);
         Reservation made = Stays.continuing(context, old, ReservationRules.reservation(context, old.seat(), request));
         made = made.with(made.details().with(withoutErasedGuests(context, old.party())));
         Optional<Proof> proof = ProofRules.proof(context, made, shown);
@@ -78,11 +66,7 @@ final class UndoRules {
         if (!policy.dueAt(resumed).orElseThrow().isAfter(context.now())) {
             return Decision.of(Refusal.CANNOT_UNDO.rejected());
         }
-        return reservations
-                .refused(context, old.seat(), request, resumed.party().wish())
-                .or(() -> tooLate(context, old, rest))
-                .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
-                        .filter(any -> PartyRules.hasGuestElsewhere(context, resumed, rest)))
+        return ReservationRules.refused(context, old.seat(), request.with(resumed.party().wish()))
                 .or(() -> old.checkedIn().flatMap(any -> ProofRules.refused(context, resumed, proof)))
                 .map(Decision::of)
                 .orElseGet(() -> resumed(context, old, resumed));

@@ -72,7 +72,7 @@ final class WaitlistRules {
         if (!context.actor().mayActFor(command.user())) {
             return Optional.of(Refusal.NOT_ALLOWED.rejected());
         }
-        if (context.state().user(command.user()).isEmpty()) {
+        if (!context.hasAccount(command.user())) {
             return Optional.of(Refusal.USER_UNKNOWN.rejected());
         }
         if (command.seat().isPresent() && seat.isEmpty()) {
@@ -99,8 +99,7 @@ final class WaitlistRules {
         var areas = new TreeSet<String>();
         List<Optional<Outcome.Rejected>> refusals = SpanOffers.seats(context.state(), entry)
                 .filter(seat -> areas.add(seat.area()))
-                .map(seat -> context.refuses(policy, seat, span)
-                        .or(() -> SpanOffers.refused(context, seat, entry.user(), span)))
+                .map(seat -> Eligibility.refused(context.by(entry.user()), seat, new SeatRequest(BookingPath.WAIT, entry.user(), span)))
                 .toList();
         if (refusals.isEmpty()) {
             return Optional.of(Refusal.BRANCH_UNKNOWN.rejected());

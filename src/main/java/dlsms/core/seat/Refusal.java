@@ -159,6 +159,8 @@ public enum Refusal {
     GUEST_BUSY(Kind.PRECONDITION, "Nobody can be in two rooms at the same time"),
     /** A confirmed guest has another room during the requested extension. */
     GUEST_ELSEWHERE(Kind.PRECONDITION, "Cannot extend: a guest is in another room then"),
+    /** The room is in use, and the guest's confirmation is one of those that it requires. */
+    GUEST_NEEDED(Kind.PRECONDITION, "A required confirmation cannot be withdrawn while the room is in use"),
     /** Too few guests have confirmed so far. */
     NOT_CONFIRMED_YET(Kind.PRECONDITION, "Cannot check in before %s guests have confirmed", "confirmations_min"),
     /** Staff have yet to approve the reservation. */

@@ -87,6 +87,7 @@ export const texts = {
   NOT_INVITED: '此邀请已失效，请联系邀请人。',
   GUEST_ELSEWHERE: '您的一位成员届时已有其他房间，请先更改成员。',
   GUEST_BUSY: '您在 {start_time} 至 {end_time} 已有其他房间，请先谢绝或取消。',
+  GUEST_NEEDED: '房间正在使用，仍需要这位成员。请先由其他成员确认，或由预约人签退。',
   NOT_CONFIRMED_YET: '须有 {confirmations_min} 位成员确认后才能签到，请提醒他们。',
   NOT_APPROVED_YET: '图书馆批准预约后才能签到，请等候或咨询工作人员。',
   APPROVAL_NEEDED: '延长时间须经图书馆批准，请咨询工作人员。',

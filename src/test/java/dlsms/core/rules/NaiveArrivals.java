@@ -219,7 +219,7 @@ final class NaiveArrivals {
                 || library.user(missed.user()).orElseThrow().standing().blocked()
                 || hadItAgain
                 || hasAnother
-                || library.parties.hasGuestElsewhere(missed.in(rest))
+                || library.parties.hasGuestElsewhere(Actor.of(library.user(missed.user()).orElseThrow()), now, missed.in(rest))
                 || NaiveClosing.isClosed(library.seat(missed.seat()).orElseThrow(), rest)
                 || !library.isFree(missed.seat(), rest)
                 || library.full(now).isPresent()) {

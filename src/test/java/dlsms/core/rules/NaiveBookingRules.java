@@ -3,6 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Guest;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Enforces the booking rules in the {@link NaiveLibrary} model. */
 final class NaiveBookingRules {
@@ -104,11 +106,17 @@ final class NaiveBookingRules {
                 .toList();
         int max = seatsMax(rules);
         if (!library.isBelowLevelTwo()) {
-            return hasTooManyAtATime(command.slot(), max, then);
+            return hasTooManyAtATime(now, command, max, then, Optional.empty());
         }
         return then.size() < max
                 ? Optional.empty()
                 : Optional.of(Refusal.HAS_SEAT_THEN.rejected(then.getFirst().slot()));
+    }
+
+    /** Refuses a guest who would have too many seats during the meeting. */
+    Optional<Outcome> guestHasSeatThen(Instant now, UserId guest, Reservation room, NaiveRules rules) {
+        var wanted = new SeatCommand.Reserve(guest, room.seat(), room.slot());
+        return hasTooManyAtATime(now, wanted, seatsMax(rules), open(now, guest, library.reservations), Optional.of(room));
     }
 
     private static int seatsMax(NaiveRules rules) {
@@ -116,14 +124,18 @@ final class NaiveBookingRules {
     }
 
     /** Refuses a slot if, at any moment, the user would exceed the strictest limit among the seats they then hold. */
-    private Optional<Outcome> hasTooManyAtATime(Slot slot, int max, List<Reservation> own) {
-        for (Instant piece : NaiveOpeningHours.pieces(slot).toList()) {
-            List<Reservation> then = own.stream()
-                    .filter(each -> each.slot().contains(piece))
-                    .sorted(Comparator.comparing(Reservation::id))
-                    .toList();
-            int least =
-                    then.stream().map(each -> seatsMax(library.book.of(each))).reduce(max, Math::min);
+    private Optional<Outcome> hasTooManyAtATime(
+            Instant now, SeatCommand.Reserve command, int max, List<Reservation> own, Optional<Reservation> room) {
+        Stream<Reservation> meetings = library.reservations.stream()
+                .filter(each -> library.isAtLevelThree() && each.status().isOpen() && each.slot().end().isAfter(now))
+                .filter(each -> each.party().guest(command.user()).filter(Guest::hasConfirmed).isPresent())
+                .filter(each -> room.stream().noneMatch(same -> same.stayId().equals(each.stayId())));
+        List<Reservation> all = Stream.concat(own.stream().sorted(Comparator.comparing(Reservation::id)), meetings).toList();
+        for (Instant piece : NaiveOpeningHours.pieces(command.slot()).toList()) {
+            List<Reservation> then = all.stream().filter(each -> each.slot().contains(piece)).toList();
+            int least = then.stream()
+                    .map(each -> seatsMax(library.book.of(each.seat(), command.user(), each.slot().start())))
+                    .reduce(max, Math::min);
             if (then.size() >= least) {
                 return Optional.of(
                         Refusal.HAS_SEAT_THEN.rejected(then.getFirst().slot(), least));

@@ -107,7 +107,7 @@ final class NaiveChanges {
                 .or(() -> library.reserving.taken(actor, added))
                 .or(() -> actor.staff() ? Optional.empty() : library.rules.barred(old.user(), now))
                 .or(() -> library.rules.wrongGroup(rules, old.user()))
-                .or(() -> library.parties.hasGuestElsewhere(old.in(added.slot()))
+                .or(() -> library.parties.hasGuestElsewhere(actor, now, old.in(added.slot()))
                         ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
                         : Optional.empty())
                 .or(() -> actor.staff() ? Optional.empty() : library.rules.hasSeatThen(now, rules, added, others(old)))
@@ -225,7 +225,7 @@ final class NaiveChanges {
                                     wanted.slot().start(),
                                     now))
                     .or(() -> Optional.<Outcome>of(Refusal.GUEST_ELSEWHERE.rejected())
-                            .filter(any -> library.parties.hasGuestElsewhere(made)))
+                            .filter(any -> library.parties.hasGuestElsewhere(actor, now, made)))
                     .or(() -> wasThere ? library.proofs.refused(made, proof) : Optional.empty())
                     .orElseGet(() -> {
                         library.periods.takeBack(library.replace(library.continued(old)));
@@ -252,7 +252,7 @@ final class NaiveChanges {
                 .or(() -> NaiveTimes.tooLateToAsk(
                         library.book.of(wanted).binding(actor), NaiveWay.RESERVES, slot.start(), now))
                 .or(() -> actor.staff() ? Optional.empty() : library.times.wrongForm(now, wanted))
-                .or(() -> library.parties.hasGuestElsewhere(old.in(slot))
+                .or(() -> library.parties.hasGuestElsewhere(actor, now, continued(library, actor, old, seat, slot, now))
                         ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
                         : Optional.empty())
                 .orElseGet(() -> {

@@ -386,6 +386,10 @@ final class NaiveLibrary {
         return changed;
     }
 
+    boolean hasAccount(UserId id) {
+        return user(id).filter(user -> !isAtLevelThree() || !NaiveAccountEnds.isErased(user)).isPresent();
+    }
+
     Optional<User> user(UserId id) {
         return first(users, user -> user.id().equals(id));
     }

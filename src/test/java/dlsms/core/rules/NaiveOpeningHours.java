@@ -166,6 +166,16 @@ final class NaiveOpeningHours {
                 .findFirst();
     }
 
+    /** Returns the periods within the slot in which the seat's place is open. */
+    List<Slot> openParts(SeatId seat, Slot slot) {
+        var parts = new ArrayList<Slot>();
+        pieces(slot).filter(piece -> isOpen(seat, piece)).forEach(piece -> {
+            boolean follows = !parts.isEmpty() && parts.getLast().end().equals(piece);
+            parts.add(new Slot(follows ? parts.removeLast().start() : piece, piece.plus(PIECE)));
+        });
+        return parts;
+    }
+
     static Stream<Instant> pieces(Slot slot) {
         return Stream.iterate(slot.start(), piece -> piece.isBefore(slot.end()), piece -> piece.plus(PIECE));
     }

@@ -133,7 +133,7 @@ final class NaiveParties {
                 .map(named -> guest(found, named.user()).orElse(named))
                 .toList();
         SeatCommand.Reserve wanted = with(found, new PartyWish(asked.people(), guests));
-        return refused(actor, wanted, NaiveWay.CHANGES).orElseGet(() -> changed(now, found, wanted));
+        return refused(actor, wanted, NaiveWay.CHANGES).orElseGet(() -> changed(actor, now, found, wanted));
     }
 
     private static SeatCommand.Reserve with(Reservation found, PartyWish wish) {
@@ -145,8 +145,13 @@ final class NaiveParties {
                 reservation.party().guests(), each -> each.user().equals(user));
     }
 
-    private Outcome changed(Instant now, Reservation found, SeatCommand.Reserve wanted) {
+    private Outcome changed(Actor actor, Instant now, Reservation found, SeatCommand.Reserve wanted) {
         Party old = found.party();
+        long confirmed = answered(wanted.party(), true);
+        boolean losesGuest = confirmed < old.confirmationsNeeded() && confirmed < answered(old.wish(), true);
+        if (library.isAtLevelThree() && !actor.staff() && found.status() == Status.CHECKED_IN && losesGuest) {
+            return Refusal.GUEST_NEEDED.rejected();
+        }
         var party = new Party(
                 wanted.party().people(),
                 wanted.party().guests(),
@@ -174,20 +179,29 @@ final class NaiveParties {
             return Refusal.NOT_INVITED.rejected();
         }
         Reservation found = open.get();
-        Optional<Reservation> elsewhere = elsewhere(guest, found);
-        if (command.accepted() && elsewhere.isPresent()) {
-            return Refusal.GUEST_BUSY.rejected(elsewhere.get().slot());
+        Optional<Outcome> busy = busy(actor, now, guest, found);
+        if (command.accepted() && busy.isPresent()) {
+            return busy.get();
         }
         var guests = new ArrayList<>(found.party().guests());
         guests.replaceAll(each ->
                 each.user().equals(guest) ? new Guest(guest, each.byMail(), Optional.of(command.accepted())) : each);
-        return changed(now, found, with(found, new PartyWish(found.party().people(), guests)));
+        return changed(actor, now, found, with(found, new PartyWish(found.party().people(), guests)));
     }
 
-    boolean hasGuestElsewhere(Reservation room) {
+    /** @param room the reservation at the seat and in the time that the host asks for */
+    boolean hasGuestElsewhere(Actor actor, Instant now, Reservation room) {
         return room.party().guests().stream()
-                .anyMatch(each -> each.accepted().orElse(false)
-                        && elsewhere(each.user(), room).isPresent());
+                .anyMatch(each -> each.hasConfirmed() && busy(actor, now, each.user(), room).isPresent());
+    }
+
+    private Optional<Outcome> busy(Actor actor, Instant now, UserId guest, Reservation room) {
+        NaiveRules rules = library.book.of(room.seat(), guest, room.slot().start());
+        return elsewhere(guest, room)
+                .<Outcome>map(other -> Refusal.GUEST_BUSY.rejected(other.slot()))
+                .or(() -> library.isAtLevelThree() && !actor.staff()
+                        ? library.rules.guestHasSeatThen(now, guest, room, rules)
+                        : Optional.empty());
     }
 
     /** Finds a conflicting room reservation: first one that the guest has accepted, then one that the guest hosts. */
@@ -195,7 +209,8 @@ final class NaiveParties {
         List<Reservation> rooms = library.reservations.stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty())
                 .filter(each ->
-                        !each.user().equals(wanted.user()) && each.slot().overlaps(wanted.slot()))
+                        each.slot().overlaps(wanted.slot()))
+                .filter(each -> library.isAtLevelThree() ? !each.stayId().equals(wanted.stayId()) : !each.user().equals(wanted.user()))
                 .toList();
         return NaiveLibrary.first(
                         rooms,

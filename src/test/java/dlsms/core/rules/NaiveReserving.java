@@ -70,7 +70,7 @@ final class NaiveReserving {
         if (!actor.mayActFor(command.user())) {
             return Optional.of(Refusal.NOT_ALLOWED.rejected());
         }
-        if (library.user(command.user()).isEmpty()) {
+        if (!library.hasAccount(command.user())) {
             return Optional.of(Refusal.USER_UNKNOWN.rejected());
         }
         return library.seat(command.seat()).isEmpty() ? Optional.of(Refusal.SEAT_UNKNOWN.rejected()) : Optional.empty();

@@ -36,6 +36,9 @@ final class NaiveTimes {
         NaiveRules rules = library.book.of(command);
         Instant start = command.slot().start();
         List<Slot> slots = periods(command.seat(), rules.list(BookingRule.SLOTS), start);
+        if (library.isAtLevelThree()) {
+            List.copyOf(slots).forEach(slot -> slots.addAll(library.hours.openParts(command.seat(), slot)));
+        }
         boolean fits = slots.stream()
                 .filter(first -> first.start().equals(start) || !start.isAfter(now) && first.contains(start))
                 .anyMatch(first -> follow(slots, first.end(), command.slot().end()));
@@ -54,7 +57,7 @@ final class NaiveTimes {
     private static boolean follow(List<Slot> slots, Instant from, Instant to) {
         return from.equals(to)
                 || from.isBefore(to)
-                        && slots.stream().anyMatch(next -> next.start().equals(from) && follow(slots, next.end(), to));
+                        && slots.stream().distinct().anyMatch(next -> next.start().equals(from) && follow(slots, next.end(), to));
     }
 
     /** Expands periods such as 08:00-13:00 into slots on the day of {@code moment} and on the days before and after. */

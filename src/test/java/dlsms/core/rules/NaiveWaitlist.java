@@ -49,7 +49,7 @@ final class NaiveWaitlist {
         if (!actor.mayActFor(command.user())) {
             return Refusal.NOT_ALLOWED.rejected();
         }
-        if (library.user(command.user()).isEmpty()) {
+        if (!library.hasAccount(command.user())) {
             return Refusal.USER_UNKNOWN.rejected();
         }
         if (command.seat().isPresent() && seat.isEmpty()) {

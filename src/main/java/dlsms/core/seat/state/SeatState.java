@@ -69,6 +69,10 @@ public final class SeatState {
         this.reservations = new LiveReservations(policy);
     }
 
+    public Policy policy() {
+        return policy;
+    }
+
     /**
      * Applies an event to the state.
      *

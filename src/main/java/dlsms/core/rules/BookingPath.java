@@ -1,0 +1,23 @@
+package dlsms.core.rules;
+
+/** A way in which a user gets a seat, or more time on it. {@link Requirement} says what each must satisfy. */
+enum BookingPath {
+    /** Reserving one seat or several at once. */
+    RESERVE,
+    SIT_DOWN,
+    EXTEND,
+    /** Changing to another seat for the rest of the time. */
+    MOVE,
+    /** Changing the time of a reservation that hasn't started. */
+    RESCHEDULE,
+    /** Undoing a cancellation or a check-out. */
+    UNDO,
+    /** Getting a released seat back after a delayed proof of presence. */
+    RESTORE,
+    /** Waiting for a period. The user's other reservations don't count, because they may be given up meanwhile. */
+    WAIT,
+    /** Getting an offer from the waitlist. */
+    OFFER,
+    /** Confirming an invitation. */
+    GUEST
+}

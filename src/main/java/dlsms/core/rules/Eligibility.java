@@ -1,0 +1,78 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Seat;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Decides whether a user may occupy a seat in a period. Every {@link BookingPath} uses this one check. */
+final class Eligibility {
+
+    /** The requirements of each path, in the order in which they are checked. */
+    private static final Map<BookingPath, Requirement[]> ORDER = new EnumMap<>(BookingPath.class);
+
+    static {
+        for (BookingPath path : BookingPath.values()) {
+            ORDER.put(
+                    path,
+                    Stream.of(Requirement.values())
+                            .filter(each -> each.on(path) != Requirement.Cell.N)
+                            .sorted(Comparator.comparing(each -> each.on(path)))
+                            .toArray(Requirement[]::new));
+        }
+    }
+
+    private Eligibility() {}
+
+    /** Returns the refusal of the first requirement that the request doesn't meet. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request) {
+        boolean isStaff = context.actor().staff();
+        return first(RuledRequest.of(context, seat, request), each -> !isStaff || !each.isRuleForUsers());
+    }
+
+    /** Like {@link #refused}, but checks only the rules for users, and not whether the seat is available. */
+    static Optional<Outcome.Rejected> refusedByRules(RuleContext context, Seat seat, SeatRequest request) {
+        return context.actor().staff()
+                ? Optional.empty()
+                : first(RuledRequest.of(context, seat, request), Requirement::isRuleForUsers);
+    }
+
+    private static Optional<Outcome.Rejected> first(RuledRequest asked, Predicate<Requirement> applies) {
+        for (Requirement requirement : ORDER.get(asked.path())) {
+            Optional<Outcome.Rejected> refused = applies.test(requirement) ? check(requirement, asked) : Optional.empty();
+            if (refused.isPresent()) {
+                return refused;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Outcome.Rejected> check(Requirement requirement, RuledRequest asked) {
+        boolean isExtension = asked.path() == BookingPath.EXTEND;
+        return switch (requirement) {
+            case VALID_TIME -> Availability.invalidTime(asked);
+            case APPROVAL -> PartyRules.extensionRefused(asked.context(), asked.old());
+            case FREE_SEAT -> Availability.seatRefused(asked);
+            case STANDING -> UserRules.refused(asked.context(), asked.user());
+            case GROUP -> BookingRuleChecks.wrongGroup(asked.rules());
+            case NOTICE -> DeadlineRules.wrongNotice(asked);
+            case SLOTS -> SlotRules.refused(asked);
+            case LENGTH -> isExtension ? ExtensionRules.tooLong(asked) : BookingRuleChecks.wrongTime(asked);
+            case HOURS_AHEAD -> DeadlineRules.tooEarlyToAsk(asked.rules(), asked.slot().start(), asked.now());
+            case FREE_GUESTS -> GuestChecks.busyGuest(asked);
+            case ONE_ROOM -> GuestChecks.inAnotherRoom(asked);
+            case SEATS_AT_A_TIME -> BookingRuleChecks.hasSeatThen(asked, asked.added());
+            case OPEN_RESERVATIONS -> BookingRuleChecks.tooMany(asked);
+            case OPENING_HOURS -> LocalDayRules.closed(asked);
+            case DAYS_AHEAD -> LocalDayRules.tooEarlyToAsk(asked);
+            case DAILY_QUOTA -> LocalDayRules.tooMuchOfADay(asked);
+            case PERIOD_QUOTA -> PeriodRules.refused(asked);
+            case PEOPLE -> PartyRules.refused(asked.context(), asked.seat(), asked.request(), asked.request().party());
+            case CAPACITY -> Availability.full(asked);
+        };
+    }
+}

@@ -1,0 +1,69 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The rules that apply only to extending a reservation. */
+final class ExtensionRules {
+
+    private ExtensionRules() {}
+
+    /** Checks the length of the whole stay. A checked-in user may have extra time while nobody waits for the seat. */
+    static Optional<Outcome.Rejected> tooLong(RuledRequest asked) {
+        BookingRules rules = asked.rules();
+        Reservation old = asked.old();
+        int extra = old.status() == Status.CHECKED_IN ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0) : 0;
+        Duration length = stay(asked).length();
+        return rules.value(BookingRule.MINUTES_MAX)
+                .filter(max -> length.compareTo(Duration.ofMinutes(max)) > 0)
+                .flatMap(max -> length.compareTo(Duration.ofMinutes(max + extra)) > 0
+                        ? Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra))
+                        : Optional.of(Refusal.OTHERS_WAIT.rejected(max)).filter(any -> isAwaited(asked)));
+    }
+
+    /** Returns whether another user waits for the seat, its area or its branch in the added time. */
+    private static boolean isAwaited(RuledRequest asked) {
+        Seat seat = asked.seat();
+        Slot added = asked.added();
+        return asked.context().state().waitlist().all().stream()
+                .filter(entry -> entry.notified().isEmpty() && !entry.user().equals(asked.user()))
+                .filter(entry -> entry.seat().map(seat.id()::equals).orElseGet(() -> entry.isForPlaceOf(seat)))
+                .anyMatch(entry -> entry.span()
+                        .map(added::overlaps)
+                        .orElseGet(() -> entry.desired().map(added::contains).orElse(true)));
+    }
+
+    static Optional<Outcome.Rejected> tooEarly(RuledRequest asked) {
+        return asked.rules().positive(BookingRule.EXTEND_WITHIN_MINUTES).flatMap(minutes -> {
+            Instant first = extendedFrom(asked).minus(Duration.ofMinutes(minutes));
+            return asked.now().isBefore(first)
+                    ? Optional.of(Refusal.TOO_EARLY_TO_EXTEND.rejected(minutes).from(first))
+                    : Optional.empty();
+        });
+    }
+
+    /** Extra time follows the longest regular stay. Otherwise users could shorten a reservation to get it at once. */
+    private static Instant extendedFrom(RuledRequest asked) {
+        Slot wanted = stay(asked);
+        Instant end = asked.old().slot().end();
+        return asked.rules()
+                .value(BookingRule.MINUTES_MAX)
+                .filter(any -> asked.rules().isOn(BookingRule.EXTRA_MINUTES))
+                .map(max -> wanted.start().plus(Duration.ofMinutes(max)))
+                .filter(usual -> usual.isAfter(end) && usual.isBefore(wanted.end()))
+                .orElse(end);
+    }
+
+    private static Slot stay(RuledRequest asked) {
+        return asked.context().inMinutes(asked.old().until(asked.slot().end()).staySlot());
+    }
+}

@@ -1,0 +1,84 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.UserId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks that guests are free at the time of a meeting, so that the same people can't back several rooms. */
+final class GuestChecks {
+
+    private GuestChecks() {}
+
+    /** Returns why the guest can't confirm the invitation. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, UserId guest, Reservation room) {
+        return refused(context, context.seatOf(room), guest, room);
+    }
+
+    private static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, UserId guest, Reservation room) {
+        var request = new SeatRequest(BookingPath.GUEST, guest, room.slot(), Optional.of(room), List.of(), PartyWish.ALONE);
+        // Below level 3 the rules for users did not apply to guests.
+        RuleContext asker = context.isFrom(Level.THREE) ? context : new RuleContext(context.state(), Actor.SYSTEM, context.now());
+        return Eligibility.refused(asker, seat, request);
+    }
+
+    /** Refuses a host's request if a guest who has confirmed could not confirm the added time. */
+    static Optional<Outcome.Rejected> busyGuest(RuledRequest asked) {
+        for (Guest guest : asked.request().party().guests()) {
+            if (guest.hasConfirmed() && refused(asked.context(), asked.seat(), guest.user(), room(asked)).isPresent()) {
+                return Optional.of(Refusal.GUEST_ELSEWHERE.rejected());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Reservation room(RuledRequest asked) {
+        return asked.request()
+                .instead()
+                .orElseGet(() -> ReservationRules.reservation(asked.context(), asked.seat().id(), asked.request()))
+                .in(asked.added());
+    }
+
+    /** Refuses a guest who has confirmed or hosts another meeting then. Below level 3 one host's meetings were exempt. */
+    static Optional<Outcome.Rejected> inAnotherRoom(RuledRequest asked) {
+        SeatState state = asked.context().state();
+        Stream<Reservation> hosted = state.reservationsOf(asked.user()).stream()
+                .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty());
+        return Stream.concat(confirmedBy(state, asked.user()), hosted)
+                .filter(each -> asked.context().isFrom(Level.THREE)
+                        ? !asked.request().isSameStay(each)
+                        : !each.user().equals(asked.old().user()))
+                .map(Reservation::slot)
+                .filter(asked.slot()::overlaps)
+                .findFirst()
+                .map(Refusal.GUEST_BUSY::rejected);
+    }
+
+    /** Returns the open reservations whose invitation the guest has confirmed. */
+    static Stream<Reservation> confirmedBy(SeatState state, UserId guest) {
+        return state.parties().invitationsOf(guest).stream()
+                .filter(each -> each.party().guest(guest).orElseThrow().hasConfirmed());
+    }
+
+    /** Returns whether the change withdraws a required confirmation from a room that is in use. Staff may do that. */
+    static boolean releasesNeededGuest(RuleContext context, Reservation room, Party after) {
+        return context.isFrom(Level.THREE)
+                && !context.actor().staff()
+                && room.status() == Reservation.Status.CHECKED_IN
+                && confirmations(after) < Math.min(after.confirmationsNeeded(), confirmations(room.party()));
+    }
+
+    private static long confirmations(Party party) {
+        return party.guests().stream().filter(Guest::hasConfirmed).count();
+    }
+}

@@ -1,0 +1,78 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Requirement.Cell.F;
+import static dlsms.core.rules.Requirement.Cell.L;
+import static dlsms.core.rules.Requirement.Cell.N;
+import static dlsms.core.rules.Requirement.Cell.Y;
+
+import java.util.List;
+
+/**
+ * The eligibility table: which requirement applies to which {@link BookingPath}. The first refusal is the answer, so
+ * the order of the rows must not change for a released level.
+ */
+enum Requirement {
+    // Columns: reserve, sit down, extend, move, reschedule, undo, restore, wait, offer, guest
+    VALID_TIME(Y, Y, F, Y, Y, Y, N, Y, N, N),
+    APPROVAL(N, N, F, N, N, N, N, N, N, N),
+    FREE_SEAT(Y, Y, Y, Y, Y, Y, Y, N, N, N),
+    STANDING(Y, Y, Y, Y, Y, Y, N, Y, Y, N),
+    GROUP(Y, Y, Y, Y, Y, Y, N, Y, N, N),
+    NOTICE(Y, Y, F, L, L, L, N, Y, N, N),
+    SLOTS(Y, Y, F, Y, Y, Y, N, Y, N, N),
+    LENGTH(Y, Y, F, Y, Y, Y, N, Y, N, N),
+    HOURS_AHEAD(Y, Y, N, Y, Y, Y, N, Y, N, N),
+    FREE_GUESTS(N, N, Y, N, L, L, Y, N, N, N),
+    ONE_ROOM(N, N, N, N, N, N, N, N, N, Y),
+    SEATS_AT_A_TIME(Y, Y, Y, Y, Y, Y, Y, N, Y, Y),
+    OPEN_RESERVATIONS(Y, Y, N, Y, Y, Y, Y, N, Y, N),
+    OPENING_HOURS(Y, Y, Y, Y, Y, Y, Y, Y, N, N),
+    DAYS_AHEAD(Y, Y, Y, Y, Y, Y, Y, Y, N, N),
+    DAILY_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, N),
+    PERIOD_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, N),
+    PEOPLE(Y, Y, N, Y, Y, Y, N, N, N, N),
+    CAPACITY(Y, Y, N, Y, Y, Y, Y, N, N, N);
+
+    /** Whether and when a path checks a requirement. */
+    enum Cell {
+        /** Yes, first. */
+        F,
+        /** Yes. */
+        Y,
+        /** Yes, last. */
+        L,
+        /** No. */
+        N
+    }
+
+    private final List<Cell> cells;
+
+    Requirement(Cell... cells) {
+        this.cells = List.of(cells);
+    }
+
+    Cell on(BookingPath path) {
+        return cells.get(
+                switch (path) {
+                    case RESERVE -> 0;
+                    case SIT_DOWN -> 1;
+                    case EXTEND -> 2;
+                    case MOVE -> 3;
+                    case RESCHEDULE -> 4;
+                    case UNDO -> 5;
+                    case RESTORE -> 6;
+                    case WAIT -> 7;
+                    case OFFER -> 8;
+                    case GUEST -> 9;
+                });
+    }
+
+    /** Returns whether the requirement concerns only the user and the library's settings. Staff are exempt from it. */
+    boolean isRuleForUsers() {
+        return switch (this) {
+            case VALID_TIME, FREE_SEAT, FREE_GUESTS, ONE_ROOM, PEOPLE, CAPACITY -> false;
+            case APPROVAL, STANDING, GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, SEATS_AT_A_TIME -> true;
+            case OPEN_RESERVATIONS, OPENING_HOURS, DAYS_AHEAD, DAILY_QUOTA, PERIOD_QUOTA -> true;
+        };
+    }
+}
