@@ -93,6 +93,15 @@ final class ChangeRules {
         });
     }
 
+    /** Moves a reservation to an offered seat, and answers as if that seat had been reserved. */
+    Decision takeOffer(RuleContext context, SeatCommand.Move command) {
+        Reservation own = context.state().reservation(command.reservation()).orElseThrow();
+        Decision moved = move(context.about(own.slot()), command);
+        return moved.outcome() instanceof Outcome.Changed(Reservation there)
+                ? new Decision(new Outcome.Reserved(there), moved.events())
+                : moved;
+    }
+
     /** It is allowed where the user could cancel and reserve anew, but nobody can come between the two. */
     private Decision moveInTime(RuleContext context, Reservation from, SeatId to, Slot time) {
         if (from.status() != Status.CONFIRMED || !from.slot().start().isAfter(context.now())) {

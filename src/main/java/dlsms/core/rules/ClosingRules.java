@@ -106,13 +106,8 @@ final class ClosingRules {
                 .<SeatEvent>map(entry -> SeatEvent.Changed.updated(
                         Cause.OFFER_OVER,
                         entry,
-                        waitsAgain(context.state(), entry) ? entry.with(Optional.empty()) : entry.waiting()))
+                        OfferRules.waitingAgain(context.state(), entry)))
                 .toList();
-    }
-
-    private static boolean waitsAgain(SeatState state, WaitlistEntry told) {
-        return state.waitlistOf(told.user()).stream()
-                .anyMatch(other -> other.notified().isEmpty() && other.isLike(told));
     }
 
     /** Reservations to come for which the seat was open, and will not be. */

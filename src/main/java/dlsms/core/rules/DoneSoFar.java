@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Offer;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.state.SeatState;
@@ -15,12 +14,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The changes of the current decision that aren't applied to the state yet. */
 final class DoneSoFar {
 
     private final SortedSet<WaitlistId> hadTheirTurn = new TreeSet<>();
-    private final List<Offer> held = new ArrayList<>();
+    private final List<WaitlistEntry> offered = new ArrayList<>();
     private final SortedMap<UserId, User> users = new TreeMap<>();
 
     /** They are not told once more, and nothing is held for them any longer. */
@@ -30,7 +30,14 @@ final class DoneSoFar {
 
     void told(WaitlistEntry entry) {
         hadTurn(entry);
-        entry.offer().filter(Offer::held).ifPresent(held::add);
+        entry.offer().ifPresent(any -> offered.add(entry));
+    }
+
+    /** Returns the user's waitlist entries that have an offer. */
+    Stream<WaitlistEntry> offersTo(SeatState state, UserId user) {
+        return Stream.concat(
+                state.waitlistOf(user).stream().filter(entry -> entry.offer().isPresent() && !hasHadTurn(entry)),
+                offered.stream().filter(entry -> entry.user().equals(user)));
     }
 
     boolean hasHadTurn(WaitlistEntry entry) {
@@ -39,9 +46,7 @@ final class DoneSoFar {
 
     /** Whether the seat is held for somebody in a part of the slot. */
     boolean isHeld(SeatState state, SeatId seat, Slot slot) {
-        return held.stream()
-                        .anyMatch(offer ->
-                                offer.seat().equals(seat) && offer.slot().overlaps(slot))
+        return offered.stream().flatMap(entry -> entry.offer().stream()).anyMatch(offer -> offer.held() && offer.seat().equals(seat) && offer.slot().overlaps(slot))
                 || state.heldOffers(seat, slot).anyMatch(entry -> !hasHadTurn(entry));
     }
 

@@ -10,6 +10,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -65,6 +66,13 @@ final class OfferRules {
                         next -> !next.user().equals(told.user()), // who may wait for the branch, too
                         done))
                 .orElse(List.of());
+    }
+
+    /** Returns the entry without its offer. It keeps its position, unless the user has joined again since. */
+    static WaitlistEntry waitingAgain(SeatState state, WaitlistEntry told) {
+        boolean hasJoinedAgain = state.waitlistOf(told.user()).stream()
+                .anyMatch(other -> other.notified().isEmpty() && other.isLike(told));
+        return hasJoinedAgain ? told.with(Optional.empty()) : told.waiting();
     }
 
     /** Ends the offers of those who have reserved the seat, and offers the time that they left to the next waiter. */
@@ -153,7 +161,8 @@ final class OfferRules {
                         .filter(user -> UserRules.mayReserve(user, context.now()))
                         .isPresent())
                 .and(entry -> mayAskFor(
-                        context.by(entry.user()), seat, entry.desired().orElse(slot.start())));
+                        context.by(entry.user()), seat, entry.desired().orElse(slot.start())))
+.and(entry -> OfferChecks.canTake(context, seat, entry, slot, done));
         Optional<SeatEvent.WaiterNotified> told = context.state()
                 .waitlist()
                 .oldestFitting(seat, slot, next)

@@ -16,6 +16,7 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -64,14 +65,18 @@ public final class SpanOffers {
         decision.events().forEach(happens);
         List<SeatEvent> hopeless = waits.after();
         hopeless.forEach(happens);
-        if (hopeless.isEmpty() && !state.waitlist().isForSpans()) {
+        List<SeatEvent> reviewed = WaitlistReview.apply(context, decision.events(), happens);
+        if (hopeless.isEmpty() && reviewed.isEmpty() && !state.waitlist().isForSpans()) {
             return decision;
         }
         List<SeatEvent> all = new ArrayList<>(decision.events());
         all.addAll(hopeless);
+        all.addAll(reviewed);
         var offers = new SpanOffers(context);
-        decision.events().forEach(event -> event.changed().ifPresent(offers::look));
-        decision.events().forEach(offers::removeTold);
+        List<SeatEvent> changes = Stream.concat(decision.events().stream(), reviewed.stream()).toList();
+        changes.forEach(event -> event.changed().ifPresent(offers::look));
+        changes.forEach(offers::removeTold);
+        offers.reconsiderLeavers();
         Optional<SeatEvent.WaiterNotified> next = offers.next();
         while (next.isPresent()) {
             happens.accept(next.get());
@@ -169,6 +174,16 @@ public final class SpanOffers {
     private void look(User before, User after) {
         if (!UserRules.mayReserve(before, context.now()) && UserRules.mayReserve(after, context.now())) {
             context.state().waitlistOf(after.id()).forEach(entry -> beginning.add(entry.id()));
+        }
+    }
+
+    /** A user whose reservation or offer has ended may now be able to take a seat that is already free. */
+    private void reconsiderLeavers() {
+        if (context.isFrom(Level.THREE)) {
+            leaving.values().stream()
+                    .flatMap(SortedSet::stream)
+                    .flatMap(user -> context.state().waitlistOf(user).stream())
+                    .forEach(entry -> beginning.add(entry.id()));
         }
     }
 
@@ -278,6 +293,6 @@ public final class SpanOffers {
     private boolean mayHave(Seat seat, WaitlistEntry entry) {
         Slot rest = context.rest(entry.span().orElseThrow());
         var request = new SeatRequest(BookingPath.WAIT, entry.user(), rest);
-        return Eligibility.refusedByRules(context.by(entry.user()), seat, request).isEmpty();
+        return Eligibility.refusedByRules(context.by(entry.user()), seat, request).isEmpty() && OfferChecks.canTake(context, seat, entry, rest, new DoneSoFar());
     }
 }

@@ -89,6 +89,10 @@ public enum Cause {
     DEADLINE_EXTENDED,
     /** A waitlist offer was extended after an outage. */
     OFFER_EXTENDED,
+    /** A waitlist offer was withdrawn, because the user's limits no longer allow the seat. */
+    OFFER_WITHDRAWN,
+    /** A waitlist entry for any seat ended, because its user got a seat for that time. */
+    WAIT_FULFILLED,
     /** The reservation ended before its user had a fair chance to check in, so it is cancelled. */
     CHECK_IN_IMPOSSIBLE,
     /** Another user reported the seat as empty. */

@@ -111,6 +111,8 @@ export const texts = {
   'did.WaiterNotified': '{person} hat erfahren, dass {seat} frei ist',
   'did.OfferTaken': '{person} hat den angebotenen Platz genommen',
   'did.OfferOver': 'Das Platzangebot an {person} ist beendet',
+  'did.OfferWithdrawn': 'Das Angebot an {person} wurde wegen einer Obergrenze zurückgezogen',
+  'did.WaitFulfilled': '{person} hat einen Platz und wartet nicht mehr',
   'did.WaitHopeless': '{person} hat auf {wish} gewartet, was nicht mehr möglich ist',
   'did.UserRegistered': '{person} hat ein Konto bekommen',
   'did.UserRegistered-by': '{actor} hat ein Konto für {person} angelegt',

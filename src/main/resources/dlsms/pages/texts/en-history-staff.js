@@ -111,6 +111,8 @@ export const texts = {
   'did.WaiterNotified': '{person} was told that {seat} is free',
   'did.OfferTaken': '{person} took the seat that was offered',
   'did.OfferOver': 'The offer of a seat to {person} ended',
+  'did.OfferWithdrawn': 'The offer to {person} was withdrawn because of a limit',
+  'did.WaitFulfilled': '{person} got a seat and left the waitlist',
   'did.WaitHopeless': '{person} waited for {wish}, which can no longer be had',
   'did.UserRegistered': '{person} got an account',
   'did.UserRegistered-by': '{actor} made an account for {person}',

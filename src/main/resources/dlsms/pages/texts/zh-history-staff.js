@@ -111,6 +111,8 @@ export const texts = {
   'did.WaiterNotified': '已通知 {person}：{seat} 有空位',
   'did.OfferTaken': '{person} 接受了候补到的座位',
   'did.OfferOver': '为 {person} 保留的候补机会已结束',
+  'did.OfferWithdrawn': '因达到限额，已撤回给 {person} 的候补座位',
+  'did.WaitFulfilled': '{person} 已有座位，候补结束',
   'did.WaitHopeless': '{person} 候补的 {wish} 已无法提供',
   'did.UserRegistered': '{person} 的账户已创建',
   'did.UserRegistered-by': '{actor} 为 {person} 创建了账户',

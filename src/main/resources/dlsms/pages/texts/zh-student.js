@@ -300,7 +300,7 @@ export const texts = {
   'news.cancelled': '图书馆取消了您的座位 {seat}：{when}。请另选座位。',
   'news.moved': '您的座位已更换为 {seat}：{when}。',
   'news.changed': '您在座位 {seat} 的时间已更改：{when}。',
-  'news.waits-on': '座位 {seat} 届时关闭，无法供您使用。您仍在排队。',
+  'news.waits-on': '座位 {seat} 届时关闭或您已达到限额，无法供您使用。您仍在排队。',
   'news.wait-ended': '您已不再排队：该座位已不再提供。',
   'news.wait-ended-seat': '您已不再排队等候座位 {seat}：该座位已不再提供。',
   'news.closed-then': '您等候的时段不再提供座位：{when}。您的排队位置仍会保留。',

@@ -58,7 +58,7 @@ final class NaiveBookingRules {
                         .map(Refusal.LONGER_THAN_ALLOWED::rejected))
                 .or(() -> library.times.wrongStart(now, command))
                 .or(() -> NaiveTimes.tooEarlyToAsk(rules, slot.start(), now))
-                .or(() -> hasSeatThen(now, rules, command, others))
+                .or(() -> way == NaiveWay.WAITS ? Optional.empty() : hasSeatThen(now, rules, command, others))
                 .or(() -> tooMany(now, command, others));
     }
 

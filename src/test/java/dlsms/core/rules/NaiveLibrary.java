@@ -51,6 +51,7 @@ final class NaiveLibrary {
     final List<Reservation> reservations = new ArrayList<>();
     final NaiveWaitlist waitlist;
     final NaiveSpans spans = new NaiveSpans(this);
+    final NaiveOffers offers = new NaiveOffers(this);
     final NaiveReserving reserving = new NaiveReserving(this);
     final NaiveStays stays = new NaiveStays(this);
     private final NaiveChanges changes = new NaiveChanges(this);
@@ -97,7 +98,10 @@ final class NaiveLibrary {
             case SeatCommand.InitializeCluster found -> new Outcome.Done();
             case SeatCommand.Register register -> accounts.register(actor, now, register);
             case SeatCommand.AddSeat addSeat -> addSeat(actor, addSeat);
-            case SeatCommand.Reserve reserve -> reserving.reserve(actor, now, reserve);
+            case SeatCommand.Reserve reserve -> offers.asMove(actor, now, reserve)
+                        .map(move -> changes.move(actor, now, move))
+                        .map(moved -> moved instanceof Outcome.Changed(Reservation there) ? new Outcome.Reserved(there) : moved)
+                        .orElseGet(() -> reserving.reserve(actor, now, reserve));
             case SeatCommand.CheckIn checkIn -> reserving.checkIn(actor, now, checkIn);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
             case SeatCommand.Undo undo -> changes.undo(actor, now, undo);
@@ -358,11 +362,11 @@ final class NaiveLibrary {
         if (!actor.staff()) {
             return Refusal.NOT_ALLOWED.rejected();
         }
-        int offers = waitlist.offersOver(now, policy.duePerTickMax());
+        int expired = waitlist.offersOver(now, policy.duePerTickMax());
         List<Reservation> due = reservations.stream()
                 .filter(each -> !now.isBefore(dueAt(each)))
                 .sorted(Comparator.comparing(this::dueAt).thenComparing(Reservation::id))
-                .limit(policy.duePerTickMax() - offers)
+                .limit(policy.duePerTickMax() - expired)
                 .toList();
         due.forEach(reservation -> endedIfDue(reservation, now));
         return new Outcome.Done();
@@ -387,7 +391,7 @@ final class NaiveLibrary {
     }
 
     boolean hasAccount(UserId id) {
-        return user(id).filter(user -> !isAtLevelThree() || !NaiveAccountEnds.isErased(user)).isPresent();
+        return user(id).filter(user -> !isAtLevelThree() || !user.isErased()).isPresent();
     }
 
     Optional<User> user(UserId id) {

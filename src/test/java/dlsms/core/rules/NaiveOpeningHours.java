@@ -136,12 +136,6 @@ final class NaiveOpeningHours {
         Slot slot = command.slot();
         SeatId seat = command.seat();
         NaiveRules rules = library.book.of(command);
-        List<Reservation> counted = others.stream()
-                .filter(each ->
-                        each.user().equals(command.user()) && each.status().blocks())
-                .filter(each -> !each.details().uncounted())
-                .filter(each -> each.slot().end().plus(Duration.ofDays(1)).isAfter(now))
-                .toList();
         return closes(seat, from(slot, now))
                 .<Outcome>map(closes -> Refusal.CLOSED.rejected(
                         new Slot(closes, opensAfter(seat, closes).orElse(slot.end()))))
@@ -150,9 +144,19 @@ final class NaiveOpeningHours {
                         rules,
                         library.isBelowLevelTwo() ? slot.start() : slot.end().minus(PIECE),
                         now))
-                .or(() -> way.isUncounted(rules)
-                        ? Optional.empty()
-                        : tooMuchOfADay(command, counted).or(() -> library.periods.refused(command, others)));
+                .or(() -> overQuota(now, command, others, way));
+    }
+
+    Optional<Outcome> overQuota(Instant now, SeatCommand.Reserve command, List<Reservation> others, NaiveWay way) {
+        List<Reservation> counted = others.stream()
+                .filter(each ->
+                        each.user().equals(command.user()) && each.status().blocks())
+                .filter(each -> !each.details().uncounted())
+                .filter(each -> each.slot().end().plus(Duration.ofDays(1)).isAfter(now))
+                .toList();
+        return way.isUncounted(library.book.of(command))
+                ? Optional.empty()
+                : tooMuchOfADay(command, counted).or(() -> library.periods.refused(command, others));
     }
 
     Optional<Instant> closes(SeatId seat, Slot slot) {

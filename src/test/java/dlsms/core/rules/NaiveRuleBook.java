@@ -94,6 +94,10 @@ final class NaiveRuleBook {
                 : NaiveLibrary.first(branches, name -> name.strip().equalsIgnoreCase(typed.strip()));
     }
 
+    boolean wereJustSet() {
+        return justSet.isPresent();
+    }
+
     /** Returns and clears the rules that the current command has set, even if their values did not change. */
     Optional<PlaceRecord> takeJustSet() {
         Optional<PlaceRecord> taken = justSet;

@@ -47,11 +47,13 @@ final class NaiveSpans {
     Outcome after(Instant now, Supplier<Outcome> command) {
         Known before = known();
         library.waitlist.toldOnce.clear();
-        Outcome outcome = command.get();
+        library.offers.beginCommand();
+Outcome outcome = command.get();
         if (!library.isBelowLevelTwo()) {
             endWaits(before);
         }
-        Known after = known();
+        library.offers.review(now, library.book.wereJustSet());
+Known after = known();
         TreeMap<SeatId, Slot> freed = freed(before, after, now);
         freed.keySet().removeAll(library.waitlist.toldOnce);
         freed.forEach((id, slot) -> {
@@ -139,6 +141,10 @@ final class NaiveSpans {
                     add(freed, offer.seat(), offer.slot(), now);
                     leaves(offer.seat(), each.user());
                 });
+        library.offers.ended.forEach(each -> each.offer().ifPresent(offer -> {
+            add(freed, offer.seat(), offer.slot(), now);
+            leaves(offer.seat(), each.user());
+        }));
         return freed;
     }
 
@@ -163,8 +169,8 @@ final class NaiveSpans {
                         each -> each.id().equals(entry.id()) && each.notified().isEmpty());
         Optional<User> user =
                 NaiveLibrary.first(before.users(), each -> each.id().equals(entry.user()));
-        return !waited
-                || !mayReserve(user.orElseThrow(), now)
+        boolean hasLeft = leaving.values().stream().anyMatch(users -> users.contains(entry.user()));
+        return !waited || library.isAtLevelThree() && hasLeft || !mayReserve(user.orElseThrow(), now)
                         && mayReserve(library.user(entry.user()).orElseThrow(), now);
     }
 
@@ -227,15 +233,15 @@ final class NaiveSpans {
                         .flatMap(each -> each.offer().stream())
                         .noneMatch(offer ->
                                 offer.seat().equals(seat.id()) && offer.slot().overlaps(rest))
-                && refused(entry.user(), seat, rest, now).isEmpty();
+                && refused(entry.user(), seat, rest, now).isEmpty() && library.offers.canTake(entry, seat.id(), rest, now);
     }
 
     private Optional<Outcome> refused(UserId id, Seat seat, Slot slot, Instant now) {
         var user = new Actor(id, library.user(id).orElseThrow().role(), "");
         var wanted = new SeatCommand.Reserve(id, seat.id(), slot);
         return library.rules
-                .refused(user, now, wanted, List.of(), NaiveWay.RESERVES)
-                .or(() -> library.hours.refused(user, now, wanted, List.of(), NaiveWay.RESERVES));
+                .refused(user, now, wanted, List.of(), NaiveWay.WAITS)
+                .or(() -> library.hours.refused(user, now, wanted, List.of(), NaiveWay.WAITS));
     }
 
     private static Slot rest(Slot span, Instant now) {

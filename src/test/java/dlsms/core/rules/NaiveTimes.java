@@ -120,7 +120,7 @@ final class NaiveTimes {
             return Optional.of(Refusal.RESERVATION_NEEDED.rejected());
         }
         int minutes = rules.number(BookingRule.RESERVE_BEFORE_MINUTES);
-        return way == NaiveWay.RESERVES && minutes > 0 && now.until(start).toMinutes() < minutes
+        return (way == NaiveWay.RESERVES || way == NaiveWay.WAITS) && minutes > 0 && now.until(start).toMinutes() < minutes
                 ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).from(now.plusSeconds(60L * minutes)))
                 : Optional.empty();
     }

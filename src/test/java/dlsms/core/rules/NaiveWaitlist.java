@@ -237,7 +237,7 @@ final class NaiveWaitlist {
         return NaiveSpans.mayReserve(user, now)
                 && library.rules.wrongGroup(rules, user.id()).isEmpty()
                 && NaiveTimes.tooEarlyToAsk(rules, start, now).isEmpty()
-                && library.hours.tooEarlyToAsk(seat, rules, start, now).isEmpty();
+                && library.hours.tooEarlyToAsk(seat, rules, start, now).isEmpty() && library.offers.canTake(waiter, seat, free, now);
     }
 
     private static Slot from(Slot slot, Instant now) {
@@ -351,7 +351,7 @@ final class NaiveWaitlist {
         return left;
     }
 
-    private void offerNext(Offer over, Instant now, UserId except) {
+    void offerNext(Offer over, Instant now, UserId except) {
         Predicate<Instant> fits = time -> !time.isBefore(now) && over.slot().contains(time);
         Slot rest = from(over.slot(), now);
         if (now.isBefore(over.slot().end()) && library.isFree(over.seat(), rest) && isToBeHad(over.seat(), rest)) {

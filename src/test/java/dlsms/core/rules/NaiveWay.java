@@ -7,6 +7,8 @@ import dlsms.core.seat.Reservation;
 enum NaiveWay {
     RESERVES,
     SITS_DOWN,
+    /** The user waits for a period, so their other reservations and meetings don't count. */
+    WAITS,
     /** The user moves or extends a reservation. */
     CHANGES,
     /** The user moves or extends a reservation that does not count towards usage limits. */

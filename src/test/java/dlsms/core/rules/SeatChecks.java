@@ -11,6 +11,7 @@ import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
@@ -23,9 +24,11 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.EventsRecord;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +39,10 @@ import java.util.function.UnaryOperator;
 
 /** The invariants of the rules. {@link SeatProperties} checks them against correct and deliberately faulty rules. */
 final class SeatChecks {
+
+    private static final Set<Refusal> LIMITS = EnumSet.of(
+            Refusal.HAS_SEAT_THEN, Refusal.TOO_MANY_OPEN, Refusal.DAY_TOO_LONG, Refusal.DAY_HAS_ENOUGH, Refusal.WEEK_TOO_LONG,
+            Refusal.WEEK_HAS_ENOUGH, Refusal.MONTH_TOO_LONG, Refusal.MONTH_HAS_ENOUGH, Refusal.TERM_TOO_LONG, Refusal.TERM_HAS_ENOUGH);
 
     private SeatChecks() {}
 
@@ -191,7 +198,7 @@ final class SeatChecks {
                         .filter(given -> isAvailable(library, given) && !wasOffered(events, given.seat()))
                         .ifPresent(given -> assertThat(library.waitlist())
                                 .as("%s fell free at %s", given, library.now())
-                                .noneMatch(entry -> waitsFor(library, entry, given))));
+                                .noneMatch(entry -> waitsFor(library, entry, given) && !concerns(events, entry.user()))));
             }
         }
     }
@@ -244,7 +251,36 @@ final class SeatChecks {
                 && OfferRules.mayAskFor(
                         new RuleContext(library.state, Actor.SYSTEM, library.now()).by(entry.user()),
                         seat,
-                        entry.desired().orElse(given.slot().start()));
+                        entry.desired().orElse(given.slot().start()))
+                && OfferChecks.canTake(new RuleContext(library.state, Actor.SYSTEM, library.now()), seat, entry, given.slot(), new DoneSoFar());
+    }
+
+    /** Returns whether the step changed what the user can take. Offers are decided on the state before the step. */
+    private static boolean concerns(List<SeatEvent> events, UserId user) {
+        return events.stream()
+                .flatMap(event -> event.changed().stream())
+                .anyMatch(changed -> changed.record() instanceof Reservation own
+                                && (own.user().equals(user) || own.party().guest(user).isPresent())
+                        || changed.record() instanceof WaitlistEntry entry && entry.user().equals(user));
+    }
+
+    /** Checks that a user who is offered a seat for a period can reserve it without being refused by a limit. */
+    static void offeredSeatCanBeTaken(List<Step> steps) {
+        Library library = library();
+        library.raiseLevel();
+        var rules = new SeatRules(Limits.forProperties());
+        for (Step step : steps) {
+            int before = library.events.size();
+            run(library, step);
+            for (SeatEvent event : library.events.subList(before, library.events.size())) {
+                if (event instanceof SeatEvent.WaiterNotified told && told.entry().span().isPresent() && told.entry().offer().isPresent()) {
+                    User user = library.state.user(told.entry().user()).orElseThrow();
+                    var take = new SeatCommand.Reserve(user.id(), told.seat(), told.entry().offer().get().slot());
+                    Outcome outcome = rules.decide(library.state, Actor.of(user), library.now(), take).outcome();
+                    assertThat(outcome).as("%s", told).matches(each -> !(each instanceof Outcome.Rejected no && LIMITS.contains(no.refusal())));
+                }
+            }
+        }
     }
 
     /** Returns a library with the correct rules, after the {@link #setup} commands. */

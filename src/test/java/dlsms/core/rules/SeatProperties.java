@@ -80,6 +80,11 @@ class SeatProperties {
         SeatChecks.freedSeatIsOfferedToAWaitingUser(steps, rules -> rules::decide);
     }
 
+    @Property(tries = 200)
+    void offeredSeatCanBeTaken(@ForAll("steps") List<Step> steps) {
+        SeatChecks.offeredSeatCanBeTaken(steps);
+    }
+
     /** The freed slot is further ahead than the waiting user may reserve, so a notice would be useless. */
     @Example
     void seatIsNotOfferedBeforeTheUserMayReserveIt() {

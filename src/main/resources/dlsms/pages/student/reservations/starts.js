@@ -40,19 +40,27 @@ export function ofDay(day, step) {
   });
 }
 
+/** @param {string} day @param {BookingRules} rules @param {Date[]} openings */
+function slotStarts(day, rules, openings) {
+  const slots = [daysAfter(day, -1), day].flatMap((each) => slotsOn(rules, each));
+  const late = openings.filter((opens) => slots.some(({ start, end }) => start < opens && opens < end));
+  return [...slots.map((each) => each.start), ...late]
+    .filter((start) => date(start) === day).sort((one, other) => one.getTime() - other.getTime());
+}
+
 /**
  * Returns the start times that the rules allow on a day.
  * @param {string} day
  * @param {BookingRules} rules
  * @param {Date} now
+ * @param {Date[]} openings the times at which the place opens; a slot that has begun by then starts at that time
  */
-function allowed(day, rules, now) {
+function allowed(day, rules, now, openings) {
   if (rules.only_for_now || day > daysAfter(date(now), rules.ahead_days_max ?? 366)) {
     return [];
   }
   const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
-  const all = rules.slots ? slotsOn(rules, day).map((each) => each.start)
-    : ofDay(day, stepOf(rules.start_step_minutes));
+  const all = rules.slots ? slotStarts(day, rules, openings) : ofDay(day, stepOf(rules.start_step_minutes));
   return all.filter((start, at) => start.getTime() > earliest && start.getTime() !== all[at - 1]?.getTime());
 }
 
@@ -69,10 +77,11 @@ export function starts(open, rules, now) {
   const days = new Map();
   for (const period of open) {
     const [opens, closes] = [time(period.start_time), time(period.end_time)];
+    const openings = open.some((each) => each.end_time === period.start_time) ? [] : [opens];
     for (const day of new Set([date(opens), date(new Date(closes.getTime() - 1))])) {
       const then = typeof rules === 'function' ? rules(day) : rules;
       const last = closes.getTime() - Math.min(stepOf(then.start_step_minutes), enoughMinutes) * minute;
-      const fits = allowed(day, then, now).filter((start) => start >= opens && start.getTime() < last);
+      const fits = allowed(day, then, now, openings).filter((start) => start >= opens && start.getTime() < last);
       if (fits.length) {
         days.set(day, [...(days.get(day) ?? []), ...fits]);
       }

@@ -32,7 +32,9 @@ const most = (rules = rulesThen()) => (rules.minutes_max ?? dayMinutes) * minute
  */
 function ends(from, rules = rulesThen()) {
   const [first, last] = [from.getTime() + least(rules), from.getTime() + most(rules)];
-  return possibleEnds(rules, from)?.filter((end) => end >= first && end <= last);
+  const closing = rules.slots && page.open ? closes(page.open, from).getTime() : Infinity; // closing cuts a slot short
+  const all = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
+  return all && [...new Set(all)].filter((end) => end >= first && end <= last);
 }
 
 /**

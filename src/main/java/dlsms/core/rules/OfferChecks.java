@@ -1,0 +1,121 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether a waiting user could take a seat, given their limits. Their other offers count as reservations.
+ * Below level 3 limits were ignored.
+ */
+final class OfferChecks {
+
+    /** The time that a user who waits for a moment must be able to reserve, unless the minimum length is longer. */
+    private static final int MINUTES_MIN = 5;
+
+    private OfferChecks() {}
+
+    /**
+     * Returns whether the user could reserve the seat, or else move a reservation there. A user who would move gets
+     * only one offer for the same time.
+     *
+     * @param free the time that would be offered
+     */
+    static boolean canTake(RuleContext asked, Seat seat, WaitlistEntry entry, Slot free, DoneSoFar done) {
+        if (!asked.isFrom(Level.THREE)) {
+            return true;
+        }
+        RuleContext context = asked.by(entry.user());
+        Slot wanted = wanted(context, seat, entry, free);
+        List<Reservation> offered = otherOffers(context, entry, done);
+        if (isWithinLimits(context, seat, new SeatRequest(BookingPath.OFFER, entry.user(), wanted).after(offered))) {
+            return true;
+        }
+        return offered.stream().noneMatch(each -> each.slot().overlaps(wanted))
+                && ownDuring(context, entry.user(), wanted)
+                        .filter(own -> isUpcoming(context, own) || isFreeForTheRest(context, seat, own, free))
+                        .map(own -> SeatRequest.insteadOf(
+                                BookingPath.OFFER, own, isUpcoming(context, own) ? wanted : context.rest(own.slot())))
+                        .filter(move -> isWithinLimits(context, seat, move.after(offered)))
+                        .isPresent();
+    }
+
+    /** Returns the move by which a user takes an offered seat, if their limits allow no further reservation. */
+    static Optional<SeatCommand.Move> asMove(RuleContext context, SeatCommand.Reserve command) {
+        if (!context.isFrom(Level.THREE) || context.state().offersOf(command.seat()).isEmpty()) {
+            return Optional.empty();
+        }
+        Slot slot = command.slot();
+        boolean isOffered = context.state().offersOf(command.seat()).stream()
+                .anyMatch(entry -> entry.user().equals(command.user())
+                        && entry.offer().orElseThrow().slot().overlaps(slot));
+        var request = new SeatRequest(BookingPath.OFFER, command.user(), slot);
+        Seat seat = context.state().seat(command.seat()).orElseThrow();
+        return isOffered && command.party().isAlone()
+                ? ownDuring(context, command.user(), slot)
+                        .filter(own -> context.refuses(context.state().policy(), seat, slot).isEmpty()
+                                && !isWithinLimits(context, seat, request))
+                        .map(own -> new SeatCommand.Move(
+                                own.id(), seat.id(), Optional.empty(), Optional.of(slot).filter(any -> isUpcoming(context, own))))
+                : Optional.empty();
+    }
+
+    private static boolean isWithinLimits(RuleContext context, Seat seat, SeatRequest request) {
+        return Eligibility.refusedByRules(context, seat, request).isEmpty();
+    }
+
+    private static Slot wanted(RuleContext context, Seat seat, WaitlistEntry entry, Slot free) {
+        if (entry.span().isPresent()) {
+            return free;
+        }
+        Instant start = entry.desired().filter(free.start()::isBefore).orElse(free.start());
+        int minutes = context.about(new Slot(start, start))
+                .rules(seat, entry.user())
+                .value(BookingRule.MINUTES_MIN)
+                .orElse(0);
+        return new Slot(start, start.plus(Duration.ofMinutes(Math.max(minutes, MINUTES_MIN))));
+    }
+
+    /** Returns the reservations that the user would have after taking their other offers. */
+    private static List<Reservation> otherOffers(RuleContext context, WaitlistEntry entry, DoneSoFar done) {
+        List<Reservation> taken = new ArrayList<>();
+        done.offersTo(context.state(), entry.user())
+                .filter(other -> !other.id().equals(entry.id()))
+                .flatMap(other -> other.offer().stream())
+                .filter(offer -> offer.slot().end().isAfter(context.now()))
+                .forEach(offer -> taken.add(ReservationRules.reservation(
+                        context,
+                        offer.seat(),
+                        new SeatRequest(BookingPath.OFFER, entry.user(), context.rest(offer.slot())).after(taken))));
+        return taken;
+    }
+
+    private static Optional<Reservation> ownDuring(RuleContext context, UserId user, Slot slot) {
+        return context.state().reservationsOf(user).stream()
+                .filter(each -> each.status().isOpen()
+                        && each.slot().overlaps(slot)
+                        && each.slot().end().isAfter(context.now()))
+                .findFirst();
+    }
+
+    /** Returns whether the reservation's time can still be changed. */
+    private static boolean isUpcoming(RuleContext context, Reservation own) {
+        return own.status() == Reservation.Status.CONFIRMED && own.slot().start().isAfter(context.now());
+    }
+
+    private static boolean isFreeForTheRest(RuleContext context, Seat seat, Reservation own, Slot free) {
+        return context.rest(own.slot())
+                .without(free)
+                .allMatch(part -> !seat.isClosed(part) && context.state().overlapping(seat.id(), part).isEmpty());
+    }
+}
