@@ -24,12 +24,13 @@ final class HistoryCodec {
     static void write(AccountHistory history, Standing.Builder record) {
         for (PeriodUse use : history.uses()) {
             switch (use.period()) {
-                case WEEK ->
-                    record.setWeek(WeekUse.newBuilder()
-                            .setMonday(use.first().toEpochDay())
-                            .setMinutes(use.somewhere().minutes())
-                            .setReservations(use.somewhere().reservations())
-                            .addAllAreas(areas(use)));
+                case WEEK -> {
+                    if (record.hasWeek()) {
+                        record.addMoreWeeks(encodeWeek(use));
+                    } else {
+                        record.setWeek(encodeWeek(use));
+                    }
+                }
                 case MONTH -> record.addMonths(encode(use));
                 case TERM -> record.addTerms(encode(use));
             }
@@ -40,6 +41,21 @@ final class HistoryCodec {
         history.life().used().map(Micros::of).ifPresent(record::setUsed);
         history.life().ends().map(Micros::of).ifPresent(record::setEnds);
         record.setEndedByStaff(history.life().endedByStaff());
+    }
+
+    private static WeekUse encodeWeek(PeriodUse use) {
+        return WeekUse.newBuilder()
+                .setMonday(use.first().toEpochDay())
+                .setMinutes(use.somewhere().minutes())
+                .setReservations(use.somewhere().reservations())
+                .addAllAreas(areas(use))
+                .build();
+    }
+
+    private static PeriodUse decode(WeekUse week) {
+        var somewhere = new PeriodUse.Amount(week.getMinutes(), week.getReservations());
+        return new PeriodUse(
+                LimitPeriod.WEEK, LocalDate.ofEpochDay(week.getMonday()), somewhere, areas(week.getAreasList()));
     }
 
     private static dlsms.wire.command.PeriodUse encode(PeriodUse use) {
@@ -63,11 +79,9 @@ final class HistoryCodec {
     static AccountHistory read(Standing record) {
         List<PeriodUse> uses = new ArrayList<>();
         if (record.hasWeek()) {
-            WeekUse week = record.getWeek();
-            var somewhere = new PeriodUse.Amount(week.getMinutes(), week.getReservations());
-            uses.add(new PeriodUse(
-                    LimitPeriod.WEEK, LocalDate.ofEpochDay(week.getMonday()), somewhere, areas(week.getAreasList())));
+            uses.add(decode(record.getWeek()));
         }
+        record.getMoreWeeksList().forEach(week -> uses.add(decode(week)));
         record.getMonthsList().forEach(month -> uses.add(decode(LimitPeriod.MONTH, month)));
         record.getTermsList().forEach(term -> uses.add(decode(LimitPeriod.TERM, term)));
         return new AccountHistory(

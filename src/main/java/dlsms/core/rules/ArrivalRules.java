@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
@@ -39,6 +40,9 @@ final class ArrivalRules {
 
     /** A break that such a passage begins lasts at least this long from now, because the return may follow it. */
     private static final Duration CATCHING_UP = Duration.ofMinutes(5);
+
+    /** The time to return through a gate where leaving counts as a no-show and there are no breaks. */
+    private static final Duration RETURN_TIME = Duration.ofMinutes(15);
 
     private final Policy policy;
     private final ReservationRules reservations;
@@ -237,14 +241,22 @@ final class ArrivalRules {
     private Optional<Reservation> givenAgain(
             RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
         Slot rest = context.rest(missed.slot());
-        var request = new SeatRequest(BookingPath.RESTORE, missed.user(), rest).with(missed.party().wish()).after(made);
-        boolean isDue = context.isFrom(Level.THREE) ? context.now().isBefore(missed.slot().end()) : isInTime(context, arrival, missed);
+        var request = new SeatRequest(BookingPath.RESTORE, missed.user(), rest)
+                .with(missed.party().wish())
+                .after(made);
+        boolean isDue = context.isFrom(Level.THREE)
+                ? context.now().isBefore(missed.slot().end())
+                : isInTime(context, arrival, missed);
         // Below level 3 the rules for users did not apply.
         RuleContext asker = context.isFrom(Level.THREE)
                 ? context.by(missed.user())
                 : new RuleContext(context.state(), Actor.SYSTEM, context.now());
         boolean isPossible = isDue
-                && !context.state().accounts().orErased(missed.user()).standing().blocked()
+                && !context.state()
+                        .accounts()
+                        .orErased(missed.user())
+                        .standing()
+                        .blocked()
                 && context.state().offersOf(missed.seat()).stream()
                         .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(rest))
                 && !hasAnother(context, arrival, missed, rest)
@@ -276,7 +288,7 @@ final class ArrivalRules {
                 && !context.now().isBefore(there.slot().start());
     }
 
-    /** Starts a break. Where breaks aren't allowed, leaving changes nothing for a user who was really there. */
+    /** Starts a break. Without breaks or a penalty for leaving, nothing changes for a user who was really there. */
     private static List<SeatEvent> left(RuleContext context, Arrival passage) {
         Instant time = passage.time();
         Instant earliest =
@@ -288,6 +300,8 @@ final class ArrivalRules {
                         && context.now().isBefore(each.slot().end()))
                 .<SeatEvent>flatMap(there -> LocalDayRules.awayTime(context, there, time)
                         .or(() -> Optional.of(Duration.ZERO).filter(any -> neverCame(context, there, time)))
+                        .or(() -> Optional.of(RETURN_TIME)
+                                .filter(any -> context.rules(there).isOn(BookingRule.LEAVING_COUNTS)))
                         .stream()
                         .map(time::plus)
                         .map(back -> there.withCheckInDeadline(Optional.of(back.isBefore(earliest) ? earliest : back)))

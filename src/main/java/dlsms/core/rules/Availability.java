@@ -62,7 +62,6 @@ final class Availability {
         return first;
     }
 
-
     static Optional<Outcome.Rejected> full(RuledRequest asked) {
         SeatState state = asked.context().state();
         Policy policy = state.policy();

@@ -177,6 +177,29 @@ public final class BookingRuleChecks {
                 : Optional.empty();
     }
 
+    /** Refuses a stay that is too close to another. Seats that are reserved from the same start belong together. */
+    static Optional<Outcome.Rejected> tooClose(RuledRequest asked) {
+        if (!asked.rules().isOn(BookingRule.GAP_MINUTES) || asked.request().isUncounted(asked.rules())) {
+            return Optional.empty();
+        }
+        int minutes = asked.rules().get(BookingRule.GAP_MINUTES);
+        Duration gap = Duration.ofMinutes(minutes);
+        var near = new Slot(asked.slot().start().minus(gap), asked.slot().end().plus(gap));
+        Instant start = asked.request()
+                .startedStay(asked.context())
+                .map(Reservation::staySlot)
+                .orElse(asked.slot())
+                .start();
+        return asked.countedWith(BookingRule.GAP_MINUTES).stream()
+                .filter(each -> LocalDayRules.counts(each, asked.now()))
+                .map(LiveReservation::reservation)
+                .filter(each -> each.slot().overlaps(near)
+                        && !asked.request().isSameStay(each)
+                        && !each.staySlot().start().equals(start))
+                .findFirst()
+                .map(other -> Refusal.GAP_TOO_SHORT.rejected(other.slot(), minutes));
+    }
+
     /** Those that are not over, by their end. */
     private static Stream<Slot> open(Instant now, List<LiveReservation> reservations) {
         return reservations.stream()

@@ -45,14 +45,17 @@ final class ChangeRules {
     }
 
     private Decision extend(RuleContext context, Reservation reservation, Instant end) {
-        var request = SeatRequest.insteadOf(BookingPath.EXTEND, reservation, reservation.until(end).slot());
-        return Eligibility.refused(context, context.seatOf(reservation), request).map(Decision::of).orElseGet(() -> {
-            Reservation extended = reservation.until(end);
-            List<SeatEvent> events = new ArrayList<>();
-            events.add(SeatEvent.Changed.updated(Cause.EXTENDED, reservation, extended));
-            events.addAll(OfferRules.taken(context, List.of(extended), new DoneSoFar()));
-            return new Decision(new Outcome.Changed(extended), List.copyOf(events));
-        });
+        var request = SeatRequest.insteadOf(
+                BookingPath.EXTEND, reservation, reservation.until(end).slot());
+        return Eligibility.refused(context, context.seatOf(reservation), request)
+                .map(Decision::of)
+                .orElseGet(() -> {
+                    Reservation extended = reservation.until(end);
+                    List<SeatEvent> events = new ArrayList<>();
+                    events.add(SeatEvent.Changed.updated(Cause.EXTENDED, reservation, extended));
+                    events.addAll(OfferRules.taken(context, List.of(extended), new DoneSoFar()));
+                    return new Decision(new Outcome.Changed(extended), List.copyOf(events));
+                });
     }
 
     /** The shortest length holds only before check-in: afterwards one may leave at any time. */
@@ -66,7 +69,12 @@ final class ChangeRules {
         Reservation shorter = reservation.until(end);
         Optional<Outcome.Rejected> tooShort = reservation.status() == Status.CONFIRMED
                 ? DeadlineRules.tooLateToCancel(context, reservation)
-                        .or(() -> SlotRules.refused(context.state(), context.binding(reservation), context.calendar(context.seatOf(reservation)), shorter.slot(), context.now()))
+                        .or(() -> SlotRules.refused(
+                                context.state(),
+                                context.binding(reservation),
+                                context.calendar(context.seatOf(reservation)),
+                                shorter.slot(),
+                                context.now()))
                         .or(() -> BookingRuleChecks.tooShort(
                                 context.binding(reservation), context.inMinutes(shorter.slot())))
                 : Optional.empty();

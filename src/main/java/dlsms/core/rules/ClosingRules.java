@@ -104,9 +104,7 @@ final class ClosingRules {
                     return offered.end().isAfter(context.now()) && isLost.test(entry, context.rest(offered));
                 })
                 .<SeatEvent>map(entry -> SeatEvent.Changed.updated(
-                        Cause.OFFER_OVER,
-                        entry,
-                        OfferRules.waitingAgain(context.state(), entry)))
+                        Cause.OFFER_OVER, entry, OfferRules.waitingAgain(context.state(), entry)))
                 .toList();
     }
 
@@ -135,7 +133,8 @@ final class ClosingRules {
         List<SeatEvent> events = new ArrayList<>();
         List<Reservation> made = new ArrayList<>();
         for (Reservation from : hit) {
-            var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot())).after(made);
+            var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot()))
+                    .after(made);
             Optional<Reservation> moved = others.stream()
                     .filter(seat -> isFree(context.state(), seat, request))
                     .findFirst()

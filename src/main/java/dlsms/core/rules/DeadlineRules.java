@@ -9,6 +9,7 @@ import dlsms.core.seat.ReservationDetails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The first and the last moments at which people can reserve, extend and cancel. */
 final class DeadlineRules {
@@ -52,6 +53,14 @@ final class DeadlineRules {
     }
 
     private static Optional<Outcome.Rejected> tooLateToReserve(BookingRules rules, RuledRequest asked) {
+        if (rules.isOn(BookingRule.RESERVE_BEFORE_DAYS)) {
+            int days = rules.get(BookingRule.RESERVE_BEFORE_DAYS);
+            Instant earliest =
+                    asked.calendar().begin(asked.calendar().day(asked.now()).plusDays(days));
+            if (asked.slot().start().isBefore(earliest)) {
+                return Optional.of(Refusal.TOO_LATE_FOR_DAY.rejected(days).from(earliest));
+            }
+        }
         return rules.positive(BookingRule.RESERVE_BEFORE_MINUTES).flatMap(minutes -> {
             Instant earliest = asked.now().plus(Duration.ofMinutes(minutes));
             return asked.slot().start().isBefore(earliest)
@@ -64,7 +73,9 @@ final class DeadlineRules {
     private static Optional<Outcome.Rejected> tooLateToMoveIn(RuledRequest asked) {
         Reservation from = asked.old();
         RuleContext context = asked.context().about(from.slot());
-        if (context.isSameLimit(BookingRule.RESERVE_BEFORE_MINUTES, from.user(), from.seat(), asked.seat().id())) {
+        if (Stream.of(BookingRule.RESERVE_BEFORE_MINUTES, BookingRule.RESERVE_BEFORE_DAYS)
+                .allMatch(rule -> context.isSameLimit(
+                        rule, from.user(), from.seat(), asked.seat().id()))) {
             return Optional.empty();
         }
         BookingRules rules = context.binding(asked.seat(), from.user());
@@ -96,5 +107,4 @@ final class DeadlineRules {
                 })
                 .map(Refusal.TOO_LATE_TO_CANCEL::rejected);
     }
-
 }

@@ -6,12 +6,18 @@ import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.SeatEvent;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The result of a command: the caller's outcome and the events that change the state. It is computed only once. */
 public record Decision(Outcome outcome, List<SeatEvent> events) {
 
     static Decision of(Outcome outcome, SeatEvent... events) {
         return new Decision(outcome, List.of(events));
+    }
+
+    Decision with(SeatEvent last) {
+        return new Decision(
+                outcome, Stream.concat(events.stream(), Stream.of(last)).toList());
     }
 
     /**

@@ -46,7 +46,11 @@ final class DoneSoFar {
 
     /** Whether the seat is held for somebody in a part of the slot. */
     boolean isHeld(SeatState state, SeatId seat, Slot slot) {
-        return offered.stream().flatMap(entry -> entry.offer().stream()).anyMatch(offer -> offer.held() && offer.seat().equals(seat) && offer.slot().overlaps(slot))
+        return offered.stream()
+                        .flatMap(entry -> entry.offer().stream())
+                        .anyMatch(offer -> offer.held()
+                                && offer.seat().equals(seat)
+                                && offer.slot().overlaps(slot))
                 || state.heldOffers(seat, slot).anyMatch(entry -> !hasHadTurn(entry));
     }
 

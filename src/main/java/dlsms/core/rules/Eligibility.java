@@ -43,7 +43,8 @@ final class Eligibility {
 
     private static Optional<Outcome.Rejected> first(RuledRequest asked, Predicate<Requirement> applies) {
         for (Requirement requirement : ORDER.get(asked.path())) {
-            Optional<Outcome.Rejected> refused = applies.test(requirement) ? check(requirement, asked) : Optional.empty();
+            Optional<Outcome.Rejected> refused =
+                    applies.test(requirement) ? check(requirement, asked) : Optional.empty();
             if (refused.isPresent()) {
                 return refused;
             }
@@ -62,16 +63,23 @@ final class Eligibility {
             case NOTICE -> DeadlineRules.wrongNotice(asked);
             case SLOTS -> SlotRules.refused(asked);
             case LENGTH -> isExtension ? ExtensionRules.tooLong(asked) : BookingRuleChecks.wrongTime(asked);
-            case HOURS_AHEAD -> DeadlineRules.tooEarlyToAsk(asked.rules(), asked.slot().start(), asked.now());
+            case HOURS_AHEAD ->
+                DeadlineRules.tooEarlyToAsk(asked.rules(), asked.slot().start(), asked.now());
             case FREE_GUESTS -> GuestChecks.busyGuest(asked);
             case ONE_ROOM -> GuestChecks.inAnotherRoom(asked);
             case SEATS_AT_A_TIME -> BookingRuleChecks.hasSeatThen(asked, asked.added());
             case OPEN_RESERVATIONS -> BookingRuleChecks.tooMany(asked);
+            case GAP -> BookingRuleChecks.tooClose(asked);
             case OPENING_HOURS -> LocalDayRules.closed(asked);
             case DAYS_AHEAD -> LocalDayRules.tooEarlyToAsk(asked);
             case DAILY_QUOTA -> LocalDayRules.tooMuchOfADay(asked);
             case PERIOD_QUOTA -> PeriodRules.refused(asked);
-            case PEOPLE -> PartyRules.refused(asked.context(), asked.seat(), asked.request(), asked.request().party());
+            case PEOPLE ->
+                PartyRules.refused(
+                        asked.context(),
+                        asked.seat(),
+                        asked.request(),
+                        asked.request().party());
             case CAPACITY -> Availability.full(asked);
         };
     }

@@ -21,7 +21,9 @@ final class ExtensionRules {
     static Optional<Outcome.Rejected> tooLong(RuledRequest asked) {
         BookingRules rules = asked.rules();
         Reservation old = asked.old();
-        int extra = old.status() == Status.CHECKED_IN ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0) : 0;
+        int extra = old.status() == Status.CHECKED_IN
+                ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
+                : 0;
         Duration length = stay(asked).length();
         return rules.value(BookingRule.MINUTES_MAX)
                 .filter(max -> length.compareTo(Duration.ofMinutes(max)) > 0)

@@ -26,16 +26,20 @@ final class GuestChecks {
     }
 
     private static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, UserId guest, Reservation room) {
-        var request = new SeatRequest(BookingPath.GUEST, guest, room.slot(), Optional.of(room), List.of(), PartyWish.ALONE);
+        var request =
+                new SeatRequest(BookingPath.GUEST, guest, room.slot(), Optional.of(room), List.of(), PartyWish.ALONE);
         // Below level 3 the rules for users did not apply to guests.
-        RuleContext asker = context.isFrom(Level.THREE) ? context : new RuleContext(context.state(), Actor.SYSTEM, context.now());
+        RuleContext asker =
+                context.isFrom(Level.THREE) ? context : new RuleContext(context.state(), Actor.SYSTEM, context.now());
         return Eligibility.refused(asker, seat, request);
     }
 
     /** Refuses a host's request if a guest who has confirmed could not confirm the added time. */
     static Optional<Outcome.Rejected> busyGuest(RuledRequest asked) {
         for (Guest guest : asked.request().party().guests()) {
-            if (guest.hasConfirmed() && refused(asked.context(), asked.seat(), guest.user(), room(asked)).isPresent()) {
+            if (guest.hasConfirmed()
+                    && refused(asked.context(), asked.seat(), guest.user(), room(asked))
+                            .isPresent()) {
                 return Optional.of(Refusal.GUEST_ELSEWHERE.rejected());
             }
         }
@@ -45,7 +49,8 @@ final class GuestChecks {
     private static Reservation room(RuledRequest asked) {
         return asked.request()
                 .instead()
-                .orElseGet(() -> ReservationRules.reservation(asked.context(), asked.seat().id(), asked.request()))
+                .orElseGet(() -> ReservationRules.reservation(
+                        asked.context(), asked.seat().id(), asked.request()))
                 .in(asked.added());
     }
 

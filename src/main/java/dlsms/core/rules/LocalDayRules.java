@@ -31,9 +31,9 @@ final class LocalDayRules {
         return reservation.status() == Reservation.Status.CHECKED_IN && limitsUse(context.rules(reservation));
     }
 
-    /** Whether there is a limit for a day, a week, a month or a term. */
+    /** Returns whether a rule takes past use into account. */
     static boolean limitsUse(BookingRules rules) {
-        return limitsDays(rules) || PeriodRules.isLimited(rules);
+        return limitsDays(rules) || PeriodRules.isLimited(rules) || rules.isOn(BookingRule.GAP_MINUTES);
     }
 
     private static boolean limitsDays(BookingRules rules) {
@@ -127,7 +127,7 @@ final class LocalDayRules {
     }
 
     /** What ended more than a day ago may have left the state, so it never counts. */
-    private static boolean counts(LiveReservation other, Instant now) {
+    static boolean counts(LiveReservation other, Instant now) {
         return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;
     }
 

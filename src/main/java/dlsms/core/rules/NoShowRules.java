@@ -45,6 +45,30 @@ final class NoShowRules {
                 }));
     }
 
+    /** Counts a user's own cancellation after the start as a no-show, where the rules say so. */
+    static Optional<SeatEvent> cancelledLate(RuleContext context, Reservation open) {
+        boolean isLate = open.status() == Reservation.Status.CONFIRMED
+                && !open.isPending()
+                && !context.now().isBefore(open.slot().start())
+                && context.actor().user().equals(open.user())
+                && context.rules(open).isOn(BookingRule.LATE_CANCEL_COUNTS)
+                && !ProofRules.wereScreensOff(context, open);
+        return isLate ? missed(context, sinceUsable(open), new DoneSoFar()) : Optional.empty();
+    }
+
+    /** Takes back the no-show of a late cancellation that is undone. */
+    static Optional<SeatEvent> cancellationUndone(RuleContext context, Reservation cancelled) {
+        return cancelled.checkedIn().isEmpty() && context.rules(cancelled).isOn(BookingRule.LATE_CANCEL_COUNTS)
+                ? forgiven(context, sinceUsable(cancelled), new DoneSoFar())
+                : Optional.empty();
+    }
+
+    /** No-shows with the same start count once, so reserving again from the old start must not reuse it. */
+    private static Reservation sinceUsable(Reservation reservation) {
+        return reservation.in(
+                new Slot(reservation.usableFrom(), reservation.slot().end()));
+    }
+
     private static boolean isJustPaused(RuleContext context, BookingRules rules, AccountStanding standing) {
         return standing.pausedUntil().equals(Optional.of(context.now().plus(pause(rules, 0))))
                 || standing.history().pauses().stream()

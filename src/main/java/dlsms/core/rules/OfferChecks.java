@@ -52,7 +52,8 @@ final class OfferChecks {
 
     /** Returns the move by which a user takes an offered seat, if their limits allow no further reservation. */
     static Optional<SeatCommand.Move> asMove(RuleContext context, SeatCommand.Reserve command) {
-        if (!context.isFrom(Level.THREE) || context.state().offersOf(command.seat()).isEmpty()) {
+        if (!context.isFrom(Level.THREE)
+                || context.state().offersOf(command.seat()).isEmpty()) {
             return Optional.empty();
         }
         Slot slot = command.slot();
@@ -63,10 +64,14 @@ final class OfferChecks {
         Seat seat = context.state().seat(command.seat()).orElseThrow();
         return isOffered && command.party().isAlone()
                 ? ownDuring(context, command.user(), slot)
-                        .filter(own -> context.refuses(context.state().policy(), seat, slot).isEmpty()
+                        .filter(own -> context.refuses(context.state().policy(), seat, slot)
+                                        .isEmpty()
                                 && !isWithinLimits(context, seat, request))
                         .map(own -> new SeatCommand.Move(
-                                own.id(), seat.id(), Optional.empty(), Optional.of(slot).filter(any -> isUpcoming(context, own))))
+                                own.id(),
+                                seat.id(),
+                                Optional.empty(),
+                                Optional.of(slot).filter(any -> isUpcoming(context, own))))
                 : Optional.empty();
     }
 
@@ -110,12 +115,14 @@ final class OfferChecks {
 
     /** Returns whether the reservation's time can still be changed. */
     private static boolean isUpcoming(RuleContext context, Reservation own) {
-        return own.status() == Reservation.Status.CONFIRMED && own.slot().start().isAfter(context.now());
+        return own.status() == Reservation.Status.CONFIRMED
+                && own.slot().start().isAfter(context.now());
     }
 
     private static boolean isFreeForTheRest(RuleContext context, Seat seat, Reservation own, Slot free) {
         return context.rest(own.slot())
                 .without(free)
-                .allMatch(part -> !seat.isClosed(part) && context.state().overlapping(seat.id(), part).isEmpty());
+                .allMatch(part -> !seat.isClosed(part)
+                        && context.state().overlapping(seat.id(), part).isEmpty());
     }
 }

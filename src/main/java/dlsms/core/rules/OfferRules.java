@@ -162,7 +162,7 @@ final class OfferRules {
                         .isPresent())
                 .and(entry -> mayAskFor(
                         context.by(entry.user()), seat, entry.desired().orElse(slot.start())))
-.and(entry -> OfferChecks.canTake(context, seat, entry, slot, done));
+                .and(entry -> OfferChecks.canTake(context, seat, entry, slot, done));
         Optional<SeatEvent.WaiterNotified> told = context.state()
                 .waitlist()
                 .oldestFitting(seat, slot, next)

@@ -163,7 +163,11 @@ final class PartyRules {
                     .map(named -> found.party().guest(named.user()).orElse(named))
                     .toList();
             var wish = new PartyWish(command.party().people(), guests);
-            return refused(context, context.seatOf(found), SeatRequest.insteadOf(BookingPath.MOVE, found, found.slot()), wish)
+            return refused(
+                            context,
+                            context.seatOf(found),
+                            SeatRequest.insteadOf(BookingPath.MOVE, found, found.slot()),
+                            wish)
                     .map(Decision::of)
                     .orElseGet(() -> changed(context, Cause.PARTY_CHANGED, found, wish));
         });
@@ -205,7 +209,9 @@ final class PartyRules {
                 .map(each -> each.user().equals(guest) ? each.answering(command.accepted()) : each)
                 .toList();
         Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
-        return GuestChecks.refused(context, guest, room).filter(any -> command.accepted()).map(Decision::of)
+        return GuestChecks.refused(context, guest, room)
+                .filter(any -> command.accepted())
+                .map(Decision::of)
                 .orElseGet(() -> changed(context, cause, room, new PartyWish(party.people(), guests)));
     }
 

@@ -26,6 +26,7 @@ enum Requirement {
     ONE_ROOM(N, N, N, N, N, N, N, N, N, Y),
     SEATS_AT_A_TIME(Y, Y, Y, Y, Y, Y, Y, N, Y, Y),
     OPEN_RESERVATIONS(Y, Y, N, Y, Y, Y, Y, N, Y, N),
+    GAP(Y, Y, Y, Y, Y, Y, Y, N, Y, N),
     OPENING_HOURS(Y, Y, Y, Y, Y, Y, Y, Y, N, N),
     DAYS_AHEAD(Y, Y, Y, Y, Y, Y, Y, Y, N, N),
     DAILY_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, N),
@@ -72,7 +73,7 @@ enum Requirement {
         return switch (this) {
             case VALID_TIME, FREE_SEAT, FREE_GUESTS, ONE_ROOM, PEOPLE, CAPACITY -> false;
             case APPROVAL, STANDING, GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, SEATS_AT_A_TIME -> true;
-            case OPEN_RESERVATIONS, OPENING_HOURS, DAYS_AHEAD, DAILY_QUOTA, PERIOD_QUOTA -> true;
+            case OPEN_RESERVATIONS, GAP, OPENING_HOURS, DAYS_AHEAD, DAILY_QUOTA, PERIOD_QUOTA -> true;
         };
     }
 }

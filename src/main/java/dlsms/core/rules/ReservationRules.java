@@ -38,23 +38,22 @@ final class ReservationRules {
 
     Decision reserve(RuleContext context, SeatCommand.Reserve command) {
         Slot slot = command.late() ? command.slot() : context.sinceFree(command.seat(), command.slot());
-        return reserve(context, command, new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()));
+        return reserve(
+                context, command, new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()));
     }
 
     Decision reserve(RuleContext asked, SeatCommand.Reserve command, SeatRequest request) {
         RuleContext context = asked.about(request.slot());
-        return refused(context, command.seat(), request)
-                .map(Decision::of)
-                .orElseGet(() -> {
-                    Reservation reservation =
-                            PartyRules.with(context, reservation(context, command.seat(), request), command.party());
-                    return lost(context, reservation)
-                            .filter(any -> !command.late())
-                            .map(Decision::of)
-                            .orElseGet(() -> new Decision(
-                                    new Outcome.Reserved(reservation),
-                                    added(context, Cause.RESERVED, List.of(reservation), new DoneSoFar())));
-                });
+        return refused(context, command.seat(), request).map(Decision::of).orElseGet(() -> {
+            Reservation reservation =
+                    PartyRules.with(context, reservation(context, command.seat(), request), command.party());
+            return lost(context, reservation)
+                    .filter(any -> !command.late())
+                    .map(Decision::of)
+                    .orElseGet(() -> new Decision(
+                            new Outcome.Reserved(reservation),
+                            added(context, Cause.RESERVED, List.of(reservation), new DoneSoFar())));
+        });
     }
 
     /** Why it would be a no-show at once. It works from now on. */
@@ -74,7 +73,9 @@ final class ReservationRules {
         List<Reservation> made = new ArrayList<>();
         for (SeatCommand.SeatTime wanted : command.wanted()) {
             Slot slot = context.sinceFree(wanted.seat(), wanted.slot());
-            var request = new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()).after(made);
+            var request = new SeatRequest(BookingPath.RESERVE, command.user(), slot)
+                    .with(command.party())
+                    .after(made);
             Reservation next = reservation(context, wanted.seat(), request);
             Optional<Outcome.Rejected> refused =
                     refused(context, wanted.seat(), request).or(() -> lost(context, next));
@@ -182,11 +183,12 @@ final class ReservationRules {
                     ? found.endedAt(context.now())
                     : found.with(Status.CANCELLED);
             Reservation cancelled = Stays.givenBack(context, found, over);
-            return freeing(
+            Decision freed = freeing(
                     context,
                     new Outcome.Cancelled(cancelled),
                     SeatEvent.Changed.updated(Cause.CANCELLED, found, cancelled),
                     found);
+            return NoShowRules.cancelledLate(context, found).map(freed::with).orElse(freed);
         });
     }
 

@@ -64,7 +64,8 @@ public final class RuleTrial {
         }
         var context = new RuleContext(state, new Actor(made.user(), Role.STUDENT, ""), made.created());
         boolean satDown = made.checkedIn().equals(Optional.of(made.created()));
-        var request = new SeatRequest(satDown ? BookingPath.SIT_DOWN : BookingPath.RESERVE, made.user(), made.slot()).after(before);
+        var request = new SeatRequest(satDown ? BookingPath.SIT_DOWN : BookingPath.RESERVE, made.user(), made.slot())
+                .after(before);
         Optional<Outcome.Rejected> refused =
                 state.seat(made.seat()).flatMap(seat -> Eligibility.refusedByRules(context, seat, request));
         if (refused.isEmpty()) {

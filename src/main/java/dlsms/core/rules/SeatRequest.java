@@ -12,7 +12,7 @@ import dlsms.core.seat.value.UserId;
 import java.util.List;
 import java.util.Optional;
 
-    /**
+/**
  * A user's request for a seat.
  *
  * @param instead the reservation that the request changes or replaces; for a guest, the host's reservation
@@ -32,7 +32,8 @@ record SeatRequest(
 
     /** Returns a request for a slot in place of a reservation, with the same people. */
     static SeatRequest insteadOf(BookingPath path, Reservation old, Slot slot) {
-        return new SeatRequest(path, old.user(), slot, Optional.of(old), List.of(), old.party().wish());
+        return new SeatRequest(
+                path, old.user(), slot, Optional.of(old), List.of(), old.party().wish());
     }
 
     SeatRequest with(PartyWish people) {

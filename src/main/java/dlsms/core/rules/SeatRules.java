@@ -110,7 +110,8 @@ public final class SeatRules {
             case SeatCommand.InitializeCluster found -> catalogue.found(context, found);
             case SeatCommand.Register register -> catalogue.register(context, register);
             case SeatCommand.AddSeat addSeat -> catalogue.addSeat(context, addSeat);
-            case SeatCommand.Reserve reserve -> OfferChecks.asMove(context, reserve)
+            case SeatCommand.Reserve reserve ->
+                OfferChecks.asMove(context, reserve)
                         .map(move -> changes.takeOffer(context, move))
                         .orElseGet(() -> reservations.reserve(context, reserve));
             case SeatCommand.CheckIn checkIn -> reservations.checkIn(context, checkIn);

@@ -41,7 +41,8 @@ final class SeatsAtATime {
                 held.add(new Held(then.slot(), max(asked.context().rules(then))));
             }
         }
-        if (asked.context().isFrom(Level.THREE) && asked.context().state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX)) {
+        if (asked.context().isFrom(Level.THREE)
+                && asked.context().state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX)) {
             held.addAll(meetings(asked, slot));
         }
         if (held.isEmpty()) {
@@ -66,7 +67,8 @@ final class SeatsAtATime {
                 .filter(room -> room.slot().overlaps(slot)
                         && room.slot().end().isAfter(asked.now())
                         && !asked.request().isSameStay(room))
-                .map(room -> new Held(room.slot(), max(context.about(room.slot()).rules(context.seatOf(room), asked.user()))))
+                .map(room -> new Held(
+                        room.slot(), max(context.about(room.slot()).rules(context.seatOf(room), asked.user()))))
                 .toList();
     }
 

@@ -28,7 +28,7 @@ public final class SlotRules {
 
     private SlotRules() {}
 
-            static Optional<Outcome.Rejected> refused(RuledRequest asked) {
+    static Optional<Outcome.Rejected> refused(RuledRequest asked) {
         // The rest of a reservation that moves or resumes may have any length.
         boolean isRest = asked.request().instead().isPresent()
                 && asked.path() != BookingPath.EXTEND
@@ -43,7 +43,8 @@ public final class SlotRules {
     }
 
     /** Returns why the rules allow no reservation of exactly this time. */
-    static Optional<Outcome.Rejected> refused(SeatState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
+    static Optional<Outcome.Rejected> refused(
+            SeatState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
         Optional<Outcome.Rejected> notASlot = notASlot(state, rules, calendar, slot, now);
         return notASlot.isPresent() ? notASlot : betweenSteps(rules, calendar, slot, now);
     }

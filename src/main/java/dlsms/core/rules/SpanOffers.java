@@ -73,7 +73,8 @@ public final class SpanOffers {
         all.addAll(hopeless);
         all.addAll(reviewed);
         var offers = new SpanOffers(context);
-        List<SeatEvent> changes = Stream.concat(decision.events().stream(), reviewed.stream()).toList();
+        List<SeatEvent> changes =
+                Stream.concat(decision.events().stream(), reviewed.stream()).toList();
         changes.forEach(event -> event.changed().ifPresent(offers::look));
         changes.forEach(offers::removeTold);
         offers.reconsiderLeavers();
@@ -293,6 +294,8 @@ public final class SpanOffers {
     private boolean mayHave(Seat seat, WaitlistEntry entry) {
         Slot rest = context.rest(entry.span().orElseThrow());
         var request = new SeatRequest(BookingPath.WAIT, entry.user(), rest);
-        return Eligibility.refusedByRules(context.by(entry.user()), seat, request).isEmpty() && OfferChecks.canTake(context, seat, entry, rest, new DoneSoFar());
+        return Eligibility.refusedByRules(context.by(entry.user()), seat, request)
+                        .isEmpty()
+                && OfferChecks.canTake(context, seat, entry, rest, new DoneSoFar());
     }
 }

@@ -111,8 +111,22 @@ final class TickRules {
     private boolean isUsersFault(RuleContext context, Reservation reservation, Cause cause) {
         boolean isMissed = cause == Cause.STAYED_AWAY
                 ? context.rules(reservation).isOn(BookingRule.LATE_RETURN_COUNTS)
+                        || leftWithoutCheckingOut(context, reservation)
                 : cause == Cause.NO_SHOW && !wasMadeTooLate(context, reservation);
         return isMissed && !ProofRules.wereScreensOff(context, reservation);
+    }
+
+    private static boolean leftWithoutCheckingOut(RuleContext context, Reservation reservation) {
+        return context.rules(reservation).isOn(BookingRule.LEAVING_COUNTS)
+                && context.state()
+                        .user(reservation.user())
+                        .flatMap(user -> user.standing().history().passage())
+                        .filter(passage -> !passage.entered()
+                                && passage.branch()
+                                        .equals(context.seatOf(reservation).branch())
+                                && !passage.time()
+                                        .isBefore(reservation.checkedIn().orElseThrow()))
+                        .isPresent();
     }
 
     /** Returns whether the reservation was created after its own check-in deadline. */

@@ -66,7 +66,8 @@ final class UndoRules {
         if (!policy.dueAt(resumed).orElseThrow().isAfter(context.now())) {
             return Decision.of(Refusal.CANNOT_UNDO.rejected());
         }
-        return ReservationRules.refused(context, old.seat(), request.with(resumed.party().wish()))
+        return ReservationRules.refused(
+                        context, old.seat(), request.with(resumed.party().wish()))
                 .or(() -> old.checkedIn().flatMap(any -> ProofRules.refused(context, resumed, proof)))
                 .map(Decision::of)
                 .orElseGet(() -> resumed(context, old, resumed));
@@ -87,6 +88,7 @@ final class UndoRules {
         List<SeatEvent> events = new ArrayList<>();
         events.add(SeatEvent.Changed.updated(Cause.UNDONE, old, Stays.continued(context, old)));
         events.addAll(ReservationRules.added(context, Cause.UNDONE, List.of(resumed), new DoneSoFar()));
+        NoShowRules.cancellationUndone(context, old).ifPresent(events::add);
         return new Decision(new Outcome.Changed(resumed), List.copyOf(events));
     }
 }

@@ -72,7 +72,10 @@ final class WaitlistReview {
         if (added.stream().anyMatch(made -> fulfils(made, entry))) {
             end(entry, SeatEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
         } else if (entry.offer().filter(offer -> isUseless(entry, offer)).isPresent()) {
-            end(entry, SeatEvent.Changed.updated(Cause.OFFER_WITHDRAWN, entry, OfferRules.waitingAgain(context.state(), entry)));
+            end(
+                    entry,
+                    SeatEvent.Changed.updated(
+                            Cause.OFFER_WITHDRAWN, entry, OfferRules.waitingAgain(context.state(), entry)));
         }
     }
 
@@ -84,7 +87,11 @@ final class WaitlistReview {
                 && entry.seat().isEmpty()
                 && (entry.notified().isEmpty() || entry.offer().isPresent())
                 && entry.isForPlaceOf(context.seatOf(made))
-                && wanted.filter(slot -> context.rest(slot).without(made.slot()).findAny().isEmpty()).isPresent();
+                && wanted.filter(slot -> context.rest(slot)
+                                .without(made.slot())
+                                .findAny()
+                                .isEmpty())
+                        .isPresent();
     }
 
     private boolean isUseless(WaitlistEntry entry, Offer offer) {

@@ -99,7 +99,8 @@ final class WaitlistRules {
         var areas = new TreeSet<String>();
         List<Optional<Outcome.Rejected>> refusals = SpanOffers.seats(context.state(), entry)
                 .filter(seat -> areas.add(seat.area()))
-                .map(seat -> Eligibility.refused(context.by(entry.user()), seat, new SeatRequest(BookingPath.WAIT, entry.user(), span)))
+                .map(seat -> Eligibility.refused(
+                        context.by(entry.user()), seat, new SeatRequest(BookingPath.WAIT, entry.user(), span)))
                 .toList();
         if (refusals.isEmpty()) {
             return Optional.of(Refusal.BRANCH_UNKNOWN.rejected());

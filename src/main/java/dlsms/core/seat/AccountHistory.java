@@ -56,7 +56,10 @@ public record AccountHistory(
         var byFirst = new TreeMap<LocalDate, PeriodUse>();
         Stream.concat(uses(added.period()), Stream.of(added))
                 .forEach(each -> byFirst.merge(each.first(), each, PeriodUse::plus));
-        if (byFirst.size() > (added.period() == LimitPeriod.TERM ? TERMS_MAX : 1)) {
+        if (added.period() == LimitPeriod.WEEK) {
+            // Weeks overlap if places begin them on different days.
+            byFirst.headMap(byFirst.lastKey().minusDays(6)).clear();
+        } else if (byFirst.size() > (added.period() == LimitPeriod.TERM ? TERMS_MAX : 1)) {
             byFirst.pollFirstEntry();
         }
         List<PeriodUse> all = LimitPeriod.ALL.stream()

@@ -41,7 +41,7 @@ public enum BookingRule {
     DAY_MINUTES_MAX(1, 1_500),
     /** The maximum number of reservations per user and local day. */
     DAY_RESERVATIONS_MAX(1, 1_000),
-    /** The maximum reserved time per user and week. Weeks begin on Monday. */
+    /** The maximum reserved time per user and week. */
     WEEK_MINUTES_MAX(1, 10_080),
     /** The maximum number of reservations per user and week. */
     WEEK_RESERVATIONS_MAX(1, 1_000),
@@ -113,7 +113,20 @@ public enum BookingRule {
     /** The IP networks from which a request counts as proof of presence. */
     NETWORKS(RuleText.NETWORKS),
     /** Returning from a break also requires proof of presence. */
-    PRESENCE_ON_RETURN(Kind.FLAG);
+    PRESENCE_ON_RETURN(Kind.FLAG),
+
+    // The following rules exist from level 3 on.
+
+    /** The minimum time between two reservations of one user. */
+    GAP_MINUTES(0, 1_440),
+    /** How many local days before its day a seat must be reserved. */
+    RESERVE_BEFORE_DAYS(0, 366),
+    /** The first day of the week, from 1 for Monday to 7 for Sunday. */
+    WEEK_START(1, 7),
+    /** Cancelling after the start without having checked in counts as a no-show. */
+    LATE_CANCEL_COUNTS(Kind.FLAG),
+    /** Leaving through a gate without checking out or returning counts as a no-show. */
+    LEAVING_COUNTS(Kind.FLAG);
 
     private static final int DAY_MINUTES = 1_440;
     private static final int LEVEL_ONE_STEP_MINUTES_MAX = 60;
@@ -156,6 +169,11 @@ public enum BookingRule {
     public static boolean areOfLevelOne(Map<BookingRule, Integer> values) {
         return values.keySet().stream().allMatch(rule -> rule.compareTo(HOLD_MINUTES) <= 0)
                 && values.getOrDefault(START_STEP_MINUTES, 1) <= LEVEL_ONE_STEP_MINUTES_MAX;
+    }
+
+    /** Returns whether any of these rules needs level 3. */
+    public static boolean needLevelThree(Map<BookingRule, Integer> values) {
+        return values.keySet().stream().anyMatch(rule -> rule.compareTo(GAP_MINUTES) >= 0);
     }
 
     /** Returns the rule's name as used in the API, in files and in refusals. */

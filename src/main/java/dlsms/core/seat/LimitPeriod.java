@@ -38,8 +38,9 @@ public enum LimitPeriod {
     public RuleTerms.Days around(LocalDate day, BookingRules rules) {
         return switch (this) {
             case WEEK -> {
-                LocalDate monday = day.minusDays(day.getDayOfWeek().ordinal());
-                yield new RuleTerms.Days(monday, monday.plusWeeks(1).minusDays(1));
+                int weekStart = rules.has(BookingRule.WEEK_START) ? rules.get(BookingRule.WEEK_START) : 1;
+                LocalDate first = day.minusDays(Math.floorMod(day.getDayOfWeek().getValue() - weekStart, 7));
+                yield new RuleTerms.Days(first, first.plusDays(6));
             }
             case MONTH -> new RuleTerms.Days(day.withDayOfMonth(1), day.withDayOfMonth(day.lengthOfMonth()));
             case TERM -> termAround(day, rules);

@@ -120,6 +120,10 @@ public enum Refusal {
     LENGTH_BETWEEN_STEPS(Kind.PRECONDITION, "Reservations last a multiple of %s minutes", "length_step_minutes"),
     /** The start is too soon. Reports the earliest possible start. */
     TOO_LATE_TO_RESERVE(Kind.PRECONDITION, "Seats must be reserved %s minutes ahead", "reserve_before_minutes"),
+    /** The day can no longer be reserved. Reports the earliest possible start. */
+    TOO_LATE_FOR_DAY(Kind.PRECONDITION, "Seats must be reserved at least %s days ahead", "reserve_before_days"),
+    /** Another reservation of the user is too close. Reports its time. */
+    GAP_TOO_SHORT(Kind.PRECONDITION, "A user's reservations must be %s minutes apart", "gap_minutes"),
     /** The reservation starts too soon to be cancelled, shortened or moved. */
     TOO_LATE_TO_CANCEL(Kind.PRECONDITION, "Reservations must be cancelled %s minutes ahead", "cancel_before_minutes"),
     /** Seats cannot be reserved in advance. Reports when reserving becomes possible. */

@@ -85,7 +85,9 @@ public final class PersonalNotices {
                 kind(changed, reservation, !entry.actor().user().equals(reservation.user()))
                         .map(kind -> ofReservation(entry, reservation, kind, id));
             case SeatEvent.Changed changed when changed.cause() == Cause.NO_SHOW_COUNTED -> paused(entry, changed, id);
-            case SeatEvent.Changed changed when changed.cause() == Cause.OFFER_OVER || changed.cause() == Cause.OFFER_WITHDRAWN -> waitsOn(entry, changed, id);
+            case SeatEvent.Changed changed
+            when changed.cause() == Cause.OFFER_OVER || changed.cause() == Cause.OFFER_WITHDRAWN ->
+                waitsOn(entry, changed, id);
             case SeatEvent.Changed changed
             when changed.cause() == Cause.WAIT_HOPELESS ->
                 Optional.of(ofWait(

@@ -87,6 +87,8 @@ export const texts = {
   LENGTH_BETWEEN_STEPS: 'Die Dauer geht hier in Schritten von {length_step_minutes}. Bitte ein anderes Ende wählen.',
   TOO_LATE_TO_RESERVE: 'Plätze sind hier mindestens {reserve_before_minutes} vorher zu reservieren. '
     + 'Der früheste Beginn ist {possible_from_time}.',
+  TOO_LATE_FOR_DAY: 'Für diesen Tag ist es zu spät. Der früheste Beginn ist {possible_from_time}.',
+  GAP_TOO_SHORT: 'Sie haben von {start_time} bis {end_time} einen Platz. Bitte {gap_minutes} Abstand lassen.',
   TOO_LATE_TO_CANCEL: 'Das geht nur bis {cancel_before_minutes} vor dem Beginn. '
     + 'Wenn Sie nicht kommen können, sagen Sie es bitte der Bibliothek.',
   ONLY_FOR_NOW: 'Diese Plätze sind nicht im Voraus zu haben. Bitte reservieren Sie erst, wenn Sie einen brauchen.',

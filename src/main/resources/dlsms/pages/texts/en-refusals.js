@@ -82,6 +82,8 @@ export const texts = {
   LENGTH_BETWEEN_STEPS: 'Reservations are made in steps of {length_step_minutes} here. Please choose another end.',
   TOO_LATE_TO_RESERVE:
     'Seats must be reserved {reserve_before_minutes} ahead here. The earliest start is {possible_from_time}.',
+  TOO_LATE_FOR_DAY: 'It is too late to reserve this day. The earliest start is {possible_from_time}.',
+  GAP_TOO_SHORT: 'You have a seat from {start_time} to {end_time}. Please leave {gap_minutes} in between.',
   TOO_LATE_TO_CANCEL:
     'This is possible only until {cancel_before_minutes} before the start. If you can’t come, please tell the library.',
   ONLY_FOR_NOW: 'These seats can’t be reserved for later. Please reserve one when you need it.',

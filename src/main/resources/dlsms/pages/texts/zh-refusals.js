@@ -68,6 +68,8 @@ export const texts = {
   NOT_A_SLOT: '此处只能预约以下时段：{slots}。请从中选择。',
   LENGTH_BETWEEN_STEPS: '此处的预约时长须为 {length_step_minutes} 的整数倍，请选择其他结束时间。',
   TOO_LATE_TO_RESERVE: '此处须提前 {reserve_before_minutes} 预约，最早可从 {possible_from_time} 开始。',
+  TOO_LATE_FOR_DAY: '这一天已不能预约，最早可从 {possible_from_time} 开始。',
+  GAP_TOO_SHORT: '您在 {start_time} 至 {end_time} 已有座位，两次预约须间隔 {gap_minutes}。',
   TOO_LATE_TO_CANCEL: '须在开始前至少 {cancel_before_minutes} 办理。如无法前来，请告知图书馆。',
   ONLY_FOR_NOW: '这些座位不能提前预约，请在需要时再预约。',
   RESERVATION_NEEDED: '此座位须先预约才能使用，请在“座位”页面预约。',

@@ -133,15 +133,16 @@ class DatedRulesTest {
 
     @ParameterizedTest
     @EnumSource(BookingRule.class)
-    void rulesAddedAfterTheHoldMinutesRuleNeedLevelTwo(BookingRule rule) {
+    void rulesFromFilesNeedTheLevelThatIntroducedThem(BookingRule rule) {
         String value = switch (rule.kind()) {
             case NUMBER -> Integer.toString(rule.min());
             case TIME_OF_DAY -> "'08:00'";
             case FLAG -> "false";
             case TEXT -> rule == BookingRule.PRESENCE ? "'none'" : "''";
         };
+        Level newer = rule.compareTo(BookingRule.GAP_MINUTES) < 0 ? Level.TWO : Level.THREE;
         assertThat(levelOf("{" + rule.field() + ": " + value + "}"))
-                .isEqualTo(rule.compareTo(BookingRule.HOLD_MINUTES) > 0 ? Level.TWO : Level.ONE);
+                .isEqualTo(rule.compareTo(BookingRule.HOLD_MINUTES) > 0 ? newer : Level.ONE);
     }
 
     @Test

@@ -150,7 +150,9 @@ class EligibilityTest {
     void staffCannotReserveOrWaitForAnErasedAccount() {
         library.does(new SeatCommand.EraseUser(ann.id()));
         refused(Refusal.USER_UNKNOWN, library.reserve(1, 1, afternoon));
-        refused(Refusal.USER_UNKNOWN, library.does(new SeatCommand.JoinWaitlist(ann.id(), Optional.of(DESK), "", Optional.empty())));
+        refused(
+                Refusal.USER_UNKNOWN,
+                library.does(new SeatCommand.JoinWaitlist(ann.id(), Optional.of(DESK), "", Optional.empty())));
     }
 
     @Test
@@ -158,7 +160,11 @@ class EligibilityTest {
         campus.sets("{slots: '08:00-13:00, 13:00-18:00'}");
         var shortDay = new SpecialDay(List.of(new OpenSpan(10 * 60, 16 * 60)), "");
         library.does(new SeatCommand.SetOpeningHours(
-                Scope.ALL, Optional.empty(), new TreeMap<>(Map.of(LocalDate.parse("2026-03-02"), shortDay)), new TreeSet<>(), false));
+                Scope.ALL,
+                Optional.empty(),
+                new TreeMap<>(Map.of(LocalDate.parse("2026-03-02"), shortDay)),
+                new TreeSet<>(),
+                false));
 
         accepted(ann.reserves(DESK, campus.from("10:00", "13:00")));
         accepted(ben.reserves(DESK, campus.from("13:00", "16:00")));

@@ -83,14 +83,19 @@ class LevelTest {
     /** An older command needs level 2 if it includes a proof of presence, a party or a newer rule. */
     @Test
     void commandsForPresenceRoomsAndReservationImportsNeedLevelTwo() {
-        Set<Step.Kind> others = Set.of(Step.Kind.MAKE_ROOM, Step.Kind.RESERVE_HOURS, Step.Kind.OUTAGE, Step.Kind.UNDO);
+        Set<Step.Kind> others = Set.of(
+                Step.Kind.MAKE_ROOM,
+                Step.Kind.RESERVE_HOURS,
+                Step.Kind.OUTAGE,
+                Step.Kind.UNDO,
+                Step.Kind.SET_LATEST_RULES);
         assertThat(commands(kind -> kind.weight == 0 && !others.contains(kind)))
                 .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));
     }
 
     @Test
-    void undoNeedsLevelThree() {
-        assertThat(commands(kind -> kind == Step.Kind.UNDO))
+    void undoAndTheLatestRulesNeedLevelThree() {
+        assertThat(commands(kind -> kind == Step.Kind.UNDO || kind == Step.Kind.SET_LATEST_RULES))
                 .extracting(SeatCommand::since)
                 .containsOnly(Level.THREE);
     }
@@ -102,7 +107,9 @@ class LevelTest {
             var texts = new TreeMap<BookingRule, String>();
             rule.text().ifPresentOrElse(any -> texts.put(rule, ""), () -> values.put(rule, rule.min()));
             var set = new SeatCommand.SetBookingRules(Scope.ALL, values, new RuleTerms(texts, Optional.empty(), ""));
-            Level since = rule.compareTo(BookingRule.SLOTS) < 0 ? Level.ONE : Level.TWO;
+            Level since = rule.compareTo(BookingRule.SLOTS) < 0
+                    ? Level.ONE
+                    : rule.compareTo(BookingRule.GAP_MINUTES) < 0 ? Level.TWO : Level.THREE;
             assertThat(set.since()).as("%s", rule).isEqualTo(since);
         }
         assertThat(startsEvery(60).since()).isEqualTo(Level.ONE);

@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
@@ -160,6 +161,7 @@ final class NaiveArrivals {
                 || library.rules
                         .hasSeatThen(now, library.book.of(rest), rest, library.reservations)
                         .or(() -> library.rules.tooMany(now, rest, library.reservations))
+                        .or(() -> library.rules.tooClose(now, rest, library.reservations, NaiveWay.RESERVES))
                         .or(() -> library.hours.refused(user, now, rest, library.reservations, NaiveWay.RESERVES))
                         .isEmpty();
     }
@@ -219,7 +221,8 @@ final class NaiveArrivals {
                 || library.user(missed.user()).orElseThrow().standing().blocked()
                 || hadItAgain
                 || hasAnother
-                || library.parties.hasGuestElsewhere(Actor.of(library.user(missed.user()).orElseThrow()), now, missed.in(rest))
+                || library.parties.hasGuestElsewhere(
+                        Actor.of(library.user(missed.user()).orElseThrow()), now, missed.in(rest))
                 || NaiveClosing.isClosed(library.seat(missed.seat()).orElseThrow(), rest)
                 || !library.isFree(missed.seat(), rest)
                 || library.full(now).isPresent()) {
@@ -255,7 +258,9 @@ final class NaiveArrivals {
             Optional<Instant> back = library.times
                     .awayTime(each, time)
                     .map(time::plus)
-                    .or(() -> Optional.of(time).filter(any -> neverCame));
+                    .or(() -> Optional.of(time).filter(any -> neverCame))
+                    .or(() -> Optional.of(time.plusSeconds(15 * 60))
+                            .filter(any -> library.book.of(each).isOn(BookingRule.LEAVING_COUNTS)));
             if (NaiveProofs.isThere(each, passage.now())
                     && !time.isBefore(presentSince(passage, each))
                     && back.isPresent()) {

@@ -47,7 +47,7 @@ final class NaiveBookingRules {
         boolean isRest = way.isChange() && !slot.start().isAfter(now);
         return barred(command.user(), now)
                 .or(() -> wrongGroup(rules, command.user()))
-                .or(() -> NaiveTimes.tooLateToAsk(rules, way, slot.start(), now))
+                .or(() -> library.times.tooLateToAsk(rules, way, command, now))
                 .or(() -> isRest ? library.times.notASlot(now, command) : library.times.wrongForm(now, command))
                 .or(() -> stay.isPresent() ? Optional.empty() : tooShort(rules, slot))
                 .or(() -> rules.value(BookingRule.MINUTES_MAX)
@@ -59,7 +59,8 @@ final class NaiveBookingRules {
                 .or(() -> library.times.wrongStart(now, command))
                 .or(() -> NaiveTimes.tooEarlyToAsk(rules, slot.start(), now))
                 .or(() -> way == NaiveWay.WAITS ? Optional.empty() : hasSeatThen(now, rules, command, others))
-                .or(() -> tooMany(now, command, others));
+                .or(() -> tooMany(now, command, others))
+                .or(() -> tooClose(now, command, others, way));
     }
 
     Optional<Outcome> wrongGroup(NaiveRules rules, UserId user) {
@@ -116,7 +117,8 @@ final class NaiveBookingRules {
     /** Refuses a guest who would have too many seats during the meeting. */
     Optional<Outcome> guestHasSeatThen(Instant now, UserId guest, Reservation room, NaiveRules rules) {
         var wanted = new SeatCommand.Reserve(guest, room.seat(), room.slot());
-        return hasTooManyAtATime(now, wanted, seatsMax(rules), open(now, guest, library.reservations), Optional.of(room));
+        return hasTooManyAtATime(
+                now, wanted, seatsMax(rules), open(now, guest, library.reservations), Optional.of(room));
     }
 
     private static int seatsMax(NaiveRules rules) {
@@ -127,14 +129,22 @@ final class NaiveBookingRules {
     private Optional<Outcome> hasTooManyAtATime(
             Instant now, SeatCommand.Reserve command, int max, List<Reservation> own, Optional<Reservation> room) {
         Stream<Reservation> meetings = library.reservations.stream()
-                .filter(each -> library.isAtLevelThree() && each.status().isOpen() && each.slot().end().isAfter(now))
-                .filter(each -> each.party().guest(command.user()).filter(Guest::hasConfirmed).isPresent())
+                .filter(each -> library.isAtLevelThree()
+                        && each.status().isOpen()
+                        && each.slot().end().isAfter(now))
+                .filter(each -> each.party()
+                        .guest(command.user())
+                        .filter(Guest::hasConfirmed)
+                        .isPresent())
                 .filter(each -> room.stream().noneMatch(same -> same.stayId().equals(each.stayId())));
-        List<Reservation> all = Stream.concat(own.stream().sorted(Comparator.comparing(Reservation::id)), meetings).toList();
+        List<Reservation> all = Stream.concat(own.stream().sorted(Comparator.comparing(Reservation::id)), meetings)
+                .toList();
         for (Instant piece : NaiveOpeningHours.pieces(command.slot()).toList()) {
-            List<Reservation> then = all.stream().filter(each -> each.slot().contains(piece)).toList();
+            List<Reservation> then =
+                    all.stream().filter(each -> each.slot().contains(piece)).toList();
             int least = then.stream()
-                    .map(each -> seatsMax(library.book.of(each.seat(), command.user(), each.slot().start())))
+                    .map(each -> seatsMax(library.book.of(
+                            each.seat(), command.user(), each.slot().start())))
                     .reduce(max, Math::min);
             if (then.size() >= least) {
                 return Optional.of(
@@ -153,6 +163,26 @@ final class NaiveBookingRules {
                 : Optional.of(Refusal.TOO_MANY_OPEN
                         .rejected(max)
                         .from(open.get(open.size() - max).slot().end()));
+    }
+
+    Optional<Outcome> tooClose(Instant now, SeatCommand.Reserve command, List<Reservation> others, NaiveWay way) {
+        NaiveRules rules = library.book.of(command);
+        int gap = way.isUncounted(rules) ? 0 : rules.number(BookingRule.GAP_MINUTES);
+        Slot slot = command.slot();
+        Optional<Reservation> old = library.changing.filter(any -> way.isChange());
+        Instant start = old.filter(each -> !each.slot().start().isAfter(now))
+                .map(NaiveLibrary::stayStart)
+                .orElse(slot.start());
+        return library.book.counted(BookingRule.GAP_MINUTES, command, others).stream()
+                .filter(each ->
+                        gap > 0 && each.status().blocks() && !each.details().uncounted())
+                .filter(each -> each.slot().end().plus(Duration.ofDays(1)).isAfter(now))
+                .filter(each -> old.stream().noneMatch(own -> own.stayId().equals(each.stayId())))
+                .filter(each -> !NaiveLibrary.stayStart(each).equals(start))
+                .filter(each -> each.slot().end().until(slot.start()).toMinutes() < gap
+                        && slot.end().until(each.slot().start()).toMinutes() < gap)
+                .findFirst()
+                .map(each -> Refusal.GAP_TOO_SHORT.rejected(each.slot(), gap));
     }
 
     Optional<Instant> checkInDeadline(SeatCommand.Reserve command, Instant now) {

@@ -111,6 +111,9 @@ final class NaiveChanges {
                         ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
                         : Optional.empty())
                 .or(() -> actor.staff() ? Optional.empty() : library.rules.hasSeatThen(now, rules, added, others(old)))
+                .or(() -> actor.staff()
+                        ? Optional.empty()
+                        : library.rules.tooClose(now, whole, others(old), NaiveWay.changing(old)))
                 .or(() -> library.hours.refused(actor, now, whole, others(old), NaiveWay.changing(old)))
                 .orElseGet(() -> {
                     Reservation extended = library.replace(old.until(end));
@@ -133,10 +136,11 @@ final class NaiveChanges {
     private Optional<Outcome> tooLateToMoveIn(Actor actor, Instant now, Reservation old, SeatCommand.Reserve wanted) {
         NaiveRules rules = library.book.of(wanted).binding(actor);
         boolean sitsDown = old.status() == Status.CHECKED_IN && !rules.isOn(BookingRule.RESERVATION_NEEDED);
-        return sitsDown || library.book.isSameLimit(BookingRule.RESERVE_BEFORE_MINUTES, old, wanted.seat())
+        return sitsDown
+                        || library.book.isSameLimit(BookingRule.RESERVE_BEFORE_MINUTES, old, wanted.seat())
+                                && library.book.isSameLimit(BookingRule.RESERVE_BEFORE_DAYS, old, wanted.seat())
                 ? Optional.empty()
-                : NaiveTimes.tooLateToAsk(
-                        rules, NaiveWay.RESERVES, wanted.slot().start(), now);
+                : library.times.tooLateToAsk(rules, NaiveWay.RESERVES, wanted, now);
     }
 
     private List<Reservation> others(Reservation old) {
@@ -219,11 +223,8 @@ final class NaiveChanges {
                                                     .toMinutes()
                                             <= 15
                             ? Optional.empty()
-                            : NaiveTimes.tooLateToAsk(
-                                    library.book.of(old).binding(actor),
-                                    NaiveWay.RESERVES,
-                                    wanted.slot().start(),
-                                    now))
+                            : library.times.tooLateToAsk(
+                                    library.book.of(old).binding(actor), NaiveWay.RESERVES, wanted, now))
                     .or(() -> Optional.<Outcome>of(Refusal.GUEST_ELSEWHERE.rejected())
                             .filter(any -> library.parties.hasGuestElsewhere(actor, now, made)))
                     .or(() -> wasThere ? library.proofs.refused(made, proof) : Optional.empty())
@@ -234,6 +235,9 @@ final class NaiveChanges {
                                         ? made.checkedInAt(now, proof.or(details::proof))
                                         : made.withCheckInDeadline(Optional.of(NaiveLibrary.releasedAt(old))));
                         library.waitlist.taken(List.of(resumed), now);
+                        if (!wasThere && library.book.of(old).isOn(BookingRule.LATE_CANCEL_COUNTS)) {
+                            library.noShows.forgive(NaiveClosing.since(old, old.created()));
+                        }
                         return new Outcome.Changed(resumed);
                     });
         });
@@ -249,8 +253,8 @@ final class NaiveChanges {
         return library.times
                 .tooLateToCancel(actor, now, old)
                 .or(() -> library.reserving.refused(actor, now, wanted, others(old), NaiveWay.changing(old)))
-                .or(() -> NaiveTimes.tooLateToAsk(
-                        library.book.of(wanted).binding(actor), NaiveWay.RESERVES, slot.start(), now))
+                .or(() -> library.times.tooLateToAsk(
+                        library.book.of(wanted).binding(actor), NaiveWay.RESERVES, wanted, now))
                 .or(() -> actor.staff() ? Optional.empty() : library.times.wrongForm(now, wanted))
                 .or(() -> library.parties.hasGuestElsewhere(actor, now, continued(library, actor, old, seat, slot, now))
                         ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())

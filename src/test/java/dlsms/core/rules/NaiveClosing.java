@@ -135,6 +135,10 @@ final class NaiveClosing {
                 List.of());
     }
 
+    static Reservation since(Reservation reservation, Instant moment) {
+        return reservation.in(rest(reservation, moment));
+    }
+
     static Slot rest(Reservation reservation, Instant now) {
         Instant start = reservation.slot().start();
         return new Slot(start.isBefore(now) ? now : start, reservation.slot().end());

@@ -98,9 +98,12 @@ final class NaiveLibrary {
             case SeatCommand.InitializeCluster found -> new Outcome.Done();
             case SeatCommand.Register register -> accounts.register(actor, now, register);
             case SeatCommand.AddSeat addSeat -> addSeat(actor, addSeat);
-            case SeatCommand.Reserve reserve -> offers.asMove(actor, now, reserve)
+            case SeatCommand.Reserve reserve ->
+                offers.asMove(actor, now, reserve)
                         .map(move -> changes.move(actor, now, move))
-                        .map(moved -> moved instanceof Outcome.Changed(Reservation there) ? new Outcome.Reserved(there) : moved)
+                        .map(moved -> moved instanceof Outcome.Changed(Reservation there)
+                                ? new Outcome.Reserved(there)
+                                : moved)
                         .orElseGet(() -> reserving.reserve(actor, now, reserve));
             case SeatCommand.CheckIn checkIn -> reserving.checkIn(actor, now, checkIn);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
@@ -316,7 +319,8 @@ final class NaiveLibrary {
         }
         if (reservation.isAway()) {
             Reservation over = replace(NaiveStays.cut(reservation, now));
-            if (now.isBefore(reservation.slot().end()) && book.of(over).isOn(BookingRule.LATE_RETURN_COUNTS)) {
+            if (now.isBefore(reservation.slot().end())
+                    && (book.of(over).isOn(BookingRule.LATE_RETURN_COUNTS) || hasLeft(reservation))) {
                 noShows.missed(over, now);
             }
             waitlist.tellAWaiter(reservation, now);
@@ -333,6 +337,14 @@ final class NaiveLibrary {
         }
         waitlist.tellAWaiter(unused, now);
         return unused;
+    }
+
+    private boolean hasLeft(Reservation away) {
+        return book.of(away).isOn(BookingRule.LEAVING_COUNTS)
+                && user(away.user()).flatMap(user -> user.standing().history().passage()).stream()
+                        .anyMatch(last -> !last.entered()
+                                && last.branch().equals(branchOf(away.seat()))
+                                && !away.checkedIn().orElseThrow().isAfter(last.time()));
     }
 
     /** Returns the time until which the user must check in for the first time. */

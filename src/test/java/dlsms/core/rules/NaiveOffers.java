@@ -58,7 +58,9 @@ final class NaiveOffers {
             Reservation before = isNew ? each : reservations.get(each.number() - 1);
             if (before.status().isOpen() && (isNew || !before.equals(each))) {
                 concerned.add(each.user());
-                each.party().guests().stream().filter(Guest::hasConfirmed).forEach(guest -> concerned.add(guest.user()));
+                each.party().guests().stream()
+                        .filter(Guest::hasConfirmed)
+                        .forEach(guest -> concerned.add(guest.user()));
             }
         }
         concerned.forEach(user -> entriesOf(user).reversed().forEach(entry -> review(entry, now)));
@@ -69,7 +71,8 @@ final class NaiveOffers {
         if (isFulfilled(entry, now)) {
             entries.remove(entry);
         } else if (entry.offer().stream()
-                .anyMatch(offer -> offer.slot().end().isAfter(now) && !canTake(entry, offer.seat(), offer.slot(), now))) {
+                .anyMatch(
+                        offer -> offer.slot().end().isAfter(now) && !canTake(entry, offer.seat(), offer.slot(), now))) {
             boolean again = entries.stream().anyMatch(other -> other.notified().isEmpty() && other.isLike(entry));
             entries.set(entries.indexOf(entry), again ? entry.with(Optional.empty()) : entry.waiting());
         } else {
@@ -80,7 +83,8 @@ final class NaiveOffers {
     }
 
     private boolean isFulfilled(WaitlistEntry entry, Instant now) {
-        if (entry.desired().isEmpty() || entry.notified().isPresent() && entry.offer().isEmpty()) {
+        if (entry.desired().isEmpty()
+                || entry.notified().isPresent() && entry.offer().isEmpty()) {
             return false;
         }
         Instant desired = entry.desired().get();
@@ -88,8 +92,10 @@ final class NaiveOffers {
         return wanted.end().isAfter(now)
                 && library.reservations.stream()
                         .skip(reservations.size())
-                        .filter(each -> each.user().equals(entry.user()) && each.status().isOpen())
-                        .filter(each -> NaiveWaitlist.isForPlace(entry, library.seat(each.seat()).orElseThrow()))
+                        .filter(each -> each.user().equals(entry.user())
+                                && each.status().isOpen())
+                        .filter(each -> NaiveWaitlist.isForPlace(
+                                entry, library.seat(each.seat()).orElseThrow()))
                         .anyMatch(each -> each.slot().around(wanted).equals(each.slot()));
     }
 
@@ -122,23 +128,27 @@ final class NaiveOffers {
         Optional<Reservation> own = ownDuring(user, wanted, now);
         boolean isFree = own.stream()
                 .flatMap(each -> rest(each.slot(), now).without(free))
-                .allMatch(part -> library.isFree(seat, part) && !NaiveClosing.isClosed(library.seat(seat).orElseThrow(), part));
+                .allMatch(part -> library.isFree(seat, part)
+                        && !NaiveClosing.isClosed(library.seat(seat).orElseThrow(), part));
         List<Reservation> offers = entriesOf(user).stream()
                 .filter(other -> !other.id().equals(entry.id()))
                 .flatMap(other -> other.offer().stream())
                 .filter(offer -> offer.slot().end().isAfter(now))
-                .map(offer -> library.add(library.made(new SeatCommand.Reserve(user, offer.seat(), rest(offer.slot(), now)), now)))
+                .map(offer -> library.add(
+                        library.made(new SeatCommand.Reserve(user, offer.seat(), rest(offer.slot(), now)), now)))
                 .toList();
         Actor actor = Actor.of(library.user(user).orElseThrow());
         return isWithinLimits(actor, new SeatCommand.Reserve(user, seat, wanted), Optional.empty(), now)
                 || offers.stream().noneMatch(each -> each.slot().overlaps(wanted))
                         && own.filter(each -> isUpcoming(each, now) || isFree)
-                                .map(each -> new SeatCommand.Reserve(user, seat, isUpcoming(each, now) ? wanted : rest(each.slot(), now)))
+                                .map(each -> new SeatCommand.Reserve(
+                                        user, seat, isUpcoming(each, now) ? wanted : rest(each.slot(), now)))
                                 .filter(move -> isWithinLimits(actor, move, own, now))
                                 .isPresent();
     }
 
-    private boolean isWithinLimits(Actor actor, SeatCommand.Reserve wanted, Optional<Reservation> instead, Instant now) {
+    private boolean isWithinLimits(
+            Actor actor, SeatCommand.Reserve wanted, Optional<Reservation> instead, Instant now) {
         library.changing = instead;
         List<Reservation> others = library.reservations.stream()
                 .filter(each -> !instead.equals(Optional.of(each)))
@@ -149,6 +159,7 @@ final class NaiveOffers {
                         .barred(wanted.user(), now)
                         .or(() -> library.rules.hasSeatThen(now, library.book.of(wanted), wanted, others))
                         .or(() -> library.rules.tooMany(now, wanted, others))
+                        .or(() -> library.rules.tooClose(now, wanted, others, way))
                         .or(() -> library.hours.overQuota(now, wanted, others, way))
                         .isEmpty();
     }
@@ -157,27 +168,38 @@ final class NaiveOffers {
     Optional<SeatCommand.Move> asMove(Actor actor, Instant now, SeatCommand.Reserve command) {
         boolean isOffered = entriesOf(command.user()).stream()
                 .flatMap(each -> each.offer().stream())
-                .anyMatch(offer -> offer.seat().equals(command.seat()) && offer.slot().overlaps(command.slot()));
+                .anyMatch(offer ->
+                        offer.seat().equals(command.seat()) && offer.slot().overlaps(command.slot()));
         return ownDuring(command.user(), command.slot(), now)
-                .filter(any -> library.isAtLevelThree() && isOffered && command.party().isAlone())
+                .filter(any ->
+                        library.isAtLevelThree() && isOffered && command.party().isAlone())
                 .filter(any -> library.reserving.wrong(command, now).isEmpty()
                         && !isWithinLimits(actor, command, Optional.empty(), now))
                 .map(own -> new SeatCommand.Move(
-                        own.id(), command.seat(), Optional.empty(), Optional.of(command.slot()).filter(any -> isUpcoming(own, now))));
+                        own.id(),
+                        command.seat(),
+                        Optional.empty(),
+                        Optional.of(command.slot()).filter(any -> isUpcoming(own, now))));
     }
 
     private Optional<Reservation> ownDuring(UserId user, Slot slot, Instant now) {
         return NaiveLibrary.first(
                 library.reservations,
-                each -> each.user().equals(user) && each.status().isOpen() && each.slot().overlaps(slot) && each.slot().end().isAfter(now));
+                each -> each.user().equals(user)
+                        && each.status().isOpen()
+                        && each.slot().overlaps(slot)
+                        && each.slot().end().isAfter(now));
     }
 
     private List<WaitlistEntry> entriesOf(UserId user) {
-        return library.waitlist.entries.stream().filter(each -> each.user().equals(user)).toList();
+        return library.waitlist.entries.stream()
+                .filter(each -> each.user().equals(user))
+                .toList();
     }
 
     private static boolean isUpcoming(Reservation reservation, Instant now) {
-        return reservation.status() == Status.CONFIRMED && now.isBefore(reservation.slot().start());
+        return reservation.status() == Status.CONFIRMED
+                && now.isBefore(reservation.slot().start());
     }
 
     private static Slot rest(Slot slot, Instant now) {

@@ -186,13 +186,15 @@ final class NaiveParties {
         var guests = new ArrayList<>(found.party().guests());
         guests.replaceAll(each ->
                 each.user().equals(guest) ? new Guest(guest, each.byMail(), Optional.of(command.accepted())) : each);
-        return changed(actor, now, found, with(found, new PartyWish(found.party().people(), guests)));
+        return changed(
+                actor, now, found, with(found, new PartyWish(found.party().people(), guests)));
     }
 
     /** @param room the reservation at the seat and in the time that the host asks for */
     boolean hasGuestElsewhere(Actor actor, Instant now, Reservation room) {
         return room.party().guests().stream()
-                .anyMatch(each -> each.hasConfirmed() && busy(actor, now, each.user(), room).isPresent());
+                .anyMatch(each -> each.hasConfirmed()
+                        && busy(actor, now, each.user(), room).isPresent());
     }
 
     private Optional<Outcome> busy(Actor actor, Instant now, UserId guest, Reservation room) {
@@ -208,9 +210,10 @@ final class NaiveParties {
     private Optional<Reservation> elsewhere(UserId guest, Reservation wanted) {
         List<Reservation> rooms = library.reservations.stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty())
-                .filter(each ->
-                        each.slot().overlaps(wanted.slot()))
-                .filter(each -> library.isAtLevelThree() ? !each.stayId().equals(wanted.stayId()) : !each.user().equals(wanted.user()))
+                .filter(each -> each.slot().overlaps(wanted.slot()))
+                .filter(each -> library.isAtLevelThree()
+                        ? !each.stayId().equals(wanted.stayId())
+                        : !each.user().equals(wanted.user()))
                 .toList();
         return NaiveLibrary.first(
                         rooms,

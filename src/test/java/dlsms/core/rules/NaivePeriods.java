@@ -59,7 +59,10 @@ final class NaivePeriods {
                     .stream().map(text -> MonthDay.parse("--" + text)).toList();
             return Stream.iterate(from, day -> day.plusDays(direction))
                     .filter(day -> switch (period) {
-                        case WEEK -> day.getDayOfWeek() == DayOfWeek.MONDAY;
+                        case WEEK ->
+                            day.getDayOfWeek()
+                                    == DayOfWeek.of(
+                                            rules.value(BookingRule.WEEK_START).orElse(1));
                         case MONTH -> day.getDayOfMonth() == 1;
                         case TERM -> terms.contains(MonthDay.from(day));
                     })
@@ -170,7 +173,8 @@ final class NaivePeriods {
 
     boolean isLimited(Reservation reservation) {
         NaiveRules rules = library.book.of(reservation);
-        return rules.isOn(BookingRule.DAY_MINUTES_MAX)
+        return rules.isOn(BookingRule.GAP_MINUTES)
+                || rules.isOn(BookingRule.DAY_MINUTES_MAX)
                 || rules.isOn(BookingRule.DAY_RESERVATIONS_MAX)
                 || LIMITS.stream().anyMatch(limit -> limit.isSet(rules));
     }
@@ -236,7 +240,10 @@ final class NaivePeriods {
         uses.sort(Comparator.comparing(PeriodUse::period).thenComparing(PeriodUse::first));
         List<PeriodUse> alike =
                 uses.stream().filter(each -> each.period() == limit.period()).toList();
-        if (alike.size() > limit.remembered()) {
+        if (limit.period() == LimitPeriod.WEEK) {
+            uses.removeIf(each -> alike.contains(each)
+                    && !each.first().plusWeeks(1).isAfter(alike.getLast().first()));
+        } else if (alike.size() > limit.remembered()) {
             uses.remove(alike.getFirst());
         }
         var after = new AccountHistory(uses, history.pauses(), history.pausedFor(), history.passage(), history.life());

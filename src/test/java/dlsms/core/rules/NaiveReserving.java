@@ -1,6 +1,7 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Refusal;
@@ -162,6 +163,14 @@ final class NaiveReserving {
                         standing,
                         counts ? NaiveStays.cut(standing, now) : standing.with(Status.CANCELLED)));
                 library.waitlist.tellAWaiter(standing, now);
+                if (status == Status.CONFIRMED
+                        && !NaiveParties.isPending(standing)
+                        && !standing.slot().start().isAfter(now)
+                        && actor.user().equals(standing.user())
+                        && library.book.of(standing).isOn(BookingRule.LATE_CANCEL_COUNTS)
+                        && !library.proofs.wereScreensOff(standing, now)) {
+                    library.noShows.missed(NaiveClosing.since(standing, standing.created()), now);
+                }
                 return new Outcome.Cancelled(cancelled);
             });
         });

@@ -48,12 +48,12 @@ final class NaiveSpans {
         Known before = known();
         library.waitlist.toldOnce.clear();
         library.offers.beginCommand();
-Outcome outcome = command.get();
+        Outcome outcome = command.get();
         if (!library.isBelowLevelTwo()) {
             endWaits(before);
         }
         library.offers.review(now, library.book.wereJustSet());
-Known after = known();
+        Known after = known();
         TreeMap<SeatId, Slot> freed = freed(before, after, now);
         freed.keySet().removeAll(library.waitlist.toldOnce);
         freed.forEach((id, slot) -> {
@@ -170,7 +170,9 @@ Known after = known();
         Optional<User> user =
                 NaiveLibrary.first(before.users(), each -> each.id().equals(entry.user()));
         boolean hasLeft = leaving.values().stream().anyMatch(users -> users.contains(entry.user()));
-        return !waited || library.isAtLevelThree() && hasLeft || !mayReserve(user.orElseThrow(), now)
+        return !waited
+                || library.isAtLevelThree() && hasLeft
+                || !mayReserve(user.orElseThrow(), now)
                         && mayReserve(library.user(entry.user()).orElseThrow(), now);
     }
 
@@ -233,7 +235,8 @@ Known after = known();
                         .flatMap(each -> each.offer().stream())
                         .noneMatch(offer ->
                                 offer.seat().equals(seat.id()) && offer.slot().overlaps(rest))
-                && refused(entry.user(), seat, rest, now).isEmpty() && library.offers.canTake(entry, seat.id(), rest, now);
+                && refused(entry.user(), seat, rest, now).isEmpty()
+                && library.offers.canTake(entry, seat.id(), rest, now);
     }
 
     private Optional<Outcome> refused(UserId id, Seat seat, Slot slot, Instant now) {

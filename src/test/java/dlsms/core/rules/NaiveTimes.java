@@ -57,7 +57,9 @@ final class NaiveTimes {
     private static boolean follow(List<Slot> slots, Instant from, Instant to) {
         return from.equals(to)
                 || from.isBefore(to)
-                        && slots.stream().distinct().anyMatch(next -> next.start().equals(from) && follow(slots, next.end(), to));
+                        && slots.stream()
+                                .distinct()
+                                .anyMatch(next -> next.start().equals(from) && follow(slots, next.end(), to));
     }
 
     /** Expands periods such as 08:00-13:00 into slots on the day of {@code moment} and on the days before and after. */
@@ -115,12 +117,22 @@ final class NaiveTimes {
                 .map(max -> Refusal.NOT_OPEN_YET.rejected(max).from(start.minus(Duration.ofHours(max))));
     }
 
-    static Optional<Outcome> tooLateToAsk(NaiveRules rules, NaiveWay way, Instant start, Instant now) {
+    Optional<Outcome> tooLateToAsk(NaiveRules rules, NaiveWay way, SeatCommand.Reserve wanted, Instant now) {
+        Instant start = wanted.slot().start();
+        int days = rules.number(BookingRule.RESERVE_BEFORE_DAYS);
+        Instant earliest = library.hours.begins(
+                wanted.seat(),
+                library.hours.local(wanted.seat(), now).toLocalDate().plusDays(days));
+        if ((way == NaiveWay.RESERVES || way == NaiveWay.WAITS) && days > 0 && start.isBefore(earliest)) {
+            return Optional.of(Refusal.TOO_LATE_FOR_DAY.rejected(days).from(earliest));
+        }
         if (way == NaiveWay.SITS_DOWN && rules.isOn(BookingRule.RESERVATION_NEEDED)) {
             return Optional.of(Refusal.RESERVATION_NEEDED.rejected());
         }
         int minutes = rules.number(BookingRule.RESERVE_BEFORE_MINUTES);
-        return (way == NaiveWay.RESERVES || way == NaiveWay.WAITS) && minutes > 0 && now.until(start).toMinutes() < minutes
+        return (way == NaiveWay.RESERVES || way == NaiveWay.WAITS)
+                        && minutes > 0
+                        && now.until(start).toMinutes() < minutes
                 ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).from(now.plusSeconds(60L * minutes)))
                 : Optional.empty();
     }

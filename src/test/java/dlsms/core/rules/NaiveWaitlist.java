@@ -237,7 +237,8 @@ final class NaiveWaitlist {
         return NaiveSpans.mayReserve(user, now)
                 && library.rules.wrongGroup(rules, user.id()).isEmpty()
                 && NaiveTimes.tooEarlyToAsk(rules, start, now).isEmpty()
-                && library.hours.tooEarlyToAsk(seat, rules, start, now).isEmpty() && library.offers.canTake(waiter, seat, free, now);
+                && library.hours.tooEarlyToAsk(seat, rules, start, now).isEmpty()
+                && library.offers.canTake(waiter, seat, free, now);
     }
 
     private static Slot from(Slot slot, Instant now) {

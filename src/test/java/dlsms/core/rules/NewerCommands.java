@@ -44,6 +44,7 @@ final class NewerCommands {
         var seat = new SeatId(step.seat());
         return switch (step.kind()) {
             case SET_NEWER_RULES -> RuleSteps.newer(step, now);
+            case SET_LATEST_RULES -> RuleSteps.latest(step, now);
             case MAKE_ROOM -> new SeatCommand.ChangeSeat(seat, room(step), SeatCommand.WhenReserved.REFUSE);
             case RESERVE_HOURS -> new SeatCommand.Reserve(user, seat, hours(step, now));
             case RESERVE_ROOM -> new SeatCommand.Reserve(user, seat, step.slot(now), false, party(step));

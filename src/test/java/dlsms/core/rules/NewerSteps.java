@@ -105,7 +105,8 @@ final class NewerSteps {
             var all = new ArrayList<Step>();
             all.add(new Step(Kind.TICK, pause, 0, 1, 1, 0, 0));
             int variant = first.length() + 300 * more.getFirst().length();
-            all.add(new Step(Kind.SET_NEWER_RULES, 0, 0, first.user(), first.seat(), topic.ordinal(), variant));
+            Kind setting = first.from() % 3 == 0 ? Kind.SET_LATEST_RULES : Kind.SET_NEWER_RULES;
+            all.add(new Step(setting, 0, 0, first.user(), first.seat(), topic.ordinal(), variant));
             all.add(first);
             all.add(new Step(Kind.TICK, pauseAfter(topic, first), 0, 1, 1, 0, 0));
             for (Step step : more) {

@@ -108,13 +108,13 @@ class RoomRulesTest {
     }
 
     @Test
-    void decliningHasNoEffectIfEnoughGuestsRemainOrTheHostHasCheckedIn() {
+    void decliningHasNoEffectIfEnoughGuestsRemainAndIsRefusedOnceTheRoomIsInUse() {
         roomsHave("confirmations_min: 1, confirm_minutes: 10");
         Reservation made = confirmed();
         assertThat(accepted(cem.declines(made)).isPending()).isFalse();
         campus.waitsUntil("14:00");
         accepted(ann.checksIn(made));
-        accepted(ben.declines(made));
+        refused(Refusal.GUEST_NEEDED, ben.declines(made));
         campus.waitsUntil("15:59");
         assertThat(campus.status(made)).isEqualTo(Reservation.Status.CHECKED_IN);
     }

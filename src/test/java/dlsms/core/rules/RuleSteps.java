@@ -101,6 +101,20 @@ final class RuleSteps {
                 scope, drawn.values, new RuleTerms(drawn.texts, days, drawn.oneOf("", "Exams")));
     }
 
+    /** Returns a command like {@link #newer} that also sets some level 3 rules. */
+    static SeatCommand.SetBookingRules latest(Step step, Instant now) {
+        SeatCommand.SetBookingRules older = newer(step, now);
+        var random = new SplittableRandom(step.length() * 31L + step.user());
+        var drawn = new Drawn(random, LocalDate.EPOCH, new TreeMap<>(older.values()), new TreeMap<>());
+        drawn.set(BookingRule.GAP_MINUTES, 0, 0, 10, 120);
+        drawn.set(BookingRule.RESERVE_BEFORE_DAYS, 0, 0, 0, 0, 0, 0, 0, 1);
+        drawn.set(BookingRule.WEEK_START, 1, 2, 3, 7);
+        drawn.set(BookingRule.LATE_CANCEL_COUNTS, 0, 1, 1);
+        drawn.set(BookingRule.LEAVING_COUNTS, 0, 1, 1);
+        drawn.values.putIfAbsent(BookingRule.NO_SHOWS_MAX, 4);
+        return new SeatCommand.SetBookingRules(older.scope(), drawn.values, older.terms());
+    }
+
     /** The random rules chosen so far. All times are multiples of five minutes, as {@link NaiveLibrary} requires. */
     private record Drawn(
             SplittableRandom random,

@@ -74,7 +74,8 @@ class RulesDocumentTest {
 
     @Test
     void eligibilityTableMatchesTheCode() throws IOException {
-        String paths = Stream.of(BookingPath.values()).map(RulesDocumentTest::label).collect(Collectors.joining(" | "));
+        String paths =
+                Stream.of(BookingPath.values()).map(RulesDocumentTest::label).collect(Collectors.joining(" | "));
         var table = new StringBuilder("| requirement | rules | " + paths + " |\n|---|---|");
         table.append("---|".repeat(BookingPath.values().length)).append('\n');
         for (Requirement requirement : Requirement.values()) {
@@ -102,9 +103,13 @@ class RulesDocumentTest {
                 switch (rule) {
                     case APPROVAL_HOURS -> Requirement.APPROVAL;
                     case HOLD_MINUTES -> Requirement.FREE_SEAT;
-                    case NO_SHOWS_MAX, NO_SHOW_DAYS, PAUSE_DAYS, FURTHER_PAUSE_DAYS, LATE_RETURN_COUNTS -> Requirement.STANDING;
+                    case NO_SHOWS_MAX, NO_SHOW_DAYS, PAUSE_DAYS, FURTHER_PAUSE_DAYS, LATE_RETURN_COUNTS ->
+                        Requirement.STANDING;
+                    case LATE_CANCEL_COUNTS, LEAVING_COUNTS -> Requirement.STANDING;
+                    case GAP_MINUTES -> Requirement.GAP;
                     case GROUPS_ONLY, GROUPS_EXCLUDED -> Requirement.GROUP;
-                    case RESERVE_BEFORE_MINUTES, RESERVATION_NEEDED, EXTEND_WITHIN_MINUTES -> Requirement.NOTICE;
+                    case RESERVE_BEFORE_MINUTES, RESERVE_BEFORE_DAYS, RESERVATION_NEEDED, EXTEND_WITHIN_MINUTES ->
+                        Requirement.NOTICE;
                     case SLOTS, LENGTH_STEP_MINUTES -> Requirement.SLOTS;
                     case MINUTES_MIN, MINUTES_MAX, START_STEP_MINUTES, EXTRA_MINUTES -> Requirement.LENGTH;
                     case AHEAD_HOURS_MAX, ONLY_FOR_NOW -> Requirement.HOURS_AHEAD;
@@ -112,8 +117,9 @@ class RulesDocumentTest {
                     case OPEN_RESERVATIONS_MAX -> Requirement.OPEN_RESERVATIONS;
                     case AHEAD_DAYS_MAX, AHEAD_FROM -> Requirement.DAYS_AHEAD;
                     case DAY_MINUTES_MAX, DAY_RESERVATIONS_MAX, SITTING_DOWN_IS_FREE -> Requirement.DAILY_QUOTA;
-                    case WEEK_MINUTES_MAX, WEEK_RESERVATIONS_MAX, MONTH_MINUTES_MAX, MONTH_RESERVATIONS_MAX -> Requirement.PERIOD_QUOTA;
-                    case TERM_MINUTES_MAX, TERM_RESERVATIONS_MAX, TERM_STARTS -> Requirement.PERIOD_QUOTA;
+                    case WEEK_MINUTES_MAX, WEEK_RESERVATIONS_MAX, MONTH_MINUTES_MAX, MONTH_RESERVATIONS_MAX ->
+                        Requirement.PERIOD_QUOTA;
+                    case TERM_MINUTES_MAX, TERM_RESERVATIONS_MAX, TERM_STARTS, WEEK_START -> Requirement.PERIOD_QUOTA;
                     case PEOPLE_MIN, CONFIRMATIONS_MIN -> Requirement.PEOPLE;
                     case CHECK_IN_EARLY_MINUTES, CHECK_IN_LATE_MINUTES, CANCEL_BEFORE_MINUTES, CONFIRM_MINUTES -> null;
                     case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> null;

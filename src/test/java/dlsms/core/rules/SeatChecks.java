@@ -41,8 +41,17 @@ import java.util.function.UnaryOperator;
 final class SeatChecks {
 
     private static final Set<Refusal> LIMITS = EnumSet.of(
-            Refusal.HAS_SEAT_THEN, Refusal.TOO_MANY_OPEN, Refusal.DAY_TOO_LONG, Refusal.DAY_HAS_ENOUGH, Refusal.WEEK_TOO_LONG,
-            Refusal.WEEK_HAS_ENOUGH, Refusal.MONTH_TOO_LONG, Refusal.MONTH_HAS_ENOUGH, Refusal.TERM_TOO_LONG, Refusal.TERM_HAS_ENOUGH);
+            Refusal.HAS_SEAT_THEN,
+            Refusal.TOO_MANY_OPEN,
+            Refusal.GAP_TOO_SHORT,
+            Refusal.DAY_TOO_LONG,
+            Refusal.DAY_HAS_ENOUGH,
+            Refusal.WEEK_TOO_LONG,
+            Refusal.WEEK_HAS_ENOUGH,
+            Refusal.MONTH_TOO_LONG,
+            Refusal.MONTH_HAS_ENOUGH,
+            Refusal.TERM_TOO_LONG,
+            Refusal.TERM_HAS_ENOUGH);
 
     private SeatChecks() {}
 
@@ -198,7 +207,8 @@ final class SeatChecks {
                         .filter(given -> isAvailable(library, given) && !wasOffered(events, given.seat()))
                         .ifPresent(given -> assertThat(library.waitlist())
                                 .as("%s fell free at %s", given, library.now())
-                                .noneMatch(entry -> waitsFor(library, entry, given) && !concerns(events, entry.user()))));
+                                .noneMatch(
+                                        entry -> waitsFor(library, entry, given) && !concerns(events, entry.user()))));
             }
         }
     }
@@ -252,7 +262,12 @@ final class SeatChecks {
                         new RuleContext(library.state, Actor.SYSTEM, library.now()).by(entry.user()),
                         seat,
                         entry.desired().orElse(given.slot().start()))
-                && OfferChecks.canTake(new RuleContext(library.state, Actor.SYSTEM, library.now()), seat, entry, given.slot(), new DoneSoFar());
+                && OfferChecks.canTake(
+                        new RuleContext(library.state, Actor.SYSTEM, library.now()),
+                        seat,
+                        entry,
+                        given.slot(),
+                        new DoneSoFar());
     }
 
     /** Returns whether the step changed what the user can take. Offers are decided on the state before the step. */
@@ -260,8 +275,10 @@ final class SeatChecks {
         return events.stream()
                 .flatMap(event -> event.changed().stream())
                 .anyMatch(changed -> changed.record() instanceof Reservation own
-                                && (own.user().equals(user) || own.party().guest(user).isPresent())
-                        || changed.record() instanceof WaitlistEntry entry && entry.user().equals(user));
+                                && (own.user().equals(user)
+                                        || own.party().guest(user).isPresent())
+                        || changed.record() instanceof WaitlistEntry entry
+                                && entry.user().equals(user));
     }
 
     /** Checks that a user who is offered a seat for a period can reserve it without being refused by a limit. */
@@ -273,11 +290,17 @@ final class SeatChecks {
             int before = library.events.size();
             run(library, step);
             for (SeatEvent event : library.events.subList(before, library.events.size())) {
-                if (event instanceof SeatEvent.WaiterNotified told && told.entry().span().isPresent() && told.entry().offer().isPresent()) {
+                if (event instanceof SeatEvent.WaiterNotified told
+                        && told.entry().span().isPresent()
+                        && told.entry().offer().isPresent()) {
                     User user = library.state.user(told.entry().user()).orElseThrow();
-                    var take = new SeatCommand.Reserve(user.id(), told.seat(), told.entry().offer().get().slot());
-                    Outcome outcome = rules.decide(library.state, Actor.of(user), library.now(), take).outcome();
-                    assertThat(outcome).as("%s", told).matches(each -> !(each instanceof Outcome.Rejected no && LIMITS.contains(no.refusal())));
+                    var take = new SeatCommand.Reserve(
+                            user.id(), told.seat(), told.entry().offer().get().slot());
+                    Outcome outcome = rules.decide(library.state, Actor.of(user), library.now(), take)
+                            .outcome();
+                    assertThat(outcome)
+                            .as("%s", told)
+                            .matches(each -> !(each instanceof Outcome.Rejected no && LIMITS.contains(no.refusal())));
                 }
             }
         }

@@ -101,6 +101,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
 
         // Only NewerSteps generates the following kinds, after raising the level.
         SET_NEWER_RULES(0),
+        SET_LATEST_RULES(0),
         OUTAGE(0),
         UNDO(0),
         MAKE_ROOM(0),

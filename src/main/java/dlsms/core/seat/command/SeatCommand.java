@@ -326,6 +326,9 @@ public sealed interface SeatCommand {
 
         @Override
         public Level since() {
+            if (BookingRule.needLevelThree(values)) {
+                return Level.THREE;
+            }
             return terms.equals(RuleTerms.NONE) && BookingRule.areOfLevelOne(values) ? Level.ONE : Level.TWO;
         }
     }

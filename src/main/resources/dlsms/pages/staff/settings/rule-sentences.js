@@ -15,13 +15,14 @@ const topics = /** @type {const} */ ({
   length: ['minutes_min', 'minutes_max', 'slots', 'start_step_minutes', 'length_step_minutes', 'extend_within_minutes',
     'extra_minutes', 'day_minutes_max', 'day_reservations_max', 'week_minutes_max', 'week_reservations_max',
     'month_minutes_max', 'month_reservations_max', 'term_minutes_max', 'term_reservations_max', 'term_starts',
-    'sitting_down_is_free'],
-  ahead: ['ahead_days_max', 'ahead_from', 'ahead_hours_max', 'reserve_before_minutes', 'cancel_before_minutes',
-    'only_for_now', 'reservation_needed', 'open_reservations_max', 'seats_at_a_time_max'],
+    'week_start', 'sitting_down_is_free', 'gap_minutes'],
+  ahead: ['ahead_days_max', 'ahead_from', 'ahead_hours_max', 'reserve_before_minutes', 'reserve_before_days',
+    'cancel_before_minutes', 'only_for_now', 'reservation_needed', 'open_reservations_max', 'seats_at_a_time_max'],
   'being-here': ['check_in_early_minutes', 'check_in_late_minutes', 'away_minutes', 'meal_away_minutes', 'meal_from',
     'meal_until', 'mealtimes'],
   presence: ['presence', 'networks', 'presence_on_return'],
-  missing: ['no_shows_max', 'no_show_days', 'pause_days', 'further_pause_days', 'late_return_counts'],
+  missing: ['no_shows_max', 'no_show_days', 'pause_days', 'further_pause_days', 'late_return_counts',
+    'late_cancel_counts', 'leaving_counts'],
   waits: ['hold_minutes', 'offer_minutes'],
   who: ['groups_only', 'groups_excluded'],
   rooms: ['people_min', 'confirmations_min', 'confirm_minutes', 'approval_hours'],
@@ -44,7 +45,7 @@ const usual = ['minutes_min', 'minutes_max', 'start_step_minutes', 'day_minutes_
 
 export const ofDay = ['ahead_from', 'meal_from', 'meal_until'];
 const flags = ['only_for_now', 'reservation_needed', 'sitting_down_is_free', 'late_return_counts',
-  'presence_on_return'];
+  'presence_on_return', 'late_cancel_counts', 'leaving_counts'];
 
 /**
  * Maps each list-valued rule to an example value.

@@ -37,6 +37,10 @@ const counted = (one, many, number) => number && count(one, many, number);
 const written = (day, year) =>
   new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'long', year, timeZone: 'UTC' }).format(new Date(day));
 
+/** @param {number} number 1 for Monday, which is also the first day of 2024 */
+const weekday = (number) =>
+  new Intl.DateTimeFormat(locale, { weekday: 'long', timeZone: 'UTC' }).format(Date.UTC(2024, 0, number));
+
 /** @param {string} list such as `08:00-13:00, 13:00-18:00` */
 const periods = (list) => ({ periods: list.replace(/-/g, '–') });
 
@@ -73,6 +77,7 @@ const ofStart = ({ ahead_days_max: days, ...rules }) => (rules.only_for_now
       : days && count('rule.day-ahead', 'rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
     ahead_hours_max: lasting('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
     reserve_before_minutes: lasting('rule.reserve-before', rules.reserve_before_minutes),
+    reserve_before_days: counted('rule.day-before', 'rule.days-before', rules.reserve_before_days),
     cancel_before_minutes: lasting('rule.cancel-before', rules.cancel_before_minutes),
   });
 
@@ -93,7 +98,10 @@ function ofLimits(rules) {
   return {
     seats_at_a_time_max: counted('rule.one-at-a-time', 'rule.many-at-a-time', rules.seats_at_a_time_max),
     open_reservations_max: counted('rule.one-open', 'rule.many-open', rules.open_reservations_max),
+    gap_minutes: lasting('rule.gap', rules.gap_minutes),
     ...ofPeriods,
+    week_start: (rules.week_minutes_max || rules.week_reservations_max) && rules.week_start
+      && say('rule.week-start', { day: weekday(rules.week_start) }),
     term_starts: (rules.term_minutes_max || rules.term_reservations_max)
       && say('rule.term-starts', { days: terms.join(', ') }),
     sitting_down_is_free:
@@ -128,6 +136,8 @@ const ofNoShows = (rules) => (rules.no_shows_max ? {
   further_pause_days: rules.further_pause_days
     && say('rule.further-pauses', { days: items(rules.further_pause_days).join(say('rule.then')) }),
   late_return_counts: rules.late_return_counts && say('rule.late-return'),
+  late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
+  leaving_counts: rules.leaving_counts && say('rule.leaving'),
 } : {});
 
 /**

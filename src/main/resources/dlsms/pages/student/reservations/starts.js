@@ -56,7 +56,8 @@ function slotStarts(day, rules, openings) {
  * @param {Date[]} openings the times at which the place opens; a slot that has begun by then starts at that time
  */
 function allowed(day, rules, now, openings) {
-  if (rules.only_for_now || day > daysAfter(date(now), rules.ahead_days_max ?? 366)) {
+  if (rules.only_for_now || day > daysAfter(date(now), rules.ahead_days_max ?? 366)
+    || day < daysAfter(date(now), rules.reserve_before_days ?? 0)) {
     return [];
   }
   const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;

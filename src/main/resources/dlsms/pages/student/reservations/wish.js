@@ -92,8 +92,8 @@ export function possibleStarts() {
 }
 
 /** Whether the rules allow a reservation that starts now. */
-export const canStartNow = () =>
-  !page.rules.reserve_before_minutes && (!page.rules.slots || Boolean(ends(fromNow(undefined), page.rules)?.length));
+export const canStartNow = () => !page.rules.reserve_before_minutes && !page.rules.reserve_before_days
+  && (!page.rules.slots || Boolean(ends(fromNow(undefined), page.rules)?.length));
 
 /**
  * The start time that was selected automatically because starting now is not allowed.
