@@ -54,7 +54,7 @@ final class GuestChecks {
                 .in(asked.added());
     }
 
-    /** Refuses a guest who has confirmed or hosts another meeting then. Below level 3 one host's meetings were exempt. */
+    /** Refuses a guest who has another meeting then. Below level 3 the same host's meetings were exempt. */
     static Optional<Outcome.Rejected> inAnotherRoom(RuledRequest asked) {
         SeatState state = asked.context().state();
         Stream<Reservation> hosted = state.reservationsOf(asked.user()).stream()

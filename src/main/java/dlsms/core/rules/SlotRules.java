@@ -71,7 +71,7 @@ public final class SlotRules {
         });
     }
 
-    /** Returns the slots near a moment, in order. From level 3 on, the open parts of a partly closed slot are slots too. */
+    /** Returns the slots near a moment, in order. From level 3 on, a slot's open parts are slots too. */
     private static List<Slot> slots(SeatState state, String text, Calendar calendar, Instant moment) {
         List<Slot> whole = around(text, calendar, moment);
         return state.level().compareTo(Level.THREE) < 0

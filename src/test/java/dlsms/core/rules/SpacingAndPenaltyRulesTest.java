@@ -56,8 +56,8 @@ class SpacingAndPenaltyRulesTest {
 
     @Test
     void placesCountTheirOwnWeeks() {
-        campus.sets(
-                "[{week_reservations_max: 1}, {branch: 'Main', area: 'Rooms', week_reservations_max: 1, week_start: 7}]");
+        campus.sets("{week_reservations_max: 1}");
+        campus.sets("{branch: 'Main', area: 'Rooms', week_reservations_max: 1, week_start: 7}");
         campus.uses(ann, ROOM, campus.from("09:00", "10:00"));
         campus.uses(ann, DESK, campus.from("11:00", "12:00"));
         refused(Refusal.WEEK_HAS_ENOUGH, ann.reserves(ROOM, campus.from("2026-03-07 09:00", "10:00")));
