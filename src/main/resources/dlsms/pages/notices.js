@@ -51,9 +51,13 @@ export function sentence(notice, seat) {
     case 'UNBLOCKED': return say('news.unblocked') + why;
     case 'PASSWORD_SET': return say('news.password-set') + why;
     case 'ACCOUNT_ENDS': return say('news.account-kept');
-    case 'INVITED': return say('news.invited', { name: notice.reason ?? '', seat, when });
+    case 'INVITED': return say(notice.reason ? 'news.invited' : 'news.invited-short',
+      { name: notice.reason ?? '', seat, when });
     case 'MEETING_MOVED': return say('news.meeting-moved', { seat, when });
     case 'MEETING_CANCELLED': return say('news.meeting-cancelled', { seat, when });
+    case 'MEETING_CHANGED': return say('news.meeting-changed', { seat, when });
+    case 'MEETING_CONFIRMED': return say('news.meeting-confirmed', { seat, when });
+    case 'APPROVAL_REQUESTED': return say('news.approval-requested', { seat, when });
     case 'GUEST_DECLINED': return say('news.guest-declined', { seat, when });
     case 'GUESTS_CONFIRMED': return say('news.guests-confirmed', { seat, when });
     case 'NOT_CONFIRMED': return say('news.not-confirmed', { seat, when });

@@ -65,7 +65,11 @@ final class ArrivalRules {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        List<Reservation> known = known(context, command.user(), command.place(), command.recent());
+        List<Reservation> known = Stream.concat(
+                        known(context, command.user(), command.place(), command.recent()).stream(),
+                        meetings(context, command))
+                .sorted(Comparator.comparing(Reservation::id))
+                .toList();
         var arrival = new Arrival(Proof.CODE, context.notAfterNow(command.time()), known);
         List<SeatEvent> events = arrived(context, arrival, new DoneSoFar());
         var there = new TreeMap<ReservationId, Reservation>();
@@ -76,6 +80,16 @@ final class ArrivalRules {
         return there.isEmpty() && events.isEmpty()
                 ? Decision.of(whyNot(context, known))
                 : new Decision(new Outcome.ReservedSeveral(List.copyOf(there.values())), events);
+    }
+
+    /** Returns the rooms there that the user may check in as a guest. */
+    private static Stream<Reservation> meetings(RuleContext context, PresenceCommand.Arrive scan) {
+        return context.isFrom(Level.THREE)
+                ? context.state()
+                        .parties()
+                        .confirmedBy(scan.user())
+                        .filter(room -> scan.place().has(context.seatOf(room)))
+                : Stream.empty();
     }
 
     /** Names what is in the way of the user's next reservation there. */

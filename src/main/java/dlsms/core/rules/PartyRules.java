@@ -13,6 +13,8 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.state.RuleBook;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,6 +139,12 @@ final class PartyRules {
                 party.confirmBy().isPresent()
                         ? Refusal.NOT_CONFIRMED_YET.rejected(party.confirmationsNeeded())
                         : Refusal.NOT_APPROVED_YET.rejected());
+    }
+
+    /** Returns whether the actor is a guest who may check the room in. */
+    static boolean isByGuest(RuleContext context, Reservation room) {
+        return context.isFrom(Level.THREE)
+                && room.party().isConfirmedBy(context.actor().user());
     }
 
     /** Time can be added only while staff have yet to decide. */

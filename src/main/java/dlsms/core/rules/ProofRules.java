@@ -40,14 +40,16 @@ public final class ProofRules {
     }
 
     /**
-     * The best proof that the user of a reservation has.
+     * The best proof that the user of a reservation has, or the guest who checks it in.
      *
      * @param shown what the command says
      */
     static Optional<Proof> proof(RuleContext context, Reservation reservation, Optional<Proof> shown) {
+        UserId user =
+                PartyRules.isByGuest(context, reservation) ? context.actor().user() : reservation.user();
         return context.state().rules().isSet(BookingRule.PRESENCE)
                         && Presence.of(context.rules(reservation)) != Presence.NONE
-                ? proof(context, reservation.user(), reservation, shown)
+                ? proof(context, user, reservation, shown)
                 : shown;
     }
 

@@ -131,12 +131,17 @@ final class ReservationRules {
 
     Decision checkIn(RuleContext context, SeatCommand.CheckIn command) {
         var wrong = new WrongStatus(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
-        return change(context, command.reservation(), wrong, found -> {
+        return change(context, command.reservation(), wrong, room -> PartyRules.isByGuest(context, room), found -> {
             if (found.isAway()) {
                 return comeBack(context, found, command.proof());
             }
             if (context.isFrom(Level.THREE) && found.isCheckedInByGate()) {
                 return Decision.of(new Outcome.CheckedIn(found)); // the user can't know that the gate was first
+            }
+            if (context.isFrom(Level.THREE)
+                    && found.status() == Status.CHECKED_IN
+                    && !found.party().confirmedGuests().isEmpty()) {
+                return Decision.of(new Outcome.CheckedIn(found)); // another member of the group was first
             }
             return found.status() == Status.CONFIRMED
                     ? checkIn(context, found, command.proof())
@@ -205,12 +210,22 @@ final class ReservationRules {
 
     /** Goes on with {@code change} where the actor may, and where time has not ended the reservation by now. */
     Decision change(RuleContext context, ReservationId id, WrongStatus wrong, Function<Reservation, Decision> change) {
+        return change(context, id, wrong, any -> false, change);
+    }
+
+    /** @param isShared whether the actor may change the reservation although it is another user's */
+    private Decision change(
+            RuleContext context,
+            ReservationId id,
+            WrongStatus wrong,
+            Predicate<Reservation> isShared,
+            Function<Reservation, Decision> change) {
         Optional<Reservation> found = find(context, id);
         if (found.isEmpty()) {
             return Decision.of(Refusal.RESERVATION_UNKNOWN.rejected());
         }
         Reservation reservation = found.get();
-        if (!context.actor().mayActFor(reservation.user())) {
+        if (!context.actor().mayActFor(reservation.user()) && !isShared.test(reservation)) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
         TickRules.Current current = ticks.catchUp(context, reservation);

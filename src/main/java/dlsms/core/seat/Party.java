@@ -41,6 +41,16 @@ public record Party(
         return guests.stream().filter(each -> each.user().equals(user)).findFirst();
     }
 
+    public boolean isConfirmedBy(UserId user) {
+        return !guests.isEmpty() && guest(user).filter(Guest::hasConfirmed).isPresent();
+    }
+
+    public List<UserId> confirmedGuests() {
+        return guests.isEmpty()
+                ? List.of()
+                : guests.stream().filter(Guest::hasConfirmed).map(Guest::user).toList();
+    }
+
     public PartyWish wish() {
         return new PartyWish(people, guests);
     }

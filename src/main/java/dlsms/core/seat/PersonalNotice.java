@@ -7,6 +7,7 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A notice to a user, usually about something that another person or a rule did.
@@ -47,6 +48,22 @@ public record PersonalNotice(
                 Optional.of(news));
     }
 
+    /** Creates a notice about a reservation. */
+    public static PersonalNotice of(NoticeId id, UserId user, Kind kind, Instant time, Reservation reservation) {
+        return new PersonalNotice(
+                id,
+                user,
+                kind,
+                time,
+                Optional.of(reservation),
+                Optional.of(reservation.seat()),
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                Optional.empty());
+    }
+
     /** Returns the notice's type name, as used in the API, webhooks and message templates. */
     public String name() {
         return loan.map(news -> news.step().name()).orElse(kind.name());
@@ -70,6 +87,34 @@ public record PersonalNotice(
 
     public PersonalNotice as(Kind other) {
         return new PersonalNotice(id, user, other, time, reservation, seat, until, since, reason, wanted, loan);
+    }
+
+    /** Returns a copy for another recipient. */
+    public PersonalNotice to(UserId other) {
+        return new PersonalNotice(id, other, kind, time, reservation, seat, until, since, reason, wanted, loan);
+    }
+
+    public PersonalNotice because(String other) {
+        return new PersonalNotice(id, user, kind, time, reservation, seat, until, since, other, wanted, loan);
+    }
+
+    /** Returns whether the notice is for everyone who may approve its reservation, rather than for one user. */
+    public boolean isForStaff() {
+        return kind == Kind.APPROVAL_REQUESTED && user.equals(Actor.SYSTEM.user());
+    }
+
+    /** Returns whether this is an invitation made by staff, whose log entry doesn't contain the host's name. */
+    public boolean lacksHostName() {
+        return kind == Kind.INVITED && reason.isEmpty();
+    }
+
+    /** Returns the notice with the host's name, if that is missing. */
+    public PersonalNotice withHostName(Function<UserId, Optional<User>> users) {
+        return reservation
+                .filter(any -> lacksHostName())
+                .flatMap(room -> users.apply(room.user()))
+                .map(host -> because(host.name()))
+                .orElse(this);
     }
 
     public PersonalNotice wanted(Slot slot) {
@@ -117,6 +162,12 @@ public record PersonalNotice(
         MEETING_MOVED,
         /** A meeting to which the user was invited is cancelled, or the user is no longer invited. */
         MEETING_CANCELLED,
+        /** The time of a meeting to which the user is invited has changed, or what its room is waiting for. */
+        MEETING_CHANGED,
+        /** The room of a meeting that the user has confirmed no longer awaits guests or approval. */
+        MEETING_CONFIRMED,
+        /** A reservation awaits approval; see {@link PersonalNotice#isForStaff}. */
+        APPROVAL_REQUESTED,
         /** A guest has declined. */
         GUEST_DECLINED,
         /** Enough guests have confirmed. */
@@ -141,6 +192,8 @@ public record PersonalNotice(
         LOAN,
         /** The user must check in soon. This kind and all later ones are sent as messages but not shown on the page. */
         CHECK_IN_SOON,
+        /** A meeting that the user has confirmed begins soon. */
+        MEETING_SOON,
         /** The user's reservation ends soon. */
         ENDS_SOON,
         /** The user's reservation ends soon, at closing time. */
@@ -153,6 +206,10 @@ public record PersonalNotice(
         OWN_RESERVED,
         /** The user has changed when the reservation ends. */
         OWN_CHANGED,
+        /** The user has confirmed an invitation. */
+        OWN_ACCEPTED,
+        /** The user has declined an invitation that they had confirmed. */
+        OWN_DECLINED,
         /** The user has cancelled the reservation. */
         OWN_CANCELLED;
 
@@ -161,13 +218,22 @@ public record PersonalNotice(
          * receivers don't expect it, so a webhook gets it only on request.
          */
         public boolean isOptional() {
-            return this == SEAT_RESTORED || this == NO_SHOW_WITHDRAWN || this == PAUSE_LIFTED;
+            return switch (this) {
+                case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSE_LIFTED -> true;
+                case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED -> true;
+                default -> false;
+            };
+        }
+
+        /** Returns whether only nodes of level 3 know the kind. */
+        public boolean needsLevelThree() {
+            return isOptional() || this == OWN_ACCEPTED || this == OWN_DECLINED;
         }
 
         /** Returns whether the user has to act within minutes. */
         public boolean isUrgent() {
             return switch (this) {
-                case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON, REPORTED_EMPTY -> true;
+                case SEAT_FREE, CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON, REPORTED_EMPTY -> true;
                 default -> false;
             };
         }
@@ -182,7 +248,10 @@ public record PersonalNotice(
 
         /** Returns whether the notice confirms the user's own action. */
         public boolean isOwn() {
-            return this == OWN_RESERVED || this == OWN_CHANGED || this == OWN_CANCELLED;
+            return switch (this) {
+                case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED, OWN_ACCEPTED, OWN_DECLINED -> true;
+                default -> false;
+            };
         }
     }
 }

@@ -146,6 +146,10 @@ public record Reservation(
         return status == Status.CONFIRMED && party().deadline().isPresent();
     }
 
+    public boolean awaitsApproval() {
+        return status == Status.CONFIRMED && party().approveBy().isPresent();
+    }
+
     /**
      * Returns until when the room is kept for staff to decide, although nobody checks in. Empty for a stay that moved
      * here after its start, because users could otherwise renew their check-in deadline by moving in and out.

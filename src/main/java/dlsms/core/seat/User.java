@@ -82,6 +82,11 @@ public record User(
         return role == Role.STAFF;
     }
 
+    /** Returns whether the user has staff rights in a branch. */
+    public boolean worksAt(String branch) {
+        return staff() || standing.branches().contains(branch);
+    }
+
     /**
      * Returns whether this is a privileged account (staff, branch staff or operator) that has a password and is not
      * linked to a university identity.

@@ -72,7 +72,7 @@ public final class PersonalNotices {
                                 || notice.loan().orElseThrow().step().isOnPages())
                         .ifPresent(notices::add);
             }
-            notices.addAll(GuestNotices.of(entry));
+            notices.addAll(RoomNotices.of(entry, forMessages.orElse(user -> false)));
         }
         return new Batch(notices, batch.through(), batch.after() - index);
     }
@@ -194,7 +194,7 @@ public final class PersonalNotices {
             case NOT_CONFIRMED, NOT_APPROVED, APPROVED, APPROVAL_REFUSED, GUEST_DECLINED, REPORTED_EMPTY ->
                 Optional.of(PersonalNotice.Kind.valueOf(changed.cause().name()));
             case GUEST_CONFIRMED ->
-                Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED).filter(any -> GuestNotices.completes(changed));
+                Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED).filter(any -> RoomNotices.completes(changed));
             case RESERVED -> Optional.of(PersonalNotice.Kind.RESERVED).filter(any -> byOthers);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.CANCELLED).filter(any -> byOthers);
             case EXTENDED, SHORTENED, ENDED ->

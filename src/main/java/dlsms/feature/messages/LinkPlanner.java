@@ -59,7 +59,15 @@ final class LinkPlanner {
         return switch (link.action()) {
             case TAKE_SEAT -> Optional.of(takeSeat());
             case LEAVE_WAITLIST -> Optional.of(leaveWaitlist());
-            case CHECK_IN, GIVE_BACK, STAY_LONGER ->
+            case CHECK_IN ->
+                current(
+                                past,
+                                Stream.concat(
+                                                state.reservationsOf(link.user()).stream(),
+                                                state.parties().confirmedBy(link.user()))
+                                        .toList())
+                        .map(this::change);
+            case GIVE_BACK, STAY_LONGER ->
                 current(past, state.reservationsOf(link.user())).map(this::change);
             case ACCEPT_INVITATION, DECLINE_INVITATION ->
                 current(past, state.parties().invitationsOf(link.user())).map(this::answer);

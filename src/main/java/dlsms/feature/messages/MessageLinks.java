@@ -52,6 +52,8 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     CLOSES_SOON,
                     OWN_RESERVED,
                     OWN_CHANGED,
+                    OWN_ACCEPTED,
+                    OWN_DECLINED,
                     OWN_CANCELLED -> link(words, "mine", "/#mine");
             case SEAT_FREE,
                     OFFER_OVER,
@@ -66,6 +68,8 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
             case INVITED, MEETING_MOVED, GUEST_DECLINED, GUESTS_CONFIRMED, APPROVED, REPORTED_EMPTY ->
                 link(words, "mine", "/#mine");
             case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
+            case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> link(words, "mine", "/#mine");
+            case APPROVAL_REQUESTED -> link(words, "approvals", "/staff#approvals");
             case PAUSED, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
             case ACCOUNT_ENDS -> link(words, "keep", "/#me");
             case LOAN -> link(words, "loans", "/#loans");

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -51,6 +52,9 @@ final class MessageMaker {
     private final Set<MessageChannel> channels;
     private final SortedMap<String, Integer> leftOut = new TreeMap<>();
 
+    // Cached by branch, because finding the staff scans all accounts.
+    private final Map<String, List<User>> staff = new TreeMap<>();
+
     /** @param channels the channels that this node can send through */
     MessageMaker(SeatState state, Set<MessageChannel> channels) {
         this.state = state;
@@ -76,13 +80,29 @@ final class MessageMaker {
      * Returns one message per webhook and per channel that the user has chosen. An outdated notice yields no messages.
      */
     Stream<QueuedMessage> of(PersonalNotice notice, String numbered) {
-        if (notice.kind().isOptional() && state.level().compareTo(Level.THREE) < 0) {
+        if (notice.kind().needsLevelThree() && state.level().compareTo(Level.THREE) < 0) {
             return Stream.empty();
         }
         String id = idIn(state.cluster(), numbered);
+        if (notice.isForStaff()) {
+            return now(notice).stream()
+                    .flatMap(current -> Stream.concat(toStaff(current, id), toWebhooks(current, id)));
+        }
         return state.user(notice.user()).filter(user -> !user.isErased()).stream()
                 .flatMap(user -> now(notice).stream()
                         .flatMap(current -> Stream.concat(of(user, current, id), toWebhooks(current, id))));
+    }
+
+    private Stream<QueuedMessage> toStaff(PersonalNotice notice, String id) {
+        String branch = notice.seat().flatMap(state::seat).orElseThrow().branch();
+        return staff
+                .computeIfAbsent(
+                        branch,
+                        any -> state.users().stream()
+                                .filter(user -> user.worksAt(branch))
+                                .toList())
+                .stream()
+                .flatMap(user -> of(user, notice.to(user.id()), id + "-" + user.id()));
     }
 
     private Stream<QueuedMessage> toWebhooks(PersonalNotice notice, String id) {
@@ -119,8 +139,12 @@ final class MessageMaker {
      * Creates a webhook message. It always gets the default lifetime, because receiving systems also want past events.
      */
     static QueuedMessage toWebhook(String name, PersonalNotice notice, String id, Instant now) {
+        // A webhook message names the user whom it concerns.
+        PersonalNotice sent = notice.isForStaff()
+                ? notice.to(notice.reservation().orElseThrow().user())
+                : notice;
         return new QueuedMessage(
-                id + "-webhook-" + name, MessageChannel.WEBHOOK, name, notice, now.plus(DEFAULT_LIFETIME));
+                id + "-webhook-" + name, MessageChannel.WEBHOOK, name, sent, now.plus(DEFAULT_LIFETIME));
     }
 
     private Stream<QueuedMessage> of(User user, PersonalNotice notice, String id) {
@@ -137,7 +161,7 @@ final class MessageMaker {
 
     static Instant usefulUntil(PersonalNotice notice) {
         return switch (notice.kind()) {
-            case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON, ACCOUNT_ENDS ->
+            case SEAT_FREE, CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON, ACCOUNT_ENDS ->
                 notice.until().orElse(notice.time().plus(SEAT_FREE));
             case LOAN -> notice.until().orElse(notice.time().plus(DEFAULT_LIFETIME));
             default ->
@@ -160,12 +184,17 @@ final class MessageMaker {
                 reservation(notice, Reservation.Status.CHECKED_IN).map(this::ending);
             case INVITED ->
                 holds(
-                        notice,
-                        now -> now.status().isOpen()
-                                && now.party()
-                                        .guest(notice.user())
-                                        .filter(guest -> guest.accepted().isEmpty())
-                                        .isPresent());
+                                notice,
+                                now -> now.status().isOpen()
+                                        && now.party()
+                                                .guest(notice.user())
+                                                .filter(guest ->
+                                                        guest.accepted().isEmpty())
+                                                .isPresent())
+                        .map(invitation -> invitation.withHostName(state::user));
+            case MEETING_SOON ->
+                holds(notice, now -> now.status().isOpen() && now.party().isConfirmedBy(notice.user()));
+            case APPROVAL_REQUESTED -> holds(notice, Reservation::awaitsApproval);
             case ACCOUNT_ENDS ->
                 state.user(notice.user())
                         .filter(user -> user.life().ends().equals(notice.until()))

@@ -1,5 +1,6 @@
 package dlsms.feature.messages;
 
+import dlsms.core.seat.Party;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Reservation;
@@ -31,9 +32,32 @@ public record MessageText(String language, String subject, String advice, List<S
         }
         MessageWords words = words(letter);
         Map<String, String> values = values(letter, words);
-        MessageText text = of(words, letter.notice().kind().name(), values);
+        MessageText usual = of(words, letter.notice().kind().name(), values);
+        MessageText text = letter.notice()
+                .reservation()
+                .filter(Reservation::isPending)
+                .map(room -> usual.pending(letter.notice().kind(), room.party(), words, values))
+                .orElse(usual);
         return new MessageText(
                 text.language(), text.subject(), text.advice(), details(letter, words, values, text.subject()));
+    }
+
+    /** Returns the text for a room that still awaits guests or approval. */
+    private MessageText pending(PersonalNotice.Kind kind, Party party, MessageWords words, Map<String, String> values) {
+        String awaited =
+                party.approveBy().isEmpty() ? "guests" : party.confirmBy().isEmpty() ? "approval" : "both";
+        String waiting = words.say("awaits." + awaited, values).orElseThrow();
+        String otherAdvice = switch (kind) {
+            case APPROVAL_REQUESTED, MEETING_CANCELLED, OWN_DECLINED -> advice;
+            case CHECK_IN_SOON, MEETING_SOON -> waiting; // nobody can check in yet
+            default -> advice.isEmpty() ? waiting : joined(advice, waiting, words);
+        };
+        return new MessageText(
+                language, words.say(kind.name() + ".subject-pending", values).orElse(subject), otherAdvice, details);
+    }
+
+    private static String joined(String first, String second, MessageWords words) {
+        return words.say("sentences", Map.of("first", first, "second", second)).orElseThrow();
     }
 
     /** Returns the named text from the language files, without details. */

@@ -33,7 +33,8 @@ final class Reminders {
     static Stream<Reminder> due(Timetable seats, Slot during, NoticeId position) {
         return seats.seats().stream()
                 .flatMap(seat -> seat.after(during.start(), NEXT_MAX).stream())
-                .flatMap(reservation -> due(reservation, during, position).stream());
+                .flatMap(reservation -> Stream.concat(
+                        due(reservation, during, position).stream(), ofGuests(reservation, during, position)));
     }
 
     private static Optional<Reminder> due(Reservation reservation, Slot during, NoticeId position) {
@@ -54,6 +55,15 @@ final class Reminders {
                         position);
             case COMPLETED, CANCELLED, NO_SHOW -> Optional.empty();
         };
+    }
+
+    private static Stream<Reminder> ofGuests(Reservation room, Slot during, NoticeId position) {
+        return room.party().confirmedGuests().stream()
+                .filter(any -> room.status().isOpen())
+                .flatMap(guest ->
+                        due(room, PersonalNotice.Kind.MEETING_SOON, room.slot().start(), during, position).stream()
+                                .map(reminder ->
+                                        new Reminder(reminder.notice().to(guest), reminder.id() + "-" + guest)));
     }
 
     private static Optional<Reminder> due(

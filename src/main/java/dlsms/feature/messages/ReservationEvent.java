@@ -1,5 +1,6 @@
 package dlsms.feature.messages;
 
+import dlsms.core.seat.Guest;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
@@ -17,14 +18,14 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
         return switch (notice.kind()) {
             case RESERVED, MOVED, CHANGED, STAYED_AWAY, SEAT_RESTORED, OWN_RESERVED, OWN_CHANGED -> of(letter, false);
             case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(letter, true);
-            case INVITED,
-                    MEETING_MOVED,
-                    MEETING_CANCELLED,
-                    GUEST_DECLINED,
-                    GUESTS_CONFIRMED,
-                    APPROVED,
-                    LOAN,
-                    REPORTED_EMPTY -> Optional.empty();
+            case GUESTS_CONFIRMED, APPROVED, OWN_ACCEPTED -> of(letter, false);
+            case GUEST_DECLINED ->
+                of(letter, false).filter(update -> update.event().isTentative());
+            case OWN_DECLINED -> of(letter, true);
+            case MEETING_MOVED, MEETING_CHANGED, MEETING_CONFIRMED ->
+                of(letter, false).filter(any -> mayBeInCalendar(notice));
+            case MEETING_CANCELLED -> of(letter, true).filter(any -> mayBeInCalendar(notice));
+            case INVITED, MEETING_SOON, APPROVAL_REQUESTED, LOAN, REPORTED_EMPTY -> Optional.empty();
             case SEAT_FREE,
                     WAITS_ON,
                     CLOSED_THEN,
@@ -44,6 +45,14 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
         };
     }
 
+    /** Returns whether the guest has confirmed, or was removed from the list, so that their answer is unknown. */
+    private static boolean mayBeInCalendar(PersonalNotice notice) {
+        return notice.reservation()
+                .flatMap(room -> room.party().guest(notice.user()))
+                .map(Guest::hasConfirmed)
+                .orElse(true);
+    }
+
     private static Optional<ReservationEvent> of(Letter letter, boolean isOver) {
         PersonalNotice notice = letter.notice();
         return notice.reservation()
@@ -55,14 +64,20 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
         String seat = MessageText.words(letter)
                 .say("seat", Map.of("seat", place.seat()))
                 .orElseThrow();
+        String title = place.area().isEmpty() ? seat : seat + " · " + place.area();
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 CalendarFile.idOfReservation(origin.id().value()),
                 CalendarFile.revision(origin.created(), letter.notice().time()),
                 reservation.slot().start(),
                 reservation.slot().end(),
-                place.area().isEmpty() ? seat : seat + " · " + place.area(),
-                place.branch());
+                reservation.isPending()
+                        ? MessageText.words(letter)
+                                .say("tentative", Map.of("title", title))
+                                .orElseThrow()
+                        : title,
+                place.branch(),
+                reservation.isPending());
     }
 
     /** Returns the iTIP method (RFC 5546), which the email's calendar part must declare. */

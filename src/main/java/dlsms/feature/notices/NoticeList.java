@@ -1,7 +1,10 @@
 package dlsms.feature.notices;
 
 import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.User;
 import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.state.Timetable;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.PersonalNotices;
@@ -56,14 +59,35 @@ public final class NoticeList {
                 // Return no notices for an erased account, because their reasons may identify the person.
                 .then(valid -> gateway.read(
                         call,
-                        state -> Optional.of(gateway.appliedIndex())
-                                .filter(any -> !state.accounts().orErased(user).isErased())))
-                .thenCompose(result -> result.then(applied -> gateway.runAsync(() -> new Result.Ok<>(
-                        applied.stream()
-                                .flatMap(index -> newest(user, index, max).stream())
+                        state -> state.user(user)
+                                .filter(found -> !found.isErased())
+                                .map(found -> new Reader(found, state.timetable(), gateway.appliedIndex()))))
+                .thenCompose(result -> result.then(reader -> gateway.runAsync(() -> new Result.Ok<>(
+                        reader.stream()
+                                .flatMap(found -> newest(found, max).stream())
                                 .filter(notice -> !namesRemovedHost(notice))
                                 .toList(),
-                        result.basis()))));
+                        result.basis()))))
+                .thenCompose(result -> result.then(found -> found.stream().noneMatch(PersonalNotice::lacksHostName)
+                        ? CompletableFuture.completedFuture(result)
+                        : gateway.readAfter(call, result, NoticeList::withHostNames)));
+    }
+
+    /** @param applied the index of the last log entry to search */
+    private record Reader(User user, Timetable seats, long applied) {
+
+        boolean gets(PersonalNotice notice) {
+            return notice.isForStaff()
+                    ? notice.seat()
+                            .flatMap(seats::seat)
+                            .filter(found -> user.worksAt(found.seat().branch()))
+                            .isPresent()
+                    : notice.user().equals(user.id());
+        }
+    }
+
+    private static List<PersonalNotice> withHostNames(SeatState state, List<PersonalNotice> found) {
+        return found.stream().map(notice -> notice.withHostName(state::user)).toList();
     }
 
     private boolean namesRemovedHost(PersonalNotice notice) {
@@ -115,12 +139,12 @@ public final class NoticeList {
         forgetOld();
     }
 
-    private synchronized List<PersonalNotice> newest(UserId user, long applied, int max) {
-        readUpTo(applied);
+    private synchronized List<PersonalNotice> newest(Reader reader, int max) {
+        readUpTo(reader.applied());
         List<PersonalNotice> found = new ArrayList<>();
         for (Iterator<PersonalNotice> each = remembered.descendingIterator(); each.hasNext() && found.size() < max; ) {
             PersonalNotice notice = each.next();
-            if (notice.user().equals(user)) {
+            if (reader.gets(notice)) {
                 found.add(notice);
             }
         }

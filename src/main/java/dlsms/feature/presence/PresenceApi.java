@@ -121,11 +121,12 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     public void arrive(ArriveRequest request, StreamObserver<ArriveResponse> to) {
         Replies.send(
                 to,
-                incoming -> screens.arrive(incoming.call(""), request.getTicket()),
-                there -> ArriveResponse.newBuilder()
-                        .addAllReservations(
-                                there.stream().map(ReservationMessages::of).toList())
-                        .build());
+                incoming -> screens.arrive(incoming.call(""), request.getTicket())
+                        .thenApply(result -> result.map(there -> there.stream()
+                                .map(each -> ReservationMessages.forCaller(
+                                        each, incoming.read().actor()))
+                                .toList())),
+                there -> ArriveResponse.newBuilder().addAllReservations(there).build());
     }
 
     @Override

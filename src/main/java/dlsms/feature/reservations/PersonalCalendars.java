@@ -21,23 +21,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
- * Serves a user's reservations as a calendar feed. The feed's URL is all that calendar apps send to identify it.
- * Thread-safe.
+ * Serves a user's reservations and confirmed invitations as a calendar feed. The feed's URL is all that calendar apps
+ * send to identify it. Thread-safe.
  */
 public final class PersonalCalendars {
 
     private static final Reservations.Wanted COMING =
             new Reservations.Wanted(Set.of(Reservation.Status.CONFIRMED, Reservation.Status.CHECKED_IN), true);
 
-    /** @param seat a format string for the seat's name */
-    private record Texts(String language, String name, String seat) {}
+    /**
+     * @param seat a format string for the seat's name
+     * @param tentative a format string for the title of a room that awaits guests or approval
+     */
+    private record Texts(String language, String name, String seat, String tentative) {}
 
     private static final Map<String, Texts> TEXTS = Map.of(
-            "en", new Texts("en", "Library seats", "Seat %s"),
-            "de", new Texts("de", "Plätze in der Bibliothek", "Platz %s"),
-            "zh", new Texts("zh", "图书馆座位", "座位 %s"));
+            "en", new Texts("en", "Library seats", "Seat %s", "%s (not confirmed yet)"),
+            "de", new Texts("de", "Plätze in der Bibliothek", "Platz %s", "%s (noch nicht bestätigt)"),
+            "zh", new Texts("zh", "图书馆座位", "座位 %s", "%s（尚未确认）"));
 
     private final Gateway gateway;
     private final Places places;
@@ -70,10 +74,26 @@ public final class PersonalCalendars {
                                 .flatMap(state::user)
                                 .filter(user -> addresses().isOf(user, address)))
                 .thenApply(result -> result.flatMap(PersonalCalendars::known))
-                .thenCompose(result ->
-                        result.then(user -> reservations.agenda(call.by(user), user.id(), COMING, gateway.now())))
+                .thenCompose(result -> result.then(user -> coming(call.by(user), user.id())))
                 .thenCompose(result -> result.then(coming ->
                         places.all(call).thenApply(known -> known.map(details -> file(coming, details, texts)))));
+    }
+
+    private CompletableFuture<Result<List<Reservations.Detail>>> coming(Call call, UserId user) {
+        Instant now = gateway.now();
+        return reservations
+                .agenda(call, user, COMING, now)
+                .thenCompose(result -> gateway.readAfter(
+                        call,
+                        result,
+                        (state, own) -> Stream.concat(
+                                        own.stream(),
+                                        state.parties()
+                                                .confirmedBy(user)
+                                                .filter(room ->
+                                                        room.slot().end().isAfter(now))
+                                                .map(room -> Reservations.detail(state, room)))
+                                .toList()));
     }
 
     private CalendarAddresses addresses() {
@@ -97,14 +117,16 @@ public final class PersonalCalendars {
         Reservation reservation = detail.reservation();
         Seat seat = detail.seat();
         String area = name(places, Scope.of(seat), texts);
+        String title = texts.seat().formatted(seat.shown()) + (area.isEmpty() ? "" : " · " + area);
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 CalendarFile.idOfReservation(origin.id().value()),
                 CalendarFile.revision(origin.created(), now),
                 reservation.slot().start(),
                 reservation.slot().end(),
-                texts.seat().formatted(seat.shown()) + (area.isEmpty() ? "" : " · " + area),
-                name(places, new Scope(seat.branch(), ""), texts));
+                reservation.isPending() ? texts.tentative().formatted(title) : title,
+                name(places, new Scope(seat.branch(), ""), texts),
+                reservation.isPending());
     }
 
     private static String name(Map<Scope, PlaceDetails> places, Scope place, Texts texts) {

@@ -212,7 +212,14 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void checkIn(CheckInRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(to, incoming -> reservations.checkIn(incoming.call(""), id, request.getCode()));
+        Replies.send(
+                to,
+                incoming -> reservations
+                        .checkIn(incoming.call(""), id, request.getCode())
+                        .thenCompose(written -> reservations.detailed(incoming.read(), written))
+                        .thenApply(found -> found.map(detail -> ReservationMessages.forCaller(
+                                detail, incoming.read().actor()))),
+                answer -> answer);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dlsms.feature.reservations;
 
 import com.google.protobuf.Timestamp;
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.UserId;
@@ -48,6 +49,11 @@ public final class ReservationMessages {
                 .setContinued(reservation.isContinued())
                 .setReportedEmpty(reservation.isReportedEmpty());
         return message.build();
+    }
+
+    /** Converts a reservation for a caller who may be one of its guests. */
+    public static Reservation forCaller(Reservations.Detail detail, Actor caller) {
+        return caller.mayAskFor(detail.reservation().user()) ? of(detail) : forGuest(detail, caller.user());
     }
 
     /** Converts a reservation for a guest, who sees the host's name but not the student ID or the other guests. */

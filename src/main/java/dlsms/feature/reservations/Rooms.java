@@ -1,6 +1,7 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.seat.Guest;
+import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
@@ -105,13 +106,28 @@ public final class Rooms {
     }
 
     public CompletableFuture<Result<Reservation>> change(Call call, ReservationId id, int people, List<String> named) {
-        return gateway.read(call, state -> state.reservation(id).map(Reservation::user))
-                .thenCompose(read -> read.flatMap(
-                                host -> Inputs.check(host.flatMap(each -> Inputs.mayAskFor(call, each)))
-                                        .map(valid -> host.orElse(call.actor().user())))
-                        .then(host -> wish(call, host, people, named)))
+        return gateway.read(call, state -> state.reservation(id))
+                .thenCompose(read -> read.then(room -> {
+                    UserId host =
+                            room.map(Reservation::user).orElse(call.actor().user());
+                    Party before = room.map(Reservation::party).orElse(Party.NONE);
+                    return Inputs.check(Inputs.mayAskFor(call, host))
+                            .then(valid -> wish(call, host, people, named))
+                            .thenApply(result -> result.map(wish -> withDeclines(people, wish.guests(), before)));
+                }))
                 .thenCompose(result -> result.then(
                         wish -> gateway.change(call, new PartyCommand.ChangeParty(id, wish), Reservation.class)));
+    }
+
+    /** Keeps the answers of guests who have declined, so that they don't count towards the number of people. */
+    private static PartyWish withDeclines(int people, List<Guest> named, Party before) {
+        return new PartyWish(
+                people,
+                named.stream()
+                        .map(guest -> before.guest(guest.user())
+                                .filter(Guest::hasDeclined)
+                                .orElse(guest))
+                        .toList());
     }
 
     /** Returns the open reservations to which a user is invited, ordered by start. */

@@ -47,6 +47,7 @@ public final class ActionLinks {
         return switch (notice.kind()) {
             case SEAT_FREE -> ofOffer(notice);
             case CHECK_IN_SOON -> ofReservation(notice, Action.CHECK_IN, Action.GIVE_BACK);
+            case MEETING_SOON -> ofReservation(notice, Action.CHECK_IN);
             case ENDS_SOON -> ofReservation(notice, Action.STAY_LONGER);
             case INVITED, MEETING_MOVED -> ofReservation(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
             default -> List.of();

@@ -30,8 +30,10 @@ public final class CalendarFile {
      *
      * @param id the event's UID, which must be stable across refreshes
      * @param revision the sequence number; calendar apps update an event only if it has increased
+     * @param isTentative true if the event may still be cancelled for lack of confirmations or approval
      */
-    public record Event(String id, int revision, Instant start, Instant end, String title, String place) {}
+    public record Event(
+            String id, int revision, Instant start, Instant end, String title, String place, boolean isTentative) {}
 
     /** Returns the UID of a reservation's event, which is the same in every calendar and email. */
     public static String idOfReservation(int number) {
@@ -106,7 +108,7 @@ public final class CalendarFile {
         entry.setLastModified(Date.from(now));
         entry.setDateStart(Date.from(event.start()));
         entry.setDateEnd(Date.from(event.end()));
-        entry.setStatus(Status.confirmed());
+        entry.setStatus(event.isTentative() ? Status.tentative() : Status.confirmed());
         entry.setSummary(event.title());
         entry.setLocation(event.place());
         return entry;

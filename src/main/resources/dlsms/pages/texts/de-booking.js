@@ -2,6 +2,10 @@
 export const texts = {
   // Notices about rooms and empty seats.
   'news.invited': '{name} lädt Sie in Raum {seat} ein: {when}. Bitte antworten Sie unter „Meine Plätze“.',
+  'news.invited-short': 'Sie sind in Raum {seat} eingeladen: {when}. Bitte antworten Sie unter „Meine Plätze“.',
+  'news.meeting-changed': 'Ihr Treffen in Raum {seat} hat sich geändert: {when}.',
+  'news.meeting-confirmed': 'Raum {seat} ist für Ihr Treffen bestätigt: {when}.',
+  'news.approval-requested': 'Raum {seat} wartet auf Genehmigung: {when}.',
   'news.meeting-moved': 'Ihr Treffen ist jetzt in Raum {seat}: {when}.',
   'news.meeting-cancelled': 'Ihre Einladung in Raum {seat} gilt nicht mehr: {when}.',
   'news.guest-declined': 'Ein Gast hat Ihre Einladung in Raum {seat} abgelehnt: {when}.',
@@ -20,6 +24,8 @@ export const texts = {
   'invitation.decline': 'Ablehnen',
   'invitation.accepted': 'Sie haben zugesagt.',
   'invitation.declined': 'Sie haben abgelehnt.',
+  'invitation.checked-in': 'Der Raum ist eingecheckt.',
+  'invitation.pending': 'Der Raum ist noch nicht bestätigt.',
   'invitation.answer-by': 'Bitte antworten Sie bis {time}.',
 
   // Rooms and their guests.

@@ -2,6 +2,10 @@
 export const texts = {
   // Notices about rooms and empty seats.
   'news.invited': '{name} invites you to room {seat}: {when}. Please answer under “My seats”.',
+  'news.invited-short': 'You are invited to room {seat}: {when}. Please answer under “My seats”.',
+  'news.meeting-changed': 'Your meeting in room {seat} has changed: {when}.',
+  'news.meeting-confirmed': 'Room {seat} is confirmed for your meeting: {when}.',
+  'news.approval-requested': 'Room {seat} awaits approval: {when}.',
   'news.meeting-moved': 'Your meeting is in room {seat} now: {when}.',
   'news.meeting-cancelled': 'Your invitation to room {seat} is no longer valid: {when}.',
   'news.guest-declined': 'A guest has declined your invitation to room {seat}: {when}.',
@@ -19,6 +23,8 @@ export const texts = {
   'invitation.decline': 'Decline',
   'invitation.accepted': 'You have confirmed.',
   'invitation.declined': 'You have declined.',
+  'invitation.checked-in': 'The room is checked in.',
+  'invitation.pending': 'The room is not confirmed yet.',
   'invitation.answer-by': 'Please answer by {time}.',
 
   // Rooms and their guests.

@@ -2,6 +2,10 @@
 export const texts = {
   // Notices about rooms and empty seats.
   'news.invited': '{name} 邀请您使用房间 {seat}：{when}。请在“我的座位”中答复。',
+  'news.invited-short': '您受邀使用房间 {seat}：{when}。请在“我的座位”中答复。',
+  'news.meeting-changed': '您在房间 {seat} 的活动有变动：{when}。',
+  'news.meeting-confirmed': '您参加的活动已确定使用房间 {seat}：{when}。',
+  'news.approval-requested': '房间 {seat} 的预约等待审批：{when}。',
   'news.meeting-moved': '您参加的活动已改到房间 {seat}：{when}。',
   'news.meeting-cancelled': '您在房间 {seat} 的邀请已取消：{when}。',
   'news.guest-declined': '有成员谢绝了您在房间 {seat} 的邀请：{when}。',
@@ -19,6 +23,8 @@ export const texts = {
   'invitation.decline': '谢绝',
   'invitation.accepted': '您已确认参加。',
   'invitation.declined': '您已谢绝。',
+  'invitation.checked-in': '房间已签到。',
+  'invitation.pending': '房间预约尚未确认。',
   'invitation.answer-by': '请在 {time} 前答复。',
 
   // Rooms and their guests.

@@ -55,7 +55,13 @@ final class NaiveArrivals {
     }
 
     private Outcome arrive(Actor actor, Instant now, PresenceCommand.Arrive command) {
-        List<Reservation> known = known(command.user(), command.place(), command.recent());
+        List<Reservation> own = known(command.user(), command.place(), command.recent());
+        List<Reservation> known = library.kept().stream()
+                .filter(each -> own.contains(each)
+                        || each.status().isOpen()
+                                && library.parties.mayCheckIn(command.user(), each)
+                                && NaivePlaces.isIn(library.areaOf(each.seat()), command.place()))
+                .toList();
         List<User> users = List.copyOf(library.users);
         List<Reservation> before = List.copyOf(library.reservations);
         List<Reservation> changed = arrived(new Arrival(Proof.CODE, earlier(command.time(), now), now, known));

@@ -299,11 +299,15 @@ final class NaiveLibrary {
      * Applies {@code change} to a reservation, after checking the actor's permission and processing any due deadline.
      */
     Outcome own(Actor actor, Instant now, ReservationId id, Function<Reservation, Outcome> change) {
+        return own(actor, now, id, false, change);
+    }
+
+    Outcome own(Actor actor, Instant now, ReservationId id, boolean guestsToo, Function<Reservation, Outcome> change) {
         Optional<Reservation> found = first(kept(), each -> each.id().equals(id));
         if (found.isEmpty()) {
             return Refusal.RESERVATION_UNKNOWN.rejected();
         }
-        if (!actor.mayActFor(found.get().user())) {
+        if (!actor.mayActFor(found.get().user()) && !(guestsToo && parties.mayCheckIn(actor.user(), found.get()))) {
             return Refusal.NOT_ALLOWED.rejected();
         }
         Reservation current = endedIfDue(found.get(), now);

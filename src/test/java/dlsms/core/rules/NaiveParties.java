@@ -190,6 +190,11 @@ final class NaiveParties {
                 actor, now, found, with(found, new PartyWish(found.party().people(), guests)));
     }
 
+    boolean mayCheckIn(UserId guest, Reservation room) {
+        return library.isAtLevelThree()
+                && guest(room, guest).flatMap(Guest::accepted).orElse(false);
+    }
+
     /** @param room the reservation at the seat and in the time that the host asks for */
     boolean hasGuestElsewhere(Actor actor, Instant now, Reservation room) {
         return room.party().guests().stream()

@@ -73,7 +73,8 @@ final class NaiveProofs {
 
     /** Returns the proof that a check-in records. If no rule requires a proof, the one that was shown is used as is. */
     Optional<Proof> proof(Actor actor, Instant now, Reservation own, Optional<Proof> shown) {
-        return set(own).equals("none") ? shown : best(actor, now, own.user(), own, shown);
+        UserId user = library.parties.mayCheckIn(actor.user(), own) ? actor.user() : own.user();
+        return set(own).equals("none") ? shown : best(actor, now, user, own, shown);
     }
 
     private Optional<Proof> best(Actor actor, Instant now, UserId user, Reservation at, Optional<Proof> shown) {

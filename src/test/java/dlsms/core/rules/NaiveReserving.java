@@ -121,7 +121,8 @@ final class NaiveReserving {
     }
 
     Outcome checkIn(Actor actor, Instant now, SeatCommand.CheckIn command) {
-        return library.own(actor, now, command.reservation(), found -> checkIn(actor, now, found, command.proof()));
+        return library.own(
+                actor, now, command.reservation(), true, found -> checkIn(actor, now, found, command.proof()));
     }
 
     private Outcome checkIn(Actor actor, Instant now, Reservation standing, Optional<Proof> shown) {
@@ -131,6 +132,11 @@ final class NaiveReserving {
                     .orElseGet(() -> new Outcome.CheckedIn(library.proofs.cameBack(standing)));
         }
         if (library.isAtLevelThree() && standing.status() == Status.CHECKED_IN && NaiveArrivals.isByGate(standing)) {
+            return new Outcome.CheckedIn(standing);
+        }
+        if (standing.status() == Status.CHECKED_IN
+                && standing.party().guests().stream()
+                        .anyMatch(each -> library.parties.mayCheckIn(each.user(), standing))) {
             return new Outcome.CheckedIn(standing);
         }
         if (standing.status() != Status.CONFIRMED) {

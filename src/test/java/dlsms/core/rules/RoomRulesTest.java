@@ -11,9 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Slot;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests guest confirmations and staff approvals: their deadlines, and how moving a reservation affects them. */
@@ -80,6 +83,18 @@ class RoomRulesTest {
         library.waitUntil(campus.at("09:00"));
         refused(Refusal.NOT_INVITED, ben.confirms(made));
         assertThat(campus.status(made)).isEqualTo(Reservation.Status.CANCELLED);
+    }
+
+    @Test
+    void guestChecksTheRoomInByScanningAScreen() {
+        roomsHave(CONFIRMING + ", presence: 'code'");
+        Reservation made = confirmed();
+        campus.waitsUntil("14:00");
+        refused(Refusal.CODE_NEEDED, ben.checksIn(made));
+
+        ben.does(new PresenceCommand.Arrive(ben.id(), Scope.ALL, campus.at("14:00"), List.of()));
+
+        assertThat(campus.status(made)).isEqualTo(Reservation.Status.CHECKED_IN);
     }
 
     @Test

@@ -11,6 +11,8 @@ import dlsms.http.WebNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,87 @@ class RoomsOverHttpTest {
         assertThat(said(WebNode.json(node.send(change)))).isEqualTo("GUEST_ELSEWHERE");
         lane.by(BOB, second + ":answer", "{'accept':false}");
         assertThat(said(WebNode.json(node.send(change)))).isEqualTo("CONFIRMED");
+    }
+
+    private String confirmedByBob(Duration ahead) {
+        String room = LaneLibrary.path(lane.reserve(ALICE, seat, ahead, BOB_AND_CHARLIE));
+        lane.by(BOB, room + ":answer", "{'accept':true}");
+        return room;
+    }
+
+    private String calendar(int student) {
+        String path =
+                lane.get(student, "/v1/users/me/calendarAddress").get("path").getAsString();
+        return node.send(node.request(path)).body();
+    }
+
+    @Test
+    void confirmedGuestHasTheMeetingInTheCalendarAndItIsTentativeUntilApproved() {
+        lane.rules("'approval_hours':4");
+        String room = confirmedByBob(TOMORROW);
+        assertThat(calendar(CHARLIE)).doesNotContain("Rooms");
+        assertThat(List.of(calendar(ALICE), calendar(BOB))).allMatch(file -> file.contains("STATUS:TENTATIVE"));
+
+        lane.staff(room + ":decide", "{'approve':true}");
+
+        assertThat(calendar(BOB)).contains("Rooms", "STATUS:CONFIRMED").doesNotContain("TENTATIVE");
+        assertThat(lane.notices(BOB)).startsWith("MEETING_CONFIRMED");
+    }
+
+    @Test
+    void guestsHearOfANewEndAndOfANoShow() {
+        String room = confirmedByBob(Duration.ZERO);
+        String shorter = "{\"end_time\":\"%s\"}".formatted(node.one.clock.now().plus(Duration.ofHours(1)));
+
+        node.send(WebNode.patch(node.by(ALICE, room), shorter));
+        lane.after(16, room, "NO_SHOW");
+
+        assertThat(lane.notices(BOB)).startsWith("MEETING_CANCELLED", "MEETING_CHANGED", "INVITED");
+    }
+
+    @Test
+    void confirmedGuestChecksTheRoomInAndSeesNoOtherGuests() {
+        String room = confirmedByBob(Duration.ZERO);
+        assertThat(said(lane.by(CHARLIE, room + ":checkIn", "{}"))).isEqualTo("NOT_ALLOWED");
+
+        JsonObject checkedIn = lane.by(BOB, room + ":checkIn", "{}");
+
+        assertThat(said(checkedIn)).isEqualTo("CHECKED_IN");
+        assertThat(checkedIn.toString()).doesNotContain("S2021001", "S2021003");
+        assertThat(said(lane.by(ALICE, room + ":checkIn", "{}"))).isEqualTo("CHECKED_IN");
+        assertThat(said(lane.by(BOB, room + ":end", "{}"))).isEqualTo("NOT_ALLOWED");
+    }
+
+    @Test
+    void invitationMadeByStaffNamesTheHost() {
+        Instant start = node.one.clock.now().plus(TOMORROW);
+        lane.staff(
+                "/v1/reservations",
+                "{'user':'1','seat_id':%d,'start_time':'%s','end_time':'%s'%s}"
+                        .formatted(seat, start, start.plus(Duration.ofHours(1)), BOB_AND_CHARLIE));
+
+        assertThat(lane.get(BOB, "/v1/users/me/notices").toString()).contains("INVITED", "\"reason\":\"Alice");
+    }
+
+    @Test
+    void onlyStaffOfTheBranchAreNotifiedOfARequest() {
+        lane.rules("'approval_hours':4");
+        node.send(WebNode.patch(node.byStaff("/v1/users/" + CHARLIE), "{\"staff_of\":{\"branches\":[\"Lane\"]}}"));
+
+        lane.reserve(ALICE, seat, TOMORROW, "");
+
+        assertThat(lane.notices(CHARLIE)).containsOnlyOnce("APPROVAL_REQUESTED");
+        assertThat(lane.notices(BOB)).doesNotContain("APPROVAL_REQUESTED");
+    }
+
+    @Test
+    void declinedGuestTakesNoPlace() {
+        int forTwo = lane.seat("'area':'Rooms','people':2");
+        String room = LaneLibrary.path(lane.reserve(ALICE, forTwo, TOMORROW, ",'guests':['S2021002']"));
+        lane.by(BOB, room + ":answer", "{'accept':false}");
+
+        assertThat(said(lane.by(ALICE, room + ":setParty", "{'people':2" + BOB_AND_CHARLIE + "}")))
+                .isEqualTo("CONFIRMED");
     }
 
     @Test

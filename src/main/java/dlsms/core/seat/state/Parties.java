@@ -33,6 +33,11 @@ public final class Parties {
                 .toList();
     }
 
+    /** Returns the reservations that the user has confirmed as a guest, ordered by id. */
+    public Stream<Reservation> confirmedBy(UserId guest) {
+        return invitationsOf(guest).stream().filter(each -> each.party().isConfirmedBy(guest));
+    }
+
     /** Returns the reservations that await approval, ordered by deadline. */
     public Stream<Reservation> awaitingApproval() {
         return byApprovalDeadline.values().stream().map(LiveReservation::reservation);

@@ -8,6 +8,7 @@ import { clock, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserve, sitDown, wait } from '../act.js';
 import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
+import { invitations } from '../reservations/invitations.js';
 import { nearestTo } from '../seats/choice.js';
 import { watch } from '../data.js';
 import { reportButton } from './empty.js';
@@ -57,12 +58,15 @@ export function deskPage() {
   }
   const wish = wanted();
   const soon = new Date(libraryNow().getTime() + 3.6e6);
-  const own = page.mine.find((each) => each.seat_id === id && overlaps(each, libraryNow(), soon));
+  const isHere = (/** @type {import('../page.js').Reservation} */ each) =>
+    each.seat_id === id && overlaps(each, libraryNow(), soon);
+  const own = page.mine.find(isHere);
   return html`
     <main class="reads desk">
       <small>${whereIs(seat)}</small>
       <h1>${nameOf(seat)}</h1>
       ${asOf()}
+      ${page.user && !own && seat.people > 1 ? invitations(isHere) : nothing}
       ${own ? card(own) : html`<fieldset ?disabled=${!!page.asOf}>${offer(seat, wish)}${waitsNote()}</fieldset>`}
       <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
     </main>`;

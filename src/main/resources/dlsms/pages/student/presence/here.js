@@ -5,6 +5,7 @@ import { digitsForm } from '../../digits.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { cardsOf } from '../reservations/card.js';
+import { invitations } from '../reservations/invitations.js';
 import { refreshMine, watch, watchArea } from '../data.js';
 import { attempt, go, page, show } from '../page.js';
 import { endArrival, exchange, proof } from './proof.js';
@@ -70,7 +71,10 @@ function result(scan) {
   const { arrived, problem } = scan;
   const find = html`<button class="main wide" @click=${() => findSeat(scan)}>${say('mine.find')}</button>`;
   if (arrived?.length) {
-    const cards = cardsOf(page.mine.filter((each) => arrived.some(({ id }) => id === each.id)));
+    const hasArrived = (/** @type {import('../page.js').Reservation} */ each) =>
+      arrived.some(({ id }) => id === each.id);
+    const isGuest = arrived.some((each) => each.user_id !== page.user?.id);
+    const cards = [...cardsOf(page.mine.filter(hasArrived)), ...(isGuest ? invitations(hasArrived) : [])];
     return cards.length ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
       : html`<h1>${say('nav.here')}</h1>${toMine()}`;
   }

@@ -2,13 +2,16 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { period, time, when } from '../../times.js';
+import { libraryNow, period, time, when } from '../../times.js';
 import { say } from '../../words.js';
-import { act } from '../act.js';
+import { act, change } from '../act.js';
 import { getAreas } from '../data.js';
-import { page, show, whereIs } from '../page.js';
+import { isPending, page, show, whereIs } from '../page.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
+
+/** The check-in button appears this long before the start. The server refuses a check-in that is still too early. */
+const checkInMillis = 15 * 60_000;
 
 const loaded = {
   /**
@@ -39,12 +42,15 @@ const answer = (invitation, accept) => act(async () => {
   return accept ? say('invitation.accepted') : say('invitation.declined');
 });
 
-/** Returns one card for each invitation. */
-export function invitations() {
+/**
+ * Returns one card for each invitation.
+ * @param {(invitation: Reservation) => boolean} [isWanted]
+ */
+export function invitations(isWanted = () => true) {
   if (loaded.beside !== page.mine && !page.asOf) {
     load().catch(() => {}); // the next refresh retries
   }
-  return loaded.user === page.user?.id && !page.asOf ? loaded.invitations.map(card) : [];
+  return loaded.user === page.user?.id && !page.asOf ? loaded.invitations.filter(isWanted).map(card) : [];
 }
 
 /** @param {Reservation} invitation */
@@ -56,6 +62,9 @@ function card(invitation) {
     seat: invitation.seat_label || String(invitation.seat_id),
     when: period(time(invitation.start_time), time(invitation.end_time)),
   });
+  const isThere = invitation.status === 'CHECKED_IN' && !invitation.away;
+  const mayCheckIn = given === 'CONFIRMED' && !isThere && !isPending(invitation)
+    && time(invitation.start_time).getTime() - libraryNow().getTime() <= checkInMillis;
   return html`
     <section class="card invitation" aria-label=${`${from}: ${title}`}>
       <div class="grow"><h2>${title}</h2>
@@ -63,7 +72,11 @@ function card(invitation) {
         <small>${whereIs(invitation)}</small>
         <small>${given === 'CONFIRMED' ? say('invitation.accepted') : given === 'DECLINED' ? say('invitation.declined')
     : party?.confirm_deadline ? say('invitation.answer-by', { time: when(time(party.confirm_deadline)) }) : nothing}
-        </small></div>
+        </small>
+        ${isThere ? html`<small>${say('invitation.checked-in')}</small>`
+    : isPending(invitation) ? html`<small>${say('invitation.pending')}</small>` : nothing}</div>
+      ${mayCheckIn ? html`
+        <button class="main" @click=${() => change([invitation], 'checkIn')}>${say('mine.check-in')}</button>` : nothing}
       ${given === 'CONFIRMED' ? nothing : html`
         <button class="main" @click=${() => answer(invitation, true)}>${say('invitation.accept')}</button>`}
       ${given === 'DECLINED' ? nothing : html`

@@ -1,0 +1,164 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.PersonalNotice.Kind;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.UserId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Derives one log entry's notices for guests and for the staff who approve rooms. One event can concern many people, so
+ * these notices are numbered after the entry's events.
+ */
+final class RoomNotices {
+
+    private final OutboxEntry entry;
+    private final List<PersonalNotice> notices = new ArrayList<>();
+
+    private RoomNotices(OutboxEntry entry) {
+        this.entry = entry;
+    }
+
+    /** @param hearOfOwn selects the guests who want messages about their own answers */
+    static List<PersonalNotice> of(OutboxEntry entry, Predicate<UserId> hearOfOwn) {
+        List<SeatEvent.Changed> rooms = new ArrayList<>();
+        for (SeatEvent event : entry.events()) {
+            if (event instanceof SeatEvent.Changed changed && concernsParty(changed)) {
+                rooms.add(changed);
+            }
+        }
+        // The order keeps the ids stable: first what older releases also derive, last what depends on preferences.
+        var derived = new RoomNotices(entry);
+        rooms.forEach(derived::addInvitations);
+        rooms.forEach(derived::addChanges);
+        rooms.forEach(derived::addApprovalRequest);
+        rooms.forEach(changed -> derived.addOwnAnswer(changed, hearOfOwn));
+        return derived.notices;
+    }
+
+    private static boolean concernsParty(SeatEvent.Changed changed) {
+        return changed.record() instanceof Reservation reservation
+                && (!reservation.party().equals(Party.NONE) || changed.cause() == Cause.PARTY_CHANGED);
+    }
+
+    private void addInvitations(SeatEvent.Changed changed) {
+        var after = (Reservation) changed.record();
+        List<UserId> now = expectedGuests(after);
+        switch (changed.cause()) {
+            case RESERVED -> invite(now, after);
+            case MOVED, UNDONE -> {
+                if (changed.before().isEmpty()) {
+                    add(now, Kind.MEETING_MOVED, after);
+                }
+            }
+            case CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED -> add(now, Kind.MEETING_CANCELLED, after);
+            case PARTY_CHANGED -> {
+                List<UserId> before =
+                        expectedGuests((Reservation) changed.before().orElseThrow());
+                invite(without(now, before), after);
+                add(without(before, now), Kind.MEETING_CANCELLED, after);
+            }
+            default -> {}
+        }
+    }
+
+    private void invite(List<UserId> guests, Reservation room) {
+        String host = isByHost(room) ? entry.actor().name() : "";
+        guests.forEach(guest -> notices.add(next(guest, Kind.INVITED, room).because(host)));
+    }
+
+    private void addChanges(SeatEvent.Changed changed) {
+        var after = (Reservation) changed.record();
+        switch (changed.cause()) {
+            case RESERVED, MOVED, UNDONE, CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED -> {}
+            case GIVEN_AGAIN -> add(expectedGuests(after), Kind.MEETING_CHANGED, after);
+            default ->
+                changed.before()
+                        .map(Reservation.class::cast)
+                        .filter(before -> before.status().isOpen())
+                        .ifPresent(before -> addChanges(before, after));
+        }
+    }
+
+    private void addChanges(Reservation before, Reservation after) {
+        if (!after.status().blocks()) {
+            add(expectedGuests(after), Kind.MEETING_CANCELLED, after);
+        } else if (!after.slot().equals(before.slot())) {
+            boolean isCheckOut = !after.status().isOpen() && isByHost(after);
+            add(isCheckOut ? List.of() : expectedGuests(after), Kind.MEETING_CHANGED, after);
+        } else if (after.status() == Reservation.Status.CONFIRMED && !awaitsTheSame(before.party(), after.party())) {
+            add(
+                    without(
+                            after.party().confirmedGuests(),
+                            List.of(entry.actor().user())),
+                    after.isPending() ? Kind.MEETING_CHANGED : Kind.MEETING_CONFIRMED,
+                    after);
+        }
+    }
+
+    private static boolean awaitsTheSame(Party one, Party other) {
+        return one.confirmBy().isPresent() == other.confirmBy().isPresent()
+                && one.approveBy().isPresent() == other.approveBy().isPresent();
+    }
+
+    private void addApprovalRequest(SeatEvent.Changed changed) {
+        var room = (Reservation) changed.record();
+        if (changed.before().isEmpty() && room.awaitsApproval()) {
+            notices.add(next(Actor.SYSTEM.user(), Kind.APPROVAL_REQUESTED, room));
+        }
+    }
+
+    private void addOwnAnswer(SeatEvent.Changed changed, Predicate<UserId> hearOfOwn) {
+        if (changed.cause() != Cause.GUEST_CONFIRMED && changed.cause() != Cause.GUEST_DECLINED) {
+            return;
+        }
+        var after = (Reservation) changed.record();
+        List<UserId> now = after.party().confirmedGuests();
+        List<UserId> before =
+                ((Reservation) changed.before().orElseThrow()).party().confirmedGuests();
+        add(without(now, before).stream().filter(hearOfOwn).toList(), Kind.OWN_ACCEPTED, after);
+        add(without(before, now).stream().filter(hearOfOwn).toList(), Kind.OWN_DECLINED, after);
+    }
+
+    private void add(List<UserId> users, Kind kind, Reservation room) {
+        users.forEach(user -> notices.add(next(user, kind, room)));
+    }
+
+    private PersonalNotice next(UserId user, Kind kind, Reservation room) {
+        var id = new NoticeId(entry.position().index(), entry.events().size() + notices.size() + 1);
+        return PersonalNotice.of(id, user, kind, entry.stamp(), room);
+    }
+
+    private boolean isByHost(Reservation room) {
+        return entry.actor().user().equals(room.user());
+    }
+
+    private static List<UserId> expectedGuests(Reservation reservation) {
+        return reservation.party().guests().stream()
+                .filter(guest -> !guest.hasDeclined())
+                .map(Guest::user)
+                .toList();
+    }
+
+    private static List<UserId> without(List<UserId> users, List<UserId> others) {
+        return users.stream().filter(user -> !others.contains(user)).toList();
+    }
+
+    /** Returns whether a guest's confirmation was the last one that the reservation needed. */
+    static boolean completes(SeatEvent.Changed confirmed) {
+        return ((Reservation) confirmed.before().orElseThrow())
+                        .party()
+                        .confirmBy()
+                        .isPresent()
+                && ((Reservation) confirmed.record()).party().confirmBy().isEmpty();
+    }
+}

@@ -1,0 +1,153 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.PersonalNotice.Kind;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the messages to hosts, guests and approving staff. Ann is the host and Ben her guest. */
+class RoomMessagesTest extends WithCourier {
+
+    private static final UserId LIBRARIAN = new UserId(3);
+    private static final PartyWish WITH_BEN = new PartyWish(2, List.of(Guest.invited(BEN, false)));
+
+    private Slot time;
+
+    @BeforeEach
+    void createRoomThatNeedsApproval() {
+        var forFour = new SeatChange(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>(),
+                new TreeMap<>(Map.of(SeatQuantity.PEOPLE, 4)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>());
+        does(Actor.SYSTEM, new SeatCommand.ChangeSeat(SEAT, forFour, SeatCommand.WhenReserved.REFUSE));
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.APPROVAL_HOURS, 48))));
+        for (UserId user : List.of(ANN, BEN)) {
+            change(user, UserChange.NONE.with(ProfileField.MESSAGES, Optional.of("reminders:mail reservations:mail")));
+        }
+        time = new Slot(inHours(3), inHours(5));
+        switchOn();
+    }
+
+    private void change(UserId user, UserChange change) {
+        does(Actor.SYSTEM, new SeatCommand.ChangeUser(user, change));
+    }
+
+    private Reservation request() {
+        var reserve = new SeatCommand.Reserve(ANN, SEAT, time, false, WITH_BEN);
+        return ((Outcome.Reserved) does(student(ANN), reserve)).reservation();
+    }
+
+    private Reservation requestWithConfirmedGuest() {
+        Reservation room = request();
+        does(student(BEN), new PartyCommand.AnswerInvitation(room.id(), BEN, true));
+        return room;
+    }
+
+    private Letter letter(UserId reader, Kind kind) {
+        return await().until(
+                        () -> {
+                            courier.createAndSend();
+                            return mail.letters.stream()
+                                    .filter(each -> each.reader().id().equals(reader)
+                                            && each.notice().kind() == kind)
+                                    .findFirst();
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static String calendarFile(Letter letter) {
+        return new String(
+                ReservationEvent.of(letter).orElseThrow().file("a@uni.example", "b@uni.example"),
+                StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void pendingRoomSaysSoInEmailAndCalendarUntilItIsApproved() {
+        Reservation room = requestWithConfirmedGuest();
+        Letter requested = letter(ANN, Kind.OWN_RESERVED);
+        assertThat(MessageText.of(requested).subject()).startsWith("You have requested room");
+        assertThat(MessageText.of(requested).advice()).contains("approval");
+        assertThat(calendarFile(requested)).contains("STATUS:TENTATIVE");
+        assertThat(calendarFile(letter(BEN, Kind.OWN_ACCEPTED))).contains("STATUS:TENTATIVE");
+
+        does(Actor.SYSTEM, new PartyCommand.DecideApproval(room.id(), true));
+
+        assertThat(calendarFile(letter(ANN, Kind.APPROVED))).contains("STATUS:CONFIRMED");
+        assertThat(calendarFile(letter(BEN, Kind.MEETING_CONFIRMED))).contains("STATUS:CONFIRMED");
+    }
+
+    @Test
+    void cancellationRemovesTheMeetingFromTheGuestsCalendar() {
+        does(student(ANN), new SeatCommand.Cancel(requestWithConfirmedGuest().id()));
+
+        assertThat(calendarFile(letter(BEN, Kind.MEETING_CANCELLED))).contains("METHOD:CANCEL");
+    }
+
+    @Test
+    void hostAndGuestAreRemindedThatTheRoomIsNotConfirmed() {
+        requestWithConfirmedGuest();
+
+        node.clock.forward(Duration.between(node.gateway.now(), time.start()).minusMinutes(10));
+
+        for (Letter reminder : List.of(letter(ANN, Kind.CHECK_IN_SOON), letter(BEN, Kind.MEETING_SOON))) {
+            assertThat(MessageText.of(reminder).subject()).endsWith("is not confirmed yet");
+        }
+    }
+
+    @Test
+    void invitationMadeByStaffNamesTheHost() {
+        does(Actor.SYSTEM, new SeatCommand.Reserve(ANN, SEAT, time, false, WITH_BEN));
+
+        assertThat(MessageText.of(letter(BEN, Kind.INVITED)).subject())
+                .startsWith(letter(ANN, Kind.RESERVED).reader().name());
+    }
+
+    @Test
+    void staffGetAnEmailAboutARequest() {
+        change(
+                LIBRARIAN,
+                UserChange.NONE
+                        .role(Optional.of(Role.STAFF))
+                        .with(ProfileField.EMAIL, Optional.of("desk@uni.example")));
+
+        request();
+
+        assertThat(MessageText.of(letter(LIBRARIAN, Kind.APPROVAL_REQUESTED)).subject())
+                .contains("awaits your approval");
+    }
+}
