@@ -1,10 +1,11 @@
 -- A move or an undo continues a stay with a new reservation. Reports count a stay once, with its last reservation.
 
 ALTER TABLE reservations ADD COLUMN continued boolean NOT NULL DEFAULT false;
+ALTER TABLE reservations ADD COLUMN series_id integer;
 
 CREATE OR REPLACE VIEW public.reservations AS
 SELECT id, user_id, seat_id, starts_at, ends_at, status, created_at, checked_in_at, release_at, first_id, proof,
-       uncounted, reported_at, party::jsonb AS party, continued
+       uncounted, reported_at, party::jsonb AS party, continued, series_id
 FROM projection.reservations WHERE epoch = (SELECT epoch FROM projection.position);
 
 -- A reservation that was cancelled after its check-in counts as kept.

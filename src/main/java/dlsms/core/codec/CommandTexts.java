@@ -111,10 +111,11 @@ final class CommandTexts {
             case PartyCommand.ChangeParty change ->
                 "change the party of reservation " + change.reservation() + party(change.party());
             case PartyCommand.AnswerInvitation answer ->
-                (answer.accepted() ? "confirm" : "decline") + " reservation " + answer.reservation() + " for user "
-                        + answer.guest();
+                (answer.accepted() ? "confirm" : "decline") + " reservation " + answer.reservation()
+                        + (answer.wholeSeries() ? " and its series" : "") + " for user " + answer.guest();
             case PartyCommand.DecideApproval decide ->
-                (decide.approved() ? "approve" : "refuse") + " reservation " + decide.reservation();
+                (decide.approved() ? "approve" : "refuse") + " reservation " + decide.reservation()
+                        + (decide.wholeSeries() ? " and its series" : "");
             case SeatCommand.LinkPerson link ->
                 "link " + line(link.studentId()) + " to " + line(link.identity().subject()) + " at "
                         + line(link.identity().issuer());

@@ -76,10 +76,13 @@ final class PartyCodec {
                 target.setAnswerInvitation(AnswerInvitation.newBuilder()
                         .setReservationId(id)
                         .setUserId(answer.guest().value())
-                        .setAccepted(answer.accepted()));
+                        .setAccepted(answer.accepted())
+                        .setSeries(answer.wholeSeries()));
             case PartyCommand.DecideApproval decide ->
-                target.setDecideApproval(
-                        DecideApproval.newBuilder().setReservationId(id).setApproved(decide.approved()));
+                target.setDecideApproval(DecideApproval.newBuilder()
+                        .setReservationId(id)
+                        .setApproved(decide.approved())
+                        .setSeries(decide.wholeSeries()));
         }
     }
 
@@ -89,10 +92,14 @@ final class PartyCodec {
 
     static SeatCommand decode(AnswerInvitation command) {
         return new PartyCommand.AnswerInvitation(
-                new ReservationId(command.getReservationId()), new UserId(command.getUserId()), command.getAccepted());
+                new ReservationId(command.getReservationId()),
+                new UserId(command.getUserId()),
+                command.getAccepted(),
+                command.getSeries());
     }
 
     static SeatCommand decode(DecideApproval command) {
-        return new PartyCommand.DecideApproval(new ReservationId(command.getReservationId()), command.getApproved());
+        return new PartyCommand.DecideApproval(
+                new ReservationId(command.getReservationId()), command.getApproved(), command.getSeries());
     }
 }

@@ -52,6 +52,7 @@ public final class ReservationCodec {
         details.stay().givenBack().map(Micros::of).ifPresent(record::setGivenBack);
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
         record.setContinued(details.stay().continued());
+        details.series().ifPresent(first -> record.setSeriesId(first.value()));
         if (!details.party().equals(Party.NONE)) {
             record.setParty(PartyCodec.encode(details.party()));
         }
@@ -86,7 +87,8 @@ public final class ReservationCodec {
                         ValueCodec.optional(record.hasStayStart(), record.getStayStart()),
                         ValueCodec.optional(record.hasGivenBack(), record.getGivenBack()),
                         ValueCodec.optional(record.hasResumableUntil(), record.getResumableUntil()),
-                        record.getContinued()));
+                        record.getContinued()),
+                record.getSeriesId() == 0 ? Optional.empty() : Optional.of(new ReservationId(record.getSeriesId())));
     }
 
     static ReservationStatus encode(Reservation.Status status) {

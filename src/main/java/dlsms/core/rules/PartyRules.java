@@ -18,6 +18,7 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -203,8 +204,34 @@ final class PartyRules {
                 .reservation(command.reservation())
                 .filter(each -> each.party().guest(guest).isPresent())
                 .map(each -> ticks.catchUp(context, each))
-                .map(current -> current.then(answer(context, command, current.reservation())))
+                .map(current -> current.then(answerAll(context, command, current.reservation())))
                 .orElseGet(() -> Decision.of(Refusal.NOT_INVITED.rejected()));
+    }
+
+    /** Answers for the named reservation and, if that is accepted, for the rest of its series where possible. */
+    private Decision answerAll(RuleContext context, PartyCommand.AnswerInvitation command, Reservation named) {
+        Decision first = answer(context, command, named);
+        if (!command.wholeSeries() || first.outcome() instanceof Outcome.Rejected) {
+            return first;
+        }
+        List<SeatEvent> events = new ArrayList<>(first.events());
+        for (TickRules.Current other : restOfSeries(context, named)) {
+            Reservation room = other.reservation();
+            if (room.party().awaitsAnswerOf(command.guest())) {
+                events.addAll(other.then(answer(context.about(room.slot()), command, room))
+                        .events());
+            }
+        }
+        return new Decision(first.outcome(), List.copyOf(events));
+    }
+
+    /** Returns the series' other open reservations. Those whose deadline has passed are left to the next tick. */
+    private List<TickRules.Current> restOfSeries(RuleContext context, Reservation named) {
+        return context.state().reservationsOf(named.user()).stream()
+                .filter(each -> each.isInSeriesWith(named) && !each.id().equals(named.id()))
+                .map(each -> ticks.catchUp(context, each))
+                .filter(current -> current.reservation().status().isOpen())
+                .toList();
     }
 
     private Decision answer(RuleContext context, PartyCommand.AnswerInvitation command, Reservation room) {
@@ -230,16 +257,33 @@ final class PartyRules {
             if (found.party().approveBy().isEmpty()) {
                 return Decision.of(Refusal.NOT_AWAITING_APPROVAL.rejected(found.status()));
             }
-            Reservation after = command.approved()
-                    ? deadlines.approved(
-                            context,
-                            found.with(found.details().with(found.party().withApproval())))
-                    : found.with(Reservation.Status.CANCELLED);
-            var outcome = new Outcome.Changed(after);
-            return command.approved()
-                    ? Decision.of(outcome, SeatEvent.Changed.updated(Cause.APPROVED, found, after))
-                    : ReservationRules.freeing(
-                            context, outcome, SeatEvent.Changed.updated(Cause.APPROVAL_REFUSED, found, after), found);
+            var done = new DoneSoFar();
+            Decision first = decided(context, found, command.approved(), done);
+            List<SeatEvent> events = new ArrayList<>(first.events());
+            String branch = context.seatOf(found).branch();
+            List<TickRules.Current> others = command.wholeSeries() ? restOfSeries(context, found) : List.of();
+            for (TickRules.Current other : others) {
+                Reservation room = other.reservation();
+                if (room.awaitsApproval() && context.seatOf(room).branch().equals(branch)) {
+                    events.addAll(other.then(decided(context.about(room.slot()), room, command.approved(), done))
+                            .events());
+                }
+            }
+            return new Decision(first.outcome(), List.copyOf(events));
         });
+    }
+
+    private Decision decided(RuleContext context, Reservation room, boolean isApproved, DoneSoFar done) {
+        if (isApproved) {
+            Reservation approved = deadlines.approved(
+                    context, room.with(room.details().with(room.party().withApproval())));
+            return Decision.of(
+                    new Outcome.Changed(approved), SeatEvent.Changed.updated(Cause.APPROVED, room, approved));
+        }
+        Reservation cancelled = room.with(Reservation.Status.CANCELLED);
+        List<SeatEvent> events = new ArrayList<>();
+        events.add(SeatEvent.Changed.updated(Cause.APPROVAL_REFUSED, room, cancelled));
+        events.addAll(OfferRules.seatFreed(context, room, done));
+        return new Decision(new Outcome.Changed(cancelled), List.copyOf(events));
     }
 }

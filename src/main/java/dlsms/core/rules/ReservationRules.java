@@ -84,6 +84,10 @@ final class ReservationRules {
             }
             made.add(PartyRules.with(context, next, command.party()));
         }
+        if (context.isFrom(Level.THREE) && made.size() > 1) {
+            Optional<ReservationId> series = Optional.of(made.getFirst().id());
+            made.replaceAll(each -> each.with(each.details().withSeries(series)));
+        }
         return new Decision(
                 new Outcome.ReservedSeveral(List.copyOf(made)), added(context, Cause.RESERVED, made, new DoneSoFar()));
     }

@@ -45,6 +45,10 @@ public record Party(
         return !guests.isEmpty() && guest(user).filter(Guest::hasConfirmed).isPresent();
     }
 
+    public boolean awaitsAnswerOf(UserId user) {
+        return guest(user).filter(guest -> guest.accepted().isEmpty()).isPresent();
+    }
+
     public List<UserId> confirmedGuests() {
         return guests.isEmpty()
                 ? List.of()

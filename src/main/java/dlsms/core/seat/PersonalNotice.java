@@ -103,6 +103,12 @@ public record PersonalNotice(
         return kind == Kind.APPROVAL_REQUESTED && user.equals(Actor.SYSTEM.user());
     }
 
+    /** Returns whether this is an invitation or a request that can be answered for a whole series. */
+    public boolean isForSeries() {
+        return (kind == Kind.INVITED || kind == Kind.APPROVAL_REQUESTED)
+                && reservation.flatMap(room -> room.details().series()).isPresent();
+    }
+
     /** Returns whether this is an invitation made by staff, whose log entry doesn't contain the host's name. */
     public boolean lacksHostName() {
         return kind == Kind.INVITED && reason.isEmpty();

@@ -89,6 +89,11 @@ public record Reservation(
                 .max(Comparator.comparing(Reservation::id));
     }
 
+    /** Returns whether both reservations belong to one series. */
+    public boolean isInSeriesWith(Reservation other) {
+        return details.series().isPresent() && details.series().equals(other.details.series());
+    }
+
     /** Returns the time from the start of the stay to the end of this reservation. */
     public Slot staySlot() {
         return details.stay().start().map(start -> new Slot(start, slot.end())).orElse(slot);

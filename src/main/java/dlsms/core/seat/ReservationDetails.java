@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param uncounted true if usage limits ignore the reservation, because it was imported or the user sat down without
  *     reserving
  * @param report the latest report that the seat is empty
+ * @param series the id of the first of several reservations that were made in one step; needs level 3
  */
 public record ReservationDetails(
         Optional<Origin> origin,
@@ -23,11 +24,12 @@ public record ReservationDetails(
         boolean uncounted,
         Optional<EmptyReport> report,
         Party party,
-        Stay stay) {
+        Stay stay,
+        Optional<ReservationId> series) {
 
     /** The default details. Nearly all reservations share this instance. */
-    public static final ReservationDetails USUAL =
-            new ReservationDetails(Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE, Stay.WHOLE);
+    public static final ReservationDetails USUAL = new ReservationDetails(
+            Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE, Stay.WHOLE, Optional.empty());
 
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
     public record Origin(ReservationId id, Instant created) {
@@ -49,27 +51,45 @@ public record ReservationDetails(
     public static ReservationDetails movedFrom(Reservation before) {
         ReservationDetails old = before.details();
         return new ReservationDetails(
-                Optional.of(Origin.of(before)), old.proof, old.uncounted, Optional.empty(), old.party, Stay.WHOLE);
+                Optional.of(Origin.of(before)),
+                old.proof,
+                old.uncounted,
+                Optional.empty(),
+                old.party,
+                Stay.WHOLE,
+                old.series);
     }
 
     public ReservationDetails withProof(Optional<Proof> other) {
-        return other.equals(proof) ? this : new ReservationDetails(origin, other, uncounted, report, party, stay);
+        return other.equals(proof)
+                ? this
+                : new ReservationDetails(origin, other, uncounted, report, party, stay, series);
     }
 
     public ReservationDetails withUncounted(boolean other) {
-        return other == uncounted ? this : new ReservationDetails(origin, proof, other, report, party, stay);
+        return other == uncounted ? this : new ReservationDetails(origin, proof, other, report, party, stay, series);
     }
 
     public ReservationDetails with(EmptyReport other) {
-        return new ReservationDetails(origin, proof, uncounted, Optional.of(other), party, stay);
+        return new ReservationDetails(origin, proof, uncounted, Optional.of(other), party, stay, series);
     }
 
     public ReservationDetails with(Party other) {
-        return other.equals(party) ? this : new ReservationDetails(origin, proof, uncounted, report, other, stay);
+        return other.equals(party)
+                ? this
+                : new ReservationDetails(origin, proof, uncounted, report, other, stay, series);
     }
 
     public ReservationDetails with(Stay other) {
-        return other.equals(stay) ? this : new ReservationDetails(origin, proof, uncounted, report, party, other);
+        return other.equals(stay)
+                ? this
+                : new ReservationDetails(origin, proof, uncounted, report, party, other, series);
+    }
+
+    public ReservationDetails withSeries(Optional<ReservationId> other) {
+        return other.equals(series)
+                ? this
+                : new ReservationDetails(origin, proof, uncounted, report, party, stay, other);
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -87,5 +107,6 @@ public record ReservationDetails(
         if (!stay.equals(Stay.WHOLE)) {
             stay.hashInto(hash);
         }
+        series.ifPresent(first -> hash.add("series").add(first.value()));
     }
 }

@@ -54,7 +54,7 @@ final class RoomNotices {
         var after = (Reservation) changed.record();
         List<UserId> now = expectedGuests(after);
         switch (changed.cause()) {
-            case RESERVED -> invite(now, after);
+            case RESERVED -> invite(isFirstOfSeries(after) ? now : List.of(), after);
             case MOVED, UNDONE -> {
                 if (changed.before().isEmpty()) {
                     add(now, Kind.MEETING_MOVED, after);
@@ -69,6 +69,10 @@ final class RoomNotices {
             }
             default -> {}
         }
+    }
+
+    private static boolean isFirstOfSeries(Reservation room) {
+        return room.details().series().orElse(room.id()).equals(room.id());
     }
 
     private void invite(List<UserId> guests, Reservation room) {
@@ -112,9 +116,17 @@ final class RoomNotices {
 
     private void addApprovalRequest(SeatEvent.Changed changed) {
         var room = (Reservation) changed.record();
-        if (changed.before().isEmpty() && room.awaitsApproval()) {
+        if (changed.before().isEmpty() && room.awaitsApproval() && !isRequested(room)) {
             notices.add(next(Actor.SYSTEM.user(), Kind.APPROVAL_REQUESTED, room));
         }
+    }
+
+    /** A series needs one request per room, because its rooms may be in different branches. */
+    private boolean isRequested(Reservation room) {
+        return notices.stream()
+                .filter(PersonalNotice::isForStaff)
+                .map(notice -> notice.reservation().orElseThrow())
+                .anyMatch(other -> other.isInSeriesWith(room) && other.seat().equals(room.seat()));
     }
 
     private void addOwnAnswer(SeatEvent.Changed changed, Predicate<UserId> hearOfOwn) {

@@ -69,8 +69,7 @@ final class LinkPlanner {
                         .map(this::change);
             case GIVE_BACK, STAY_LONGER ->
                 current(past, state.reservationsOf(link.user())).map(this::change);
-            case ACCEPT_INVITATION, DECLINE_INVITATION ->
-                current(past, state.parties().invitationsOf(link.user())).map(this::answer);
+            case ACCEPT_INVITATION, DECLINE_INVITATION -> invitation(past).map(this::answer);
         };
     }
 
@@ -78,6 +77,19 @@ final class LinkPlanner {
     private Optional<Reservation> current(Optional<Reservation> past, Collection<Reservation> own) {
         Optional<Reservation> live = state.reservation(new ReservationId(link.target()));
         return live.or(() -> past).flatMap(named -> named.latestOfStay(own)).or(() -> live);
+    }
+
+    /** Returns the link's invitation or, if that is over, the next unanswered invitation of its series. */
+    private Optional<Reservation> invitation(Optional<Reservation> past) {
+        List<Reservation> invitations = state.parties().invitationsOf(link.user());
+        Optional<Reservation> current = current(past, invitations);
+        return current.filter(room -> room.status().isOpen())
+                .or(() -> current.or(() -> past)
+                        .flatMap(named -> invitations.stream()
+                                .filter(each -> each.isInSeriesWith(named)
+                                        && each.party().awaitsAnswerOf(link.user()))
+                                .findFirst()))
+                .or(() -> current);
     }
 
     private LinkPlan takeSeat() {
@@ -125,9 +137,14 @@ final class LinkPlanner {
     private LinkPlan answer(Reservation reservation) {
         Linked linked = linked(state.seat(reservation.seat()), Optional.of(reservation.slot()));
         boolean accepts = link.action() == ActionLink.Action.ACCEPT_INVITATION;
+        boolean wholeSeries = reservation.details().series().isPresent()
+                && reservation.party().awaitsAnswerOf(link.user());
         return reservation.party().guest(link.user()).flatMap(Guest::accepted).equals(Optional.of(accepts))
                 ? nothing(linked.done())
-                : attempt(linked, List.of(new PartyCommand.AnswerInvitation(reservation.id(), link.user(), accepts)));
+                : attempt(
+                        linked,
+                        List.of(new PartyCommand.AnswerInvitation(
+                                reservation.id(), link.user(), accepts, wholeSeries)));
     }
 
     /** Plans leaving the waitlist. A user who holds an offer but has not taken the seat is still on the waitlist. */

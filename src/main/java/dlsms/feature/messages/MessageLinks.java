@@ -34,8 +34,10 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                                 Stream.of(page(words, notice.kind())),
                                 notice.loan().flatMap(news -> draw(words, news)).stream())
                         .toList()
-                : possible.stream()
-                        .map(link -> link(words, link.action().name(), actions.path(link, reader)))
+                : Stream.concat(
+                                possible.stream()
+                                        .map(link -> link(words, link.action().name(), actions.path(link, reader))),
+                                notice.isForSeries() ? Stream.of(page(words, notice.kind())) : Stream.empty())
                         .toList();
     }
 

@@ -183,14 +183,7 @@ final class MessageMaker {
             case ENDS_SOON, CLOSES_SOON ->
                 reservation(notice, Reservation.Status.CHECKED_IN).map(this::ending);
             case INVITED ->
-                holds(
-                                notice,
-                                now -> now.status().isOpen()
-                                        && now.party()
-                                                .guest(notice.user())
-                                                .filter(guest ->
-                                                        guest.accepted().isEmpty())
-                                                .isPresent())
+                holds(notice, now -> now.status().isOpen() && now.party().awaitsAnswerOf(notice.user()))
                         .map(invitation -> invitation.withHostName(state::user));
             case MEETING_SOON ->
                 holds(notice, now -> now.status().isOpen() && now.party().isConfirmedBy(notice.user()));

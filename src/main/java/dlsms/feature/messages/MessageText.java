@@ -32,7 +32,8 @@ public record MessageText(String language, String subject, String advice, List<S
         }
         MessageWords words = words(letter);
         Map<String, String> values = values(letter, words);
-        MessageText usual = of(words, letter.notice().kind().name(), values);
+        String name = letter.notice().kind().name();
+        MessageText usual = of(words, letter.notice().isForSeries() ? name + "-series" : name, values);
         MessageText text = letter.notice()
                 .reservation()
                 .filter(Reservation::isPending)

@@ -40,6 +40,7 @@ public final class ReservationMessages {
                 .details()
                 .origin()
                 .ifPresent(first -> message.setFirstId(first.id().value()));
+        reservation.details().series().ifPresent(first -> message.setSeriesId(first.value()));
         reservation.details().proof().map(Proof::field).ifPresent(message::setProof);
         if (!reservation.party().equals(dlsms.core.seat.Party.NONE)) {
             message.setParty(party(detail));

@@ -60,7 +60,7 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
                 incoming -> Convert.given(request.hasAccept(), "accept")
                         .then(valid -> accounts.resolve(incoming.read(), request.getUser()))
                         .thenCompose(result -> result.then(guest -> rooms.answer(
-                                        incoming.call(""), id, guest, request.getAccept())
+                                        incoming.call(""), id, guest, request.getAccept(), request.getWholeSeries())
                                 .thenCompose(written -> reservations.detailed(incoming.read(), written))
                                 .thenApply(found -> found.map(detail -> ReservationMessages.forGuest(detail, guest))))),
                 answer -> answer);
@@ -83,8 +83,11 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         Replies.send(
                 to,
                 incoming -> Convert.given(request.hasApprove(), "approve")
-                        .then(valid ->
-                                rooms.decide(incoming.call("").because(request.getReason()), id, request.getApprove()))
+                        .then(valid -> rooms.decide(
+                                incoming.call("").because(request.getReason()),
+                                id,
+                                request.getApprove(),
+                                request.getWholeSeries()))
                         .thenCompose(written -> reservations.detailed(incoming.read(), written)),
                 ReservationMessages::of);
     }

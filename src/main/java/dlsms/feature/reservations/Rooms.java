@@ -142,8 +142,10 @@ public final class Rooms {
                                 .toList()));
     }
 
-    public CompletableFuture<Result<Reservation>> answer(Call call, ReservationId id, UserId guest, boolean accepts) {
-        return gateway.change(call, new PartyCommand.AnswerInvitation(id, guest, accepts), Reservation.class);
+    public CompletableFuture<Result<Reservation>> answer(
+            Call call, ReservationId id, UserId guest, boolean accepts, boolean wholeSeries) {
+        return gateway.change(
+                call, new PartyCommand.AnswerInvitation(id, guest, accepts, wholeSeries), Reservation.class);
     }
 
     /** Returns the reservations of a branch that await approval, ordered by deadline. */
@@ -161,7 +163,8 @@ public final class Rooms {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
-    public CompletableFuture<Result<Reservation>> decide(Call call, ReservationId id, boolean approves) {
-        return gateway.change(call, new PartyCommand.DecideApproval(id, approves), Reservation.class);
+    public CompletableFuture<Result<Reservation>> decide(
+            Call call, ReservationId id, boolean approves, boolean wholeSeries) {
+        return gateway.change(call, new PartyCommand.DecideApproval(id, approves, wholeSeries), Reservation.class);
     }
 }

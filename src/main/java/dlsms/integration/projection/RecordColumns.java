@@ -29,6 +29,7 @@ import dlsms.core.seat.SeatText;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -104,7 +105,9 @@ final class RecordColumns {
                     "reported_at",
                     reservation -> reservation.details().report().map(ReservationDetails.EmptyReport::time)),
             new Column<>("party", reservation -> party(reservation.party())),
-            flag("continued", Reservation::isContinued));
+            flag("continued", Reservation::isContinued),
+            new Column<>(
+                    "series_id", reservation -> reservation.details().series().map(ReservationId::value)));
 
     static final List<Column<WaitlistEntry>> WAITLIST = List.of(
             number("user_id", entry -> entry.user().value()),

@@ -22,6 +22,8 @@ export const texts = {
   'invitation.title': 'Einladung von {name}',
   'invitation.accept': 'Zusagen',
   'invitation.decline': 'Ablehnen',
+  'invitation.accept-all': 'Alle zusagen',
+  'invitation.decline-all': 'Alle ablehnen',
   'invitation.accepted': 'Sie haben zugesagt.',
   'invitation.declined': 'Sie haben abgelehnt.',
   'invitation.checked-in': 'Der Raum ist eingecheckt.',
@@ -42,6 +44,8 @@ export const texts = {
   'party.people': 'Personen, mit Ihnen',
   'party.guests': 'Gäste: je Zeile Kennung oder E-Mail',
   'party.guests-optional': 'Sie müssen keine Gäste nennen. Wen Sie nennen, bekommt eine Einladung.',
+  'party.loses-approval':
+    'Mit dieser Änderung entfällt die Genehmigung. Raum und Zeit müssen eventuell neu genehmigt werden.',
   'party.needs-approval': 'Die Bibliothek muss diese Reservierung genehmigen. Bis dahin wird sie für Sie vorgemerkt.',
   'party.count': 'Personen: {count}',
   'party.waits-one': 'Bis {time} muss noch {count} Gast zusagen, sonst verfällt die Reservierung.',

@@ -106,6 +106,8 @@ export const texts = {
   'staff.no-approvals': 'Keine Reservierung wartet auf Genehmigung.',
   'staff.decide-by': 'Entscheiden bis',
   'staff.approve': 'Genehmigen',
+  'staff.approve-all': 'Alle genehmigen',
+  'staff.refuse-all': 'Alle ablehnen',
   'staff.refuse': 'Ablehnen',
   'staff.message': 'Nachricht',
   'staff.said-approved': 'Die Reservierung von {name} ist genehmigt.',

@@ -21,6 +21,8 @@ export const texts = {
   'invitation.title': 'Invitation from {name}',
   'invitation.accept': 'Confirm',
   'invitation.decline': 'Decline',
+  'invitation.accept-all': 'Confirm all',
+  'invitation.decline-all': 'Decline all',
   'invitation.accepted': 'You have confirmed.',
   'invitation.declined': 'You have declined.',
   'invitation.checked-in': 'The room is checked in.',
@@ -41,6 +43,8 @@ export const texts = {
   'party.people': 'People, including you',
   'party.guests': 'Guests by ID or mail, one per line',
   'party.guests-optional': 'You needn’t name guests. Those whom you name get an invitation.',
+  'party.loses-approval':
+    'This change gives up the library’s approval. The new room or time may have to be approved again.',
   'party.needs-approval': 'The library must approve this reservation. Until then it is held for you.',
   'party.count': 'People: {count}',
   'party.waits-one': '{count} more guest must confirm by {time}, or the reservation is cancelled.',

@@ -104,6 +104,8 @@ export const texts = {
   'staff.no-approvals': 'No reservation waits for approval.',
   'staff.decide-by': 'Decide by',
   'staff.approve': 'Approve',
+  'staff.approve-all': 'Approve all',
+  'staff.refuse-all': 'Refuse all',
   'staff.refuse': 'Refuse',
   'staff.message': 'Message',
   'staff.said-approved': 'The reservation of {name} is approved.',

@@ -99,6 +99,8 @@ export const texts = {
   'staff.no-approvals': '没有待审批的预约。',
   'staff.decide-by': '审批期限',
   'staff.approve': '批准',
+  'staff.approve-all': '全部批准',
+  'staff.refuse-all': '全部拒绝',
   'staff.refuse': '拒绝',
   'staff.message': '留言',
   'staff.said-approved': '已批准 {name} 的预约。',

@@ -240,7 +240,8 @@ final class NaiveArrivals {
                 false,
                 Optional.empty(),
                 missed.party(),
-                Stay.WHOLE);
+                Stay.WHOLE,
+                missed.details().series());
         Reservation made = library.made(new SeatCommand.Reserve(missed.user(), missed.seat(), rest), now);
         if (library.isAtLevelThree()) {
             library.replace(library.continued(missed.with(Status.CANCELLED)));

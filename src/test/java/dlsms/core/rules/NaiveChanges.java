@@ -48,6 +48,10 @@ final class NaiveChanges {
             }
             made.add(next);
         }
+        if (library.isAtLevelThree() && made.size() > 1) {
+            Optional<ReservationId> first = Optional.of(made.getFirst().id());
+            made.replaceAll(each -> library.replace(each.with(each.details().withSeries(first))));
+        }
         library.waitlist.taken(made, now);
         return new Outcome.ReservedSeveral(made);
     }
@@ -209,7 +213,8 @@ final class NaiveChanges {
                     old.details().uncounted(),
                     Optional.empty(),
                     party,
-                    Stay.WHOLE);
+                    Stay.WHOLE,
+                    old.details().series());
             Reservation made = library.continuing(old, library.made(wanted, now).with(details), now);
             Optional<Proof> proof = library.proofs.proof(actor, now, made, command.proof());
             return library.reserving
@@ -333,7 +338,8 @@ final class NaiveChanges {
                 NaiveWay.changing(old).isUncounted(library.book.of(made)),
                 Optional.empty(),
                 old.party(),
-                library.continuing(old, made, now).details().stay());
+                library.continuing(old, made, now).details().stay(),
+                old.details().series());
         if (old.status() == Status.CHECKED_IN) {
             return made.with(details).checkedInAt(now);
         }

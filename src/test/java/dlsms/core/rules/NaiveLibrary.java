@@ -315,6 +315,16 @@ final class NaiveLibrary {
         return change.apply(current);
     }
 
+    /** Returns whether {@link #endedIfDue} would leave the reservation open. */
+    boolean isOpenAt(Reservation reservation, Instant now) {
+        if (!reservation.status().isOpen()) {
+            return false;
+        }
+        boolean isCheckedInNow = deadlines.entered(reservation).isPresent()
+                && !now.isBefore(reservation.slot().start());
+        return now.isBefore(isCheckedInNow ? reservation.slot().end() : dueAt(deadlines.extended(reservation, now)));
+    }
+
     Reservation endedIfDue(Reservation before, Instant now) {
         Reservation reservation =
                 deadlines.checkedIn(before, now, now).orElseGet(() -> replace(deadlines.extended(before, now)));

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Guests and approvals in the {@link NaiveLibrary} model. */
@@ -117,12 +118,48 @@ final class NaiveParties {
         return switch (command) {
             case PartyCommand.ChangeParty change ->
                 library.own(actor, now, change.reservation(), found -> change(actor, now, found, change.party()));
-            case PartyCommand.AnswerInvitation answer -> answer(actor, now, answer);
-            case PartyCommand.DecideApproval(ReservationId id, boolean approved) ->
+            case PartyCommand.AnswerInvitation answer ->
+                withSeries(now, answer.wholeSeries(), answer(actor, now, answer), (named, other) -> {
+                    if (guest(other, answer.guest())
+                            .filter(each -> each.accepted().isEmpty())
+                            .isPresent()) {
+                        answer(
+                                actor,
+                                now,
+                                new PartyCommand.AnswerInvitation(other.id(), answer.guest(), answer.accepted()));
+                    }
+                });
+            case PartyCommand.DecideApproval(ReservationId id, boolean approved, boolean wholeSeries) ->
                 actor.staff()
-                        ? library.own(actor, now, id, found -> approve(now, found, approved))
+                        ? withSeries(
+                                now,
+                                wholeSeries,
+                                library.own(actor, now, id, found -> approve(now, found, approved)),
+                                (named, other) -> {
+                                    if (other.status() == Status.CONFIRMED
+                                            && other.party().approveBy().isPresent()
+                                            && library.branchOf(other.seat()).equals(library.branchOf(named.seat()))) {
+                                        approve(now, library.endedIfDue(other, now), approved);
+                                    }
+                                })
                         : Refusal.NOT_ALLOWED.rejected();
         };
+    }
+
+    /** Repeats an accepted command for the other reservations of the series that time has not ended. */
+    private Outcome withSeries(
+            Instant now, boolean wholeSeries, Outcome outcome, BiConsumer<Reservation, Reservation> repeat) {
+        if (wholeSeries
+                && outcome instanceof Outcome.Changed(Reservation named)
+                && named.details().series().isPresent()) {
+            library.kept().stream()
+                    .filter(each ->
+                            each.details().series().equals(named.details().series()))
+                    .filter(each -> each.number() != named.number() && library.isOpenAt(each, now))
+                    .toList()
+                    .forEach(other -> repeat.accept(named, other));
+        }
+        return outcome;
     }
 
     private Outcome change(Actor actor, Instant now, Reservation found, PartyWish asked) {

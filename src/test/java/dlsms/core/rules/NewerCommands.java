@@ -64,8 +64,10 @@ final class NewerCommands {
             case SEE_SCREEN -> new PresenceCommand.SeeScreen(place(step));
             case SUSPEND_PRESENCE -> new PresenceCommand.SuspendPresence(new Scope(branch(step), "Silent"));
             case CHANGE_PARTY -> new PartyCommand.ChangeParty(newest, party(step));
-            case ANSWER_INVITATION -> new PartyCommand.AnswerInvitation(newest, user, step.length() % 5 != 0);
-            case DECIDE_APPROVAL -> new PartyCommand.DecideApproval(newest, step.length() % 3 != 1);
+            case ANSWER_INVITATION ->
+                new PartyCommand.AnswerInvitation(newest, user, step.length() % 5 != 0, step.from() % 2 == 0);
+            case DECIDE_APPROVAL ->
+                new PartyCommand.DecideApproval(newest, step.length() % 3 != 1, step.from() % 2 == 0);
             case IMPORT_RESERVATIONS -> new ImportReservations(List.of(past(step, now, 0), past(step, now, 1)), 0);
             case SET_UNUSED_MONTHS -> new AccountCommand.SetUnusedMonths(step.length() % 4 == 0 ? 0 : 3);
             case NOTE_USE -> new AccountCommand.NoteUse(List.of(user, user));

@@ -5,6 +5,7 @@ import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
@@ -159,6 +160,27 @@ class RoomsOverHttpTest {
 
         assertThat(lane.notices(CHARLIE)).containsOnlyOnce("APPROVAL_REQUESTED");
         assertThat(lane.notices(BOB)).doesNotContain("APPROVAL_REQUESTED");
+    }
+
+    @Test
+    void seriesIsOneInvitationOneAnswerAndOneApproval() {
+        lane.rules("'approval_hours':4,'confirmations_min':1");
+        node.send(WebNode.patch(node.byStaff("/v1/users/" + CHARLIE), "{\"staff_of\":{\"branches\":[\"Lane\"]}}"));
+        Instant start = node.one.clock.now().plus(TOMORROW);
+        String weekly =
+                "{'weeks':3,'guests':['S2021002'],'reservations':[{'seat_id':%d,'start_time':'%s','end_time':'%s'}]}"
+                        .formatted(seat, start, start.plus(Duration.ofHours(1)));
+        JsonArray made = lane.by(ALICE, "/v1/reservations:batchCreate", weekly).getAsJsonArray("reservations");
+        JsonObject first = made.get(0).getAsJsonObject();
+        assertThat(lane.notices(BOB)).containsOnlyOnce("INVITED");
+        assertThat(lane.notices(CHARLIE)).containsOnlyOnce("APPROVAL_REQUESTED");
+
+        lane.by(BOB, LaneLibrary.path(first) + ":answer", "{'accept':true,'whole_series':true}");
+        lane.by(CHARLIE, LaneLibrary.path(first) + ":decide", "{'approve':true,'whole_series':true}");
+
+        JsonObject last = lane.get(ALICE, LaneLibrary.path(made.get(2).getAsJsonObject()));
+        assertThat(last.get("series_id")).isEqualTo(first.get("id"));
+        assertThat(last.get("party").toString()).doesNotContain("deadline");
     }
 
     @Test

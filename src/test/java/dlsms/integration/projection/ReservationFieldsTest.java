@@ -43,6 +43,8 @@ class ReservationFieldsTest {
             "continued",
             ReservationDetails.USUAL.with(new Stay(
                     Optional.of(NOW), Optional.of(NOW.plusSeconds(1)), Optional.of(NOW.plusSeconds(60)), true)),
+            "series_id",
+            ReservationDetails.USUAL.withSeries(Optional.of(new ReservationId(1))),
             "uncounted",
             ReservationDetails.USUAL.withUncounted(true),
             "reported_at",

@@ -36,9 +36,9 @@ const awaitsApproval = (each) => isOpen(each) && Boolean(each.party?.approval_de
  * @param {boolean} approve
  * @param {string} message the message for the user
  */
-export async function decide(each, approve, message) {
+export async function decide(each, approve, message, wholeSeries = false) {
   try {
-    await act(each, 'decide', { approve, reason: message });
+    await act(each, 'decide', { approve, reason: message, ...(wholeSeries && { whole_series: true }) });
   } finally {
     await refreshAttention(); // a colleague may have decided first
   }

@@ -9,6 +9,7 @@ import { say } from '../../words.js';
 import { moveTo, reserve, sitDown, wait } from '../act.js';
 import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
 import { invitations } from '../reservations/invitations.js';
+import { approvalWarning } from '../reservations/party.js';
 import { nearestTo } from '../seats/choice.js';
 import { watch } from '../data.js';
 import { reportButton } from './empty.js';
@@ -91,6 +92,7 @@ function offer(seat, wish) {
     <p class="state free">${words(now)}</p>
     ${other ? html`
       <p>${say('desk.has-other', { seat: seatName(other.seat_id), time: clock(new Date(other.end_time ?? 0)) })}</p>
+      ${approvalWarning(other)}
       <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>` : html`
       ${lengthChips(wish, now)}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: clock(end) })}</button>

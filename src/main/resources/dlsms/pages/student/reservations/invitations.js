@@ -37,20 +37,51 @@ async function load() {
 }
 
 /** @param {Reservation} invitation @param {boolean} accept */
-const answer = (invitation, accept) => act(async () => {
-  await ask(`/v1/reservations/${invitation.id}:answer`, { verb: 'POST', body: { accept } });
+const answer = (invitation, accept, wholeSeries = false) => act(async () => {
+  const body = { accept, ...(wholeSeries && { whole_series: true }) };
+  await ask(`/v1/reservations/${invitation.id}:answer`, { verb: 'POST', body });
   return accept ? say('invitation.accepted') : say('invitation.declined');
 });
 
 /**
- * Returns one card for each invitation.
+ * Returns one card for each invitation. The unanswered invitations of a series share a card.
  * @param {(invitation: Reservation) => boolean} [isWanted]
  */
 export function invitations(isWanted = () => true) {
   if (loaded.beside !== page.mine && !page.asOf) {
     load().catch(() => {}); // the next refresh retries
   }
-  return loaded.user === page.user?.id && !page.asOf ? loaded.invitations.filter(isWanted).map(card) : [];
+  const all = loaded.user === page.user?.id && !page.asOf ? loaded.invitations.filter(isWanted) : [];
+  return all.flatMap((each) => {
+    const series = isOpenInSeries(each)
+      ? all.filter((other) => isOpenInSeries(other) && other.series_id === each.series_id) : [each];
+    return series[0] !== each ? [] : [series.length > 1 ? seriesCard(series) : card(each)];
+  });
+}
+
+/** @param {Reservation} invitation */
+const isOpenInSeries = ({ series_id: series, party }) => Boolean(series) && party?.guests?.[0]?.answer === 'INVITED';
+
+/** @param {Reservation} invitation */
+const titleOf = (invitation) => say('room.when', {
+  seat: invitation.seat_label || String(invitation.seat_id),
+  when: period(time(invitation.start_time), time(invitation.end_time)),
+});
+
+/** @param {Reservation[]} series */
+function seriesCard(series) {
+  const [first] = series;
+  const from = say('invitation.title', { name: first.user_name ?? '' });
+  const by = first.party?.confirm_deadline;
+  return html`
+    <section class="card invitation" aria-label=${from}>
+      <div class="grow"><h2>${from}</h2>
+        ${series.map((each) => html`<p>${titleOf(each)}</p>`)}
+        <small>${whereIs(first)}</small>
+        ${by ? html`<small>${say('invitation.answer-by', { time: when(time(by)) })}</small>` : nothing}</div>
+      <button class="main" @click=${() => answer(first, true, true)}>${say('invitation.accept-all')}</button>
+      <button class="decline" @click=${() => answer(first, false, true)}>${say('invitation.decline-all')}</button>
+    </section>`;
 }
 
 /** @param {Reservation} invitation */
@@ -58,10 +89,7 @@ function card(invitation) {
   const { party } = invitation;
   const given = party?.guests?.[0]?.answer;
   const from = say('invitation.title', { name: invitation.user_name ?? '' });
-  const title = say('room.when', {
-    seat: invitation.seat_label || String(invitation.seat_id),
-    when: period(time(invitation.start_time), time(invitation.end_time)),
-  });
+  const title = titleOf(invitation);
   const isThere = invitation.status === 'CHECKED_IN' && !invitation.away;
   const mayCheckIn = given === 'CONFIRMED' && !isThere && !isPending(invitation)
     && time(invitation.start_time).getTime() - libraryNow().getTime() <= checkInMillis;

@@ -35,6 +35,13 @@ export const asksForPeople = (seat, rules) => isRoom(seat) || peopleMin(rules) >
 export const approvalHint = (rules) =>
   (rules.approval_hours ? html`<p class="small">${say('party.needs-approval')}</p>` : nothing);
 
+/**
+ * Warns that an approval applies only to the current room and time.
+ * @param {import('../page.js').Reservation} old the reservation that would be moved
+ */
+export const approvalWarning = ({ party }) =>
+  (party?.approved ? html`<p class="small loses-approval" role="note">${say('party.loses-approval')}</p>` : nothing);
+
 /** @param {HTMLFormElement} form @returns {People} */
 function typedIn(form) {
   const data = new FormData(form);

@@ -9,7 +9,7 @@ import { moveTo, reserveAll, wait } from '../act.js';
 import { isFavourite, toggleFavourite } from '../seats/choice.js';
 import { featureName } from '../seats/header.js';
 import { lazily, page, show } from '../page.js';
-import { approvalHint, asksForPeople, peopleForm } from './party.js';
+import { approvalHint, approvalWarning, asksForPeople, peopleForm } from './party.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
 import { weekly, weeksWanted } from './several.js';
 import { canHave, endAt, lengthName, lengths, rulesThen } from './wish.js';
@@ -96,6 +96,7 @@ export function lengthChips(wish, now) {
 function changeButton(old, seat, from, until) {
   const isSame = seat.id === old.seat_id && +from === +time(old.start_time) && +until === +time(old.end_time);
   return isSame ? html`<p>${say('change.how')}</p>` : html`
+    ${approvalWarning(old)}
     <button class="main wide" @click=${() => moveTo(old, seat, { start_time: from, end_time: until })}>
       ${say('change.to', { when: period(from, until) })}</button>`;
 }
@@ -116,7 +117,8 @@ function reserveButton(seats, from, until, isOpen) {
   const isShared = asksForPeople(seat, rules);
   const other = page.mine.find((each) => overlaps(each, from, until) && (!isShared || each.party));
   if (other && !page.start && seats.length === 1) {
-    return html`<button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>`;
+    return html`${approvalWarning(other)}
+      <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>`;
   }
   if (isShared && !isOpen) {
     return html`<button class="main wide" @click=${() => { page.chosen = seat.id; show(); }}>

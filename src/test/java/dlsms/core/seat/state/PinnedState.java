@@ -163,7 +163,8 @@ public final class PinnedState {
                 true,
                 Optional.of(new ReservationDetails.EmptyReport(time(2), true)),
                 new Party(4, guests, 2, some(3), some(4), true),
-                Stay.WHOLE);
+                Stay.WHOLE,
+                Optional.empty());
         return new Reservation(
                 new ReservationId(3),
                 ANN,
