@@ -83,7 +83,8 @@ final class SeatChanges {
     @Option(
             names = "--cancel-reservations",
             description =
-                    "cancel the reservations during the closure; without this option, a seat that has any stays open")
+                    "shorten or cancel the reservations during the closure; without this option, a seat that has any"
+                            + " stays open")
     private boolean cancel;
 
     @Option(

@@ -45,7 +45,7 @@ final class SpecialDayCommand implements Callable<Integer> {
 
     @Option(
             names = "--cancel-reservations",
-            description = "cancel the reservations that fall into closed times; without this option,"
+            description = "shorten or cancel the reservations that fall into closed times; without this option,"
                     + " they prevent the change")
     private boolean cancel;
 

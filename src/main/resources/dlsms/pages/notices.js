@@ -27,7 +27,8 @@ export function unseen(notices) {
  * @param {string} seat the seat's name
  */
 export function sentence(notice, seat) {
-  const when = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))} – ${clock(time(notice.end_time))}`;
+  const from = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))}`;
+  const when = `${from} – ${clock(time(notice.end_time))}`;
   const until = `${day(time(notice.end_time))}, ${clock(time(notice.end_time))}`;
   const why = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';
   switch (notice.kind) {
@@ -36,6 +37,7 @@ export function sentence(notice, seat) {
     case 'CANCELLED': return say('news.cancelled', { seat, when }) + why;
     case 'MOVED': return say('news.moved', { seat, when }) + why;
     case 'CHANGED': return say('news.changed', { seat, when }) + why;
+    case 'LENT_SEAT_CLOSED': return say('news.lent-seat-closed', { seat, from, until }) + why;
     case 'WAITS_ON': return say('news.waits-on', { seat }) + why;
     case 'WAIT_ENDED':
       return (notice.seat_id ? say('news.wait-ended-seat', { seat }) : say('news.wait-ended')) + why;

@@ -3,9 +3,15 @@
 ALTER TABLE reservations ADD COLUMN continued boolean NOT NULL DEFAULT false;
 ALTER TABLE reservations ADD COLUMN series_id integer;
 
+-- Whether a closure shortened or ended the reservation.
+ALTER TABLE reservations ADD COLUMN interrupted boolean NOT NULL DEFAULT false;
+
+-- A seat's closures after the first, one per line: start/end and the reason.
+ALTER TABLE seats ADD COLUMN more_closures text NOT NULL DEFAULT '';
+
 CREATE OR REPLACE VIEW public.reservations AS
 SELECT id, user_id, seat_id, starts_at, ends_at, status, created_at, checked_in_at, release_at, first_id, proof,
-       uncounted, reported_at, party::jsonb AS party, continued, series_id
+       uncounted, reported_at, party::jsonb AS party, continued, series_id, interrupted
 FROM projection.reservations WHERE epoch = (SELECT epoch FROM projection.position);
 
 -- A reservation that was cancelled after its check-in counts as kept.

@@ -51,7 +51,7 @@ public final class ReservationCodec {
         details.stay().start().map(Micros::of).ifPresent(record::setStayStart);
         details.stay().givenBack().map(Micros::of).ifPresent(record::setGivenBack);
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
-        record.setContinued(details.stay().continued());
+        record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
         details.series().ifPresent(first -> record.setSeriesId(first.value()));
         if (!details.party().equals(Party.NONE)) {
             record.setParty(PartyCodec.encode(details.party()));
@@ -88,7 +88,8 @@ public final class ReservationCodec {
                         ValueCodec.optional(record.hasGivenBack(), record.getGivenBack()),
                         ValueCodec.optional(record.hasResumableUntil(), record.getResumableUntil()),
                         record.getContinued()),
-                record.getSeriesId() == 0 ? Optional.empty() : Optional.of(new ReservationId(record.getSeriesId())));
+                record.getSeriesId() == 0 ? Optional.empty() : Optional.of(new ReservationId(record.getSeriesId())),
+                record.getInterrupted());
     }
 
     static ReservationStatus encode(Reservation.Status status) {

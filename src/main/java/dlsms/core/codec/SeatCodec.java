@@ -20,6 +20,7 @@ import dlsms.wire.command.SeatRecord;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Encodes and decodes seats and the commands that change them. */
 public final class SeatCodec {
@@ -55,7 +56,8 @@ public final class SeatCodec {
                 .setPeople(details.people()) // level 1 also stores the default value
                 .setRetired(details.retired());
         details.features().forEach(feature -> encoded.addFeatures(feature.name()));
-        details.closing().map(SeatCodec::encode).ifPresent(encoded::setClosing);
+        details.closings().stream().findFirst().map(SeatCodec::encode).ifPresent(encoded::setClosing);
+        details.closings().stream().skip(1).map(SeatCodec::encode).forEach(encoded::addMoreClosings);
         details.position().map(SeatCodec::encode).ifPresent(encoded::setPosition);
         NamedFieldCodec.write(details.quantities(), encoded);
         NamedFieldCodec.write(details.texts(), encoded);
@@ -79,9 +81,11 @@ public final class SeatCodec {
         return new SeatDetails(
                 details.getFeaturesList().stream().map(SeatFeature::valueOf).toList(),
                 NamedFieldCodec.quantities(details),
-                Optional.of(details.getClosing())
-                        .filter(any -> details.hasClosing())
-                        .map(SeatCodec::decode),
+                Stream.concat(
+                                Stream.of(details.getClosing()).filter(any -> details.hasClosing()),
+                                details.getMoreClosingsList().stream())
+                        .map(SeatCodec::decode)
+                        .toList(),
                 Optional.of(details.getPosition())
                         .filter(any -> details.hasPosition())
                         .map(SeatCodec::decode),

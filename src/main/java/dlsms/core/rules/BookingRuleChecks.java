@@ -191,7 +191,7 @@ public final class BookingRuleChecks {
                 .orElse(asked.slot())
                 .start();
         return asked.countedWith(BookingRule.GAP_MINUTES).stream()
-                .filter(each -> LocalDayRules.counts(each, asked.now()))
+                .filter(each -> LocalDayRules.counts(each, asked.now()) && !each.isInterrupted())
                 .map(LiveReservation::reservation)
                 .filter(each -> each.slot().overlaps(near)
                         && !asked.request().isSameStay(each)

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
@@ -8,9 +9,12 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Capacity;
+import dlsms.core.seat.state.LoanBook;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.time.Instant;
@@ -22,8 +26,11 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Changing seats, and what becomes of the people who have reserved one that is closed. */
+/** Changes seats. {@link Displacement} decides what happens to their reservations. */
 final class ClosingRules {
+
+    /** The current and future closures of one seat. */
+    static final int CLOSURES_MAX = 50;
 
     private final Policy policy;
     private final ChangeRules changes;
@@ -39,36 +46,67 @@ final class ClosingRules {
             return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
         }
         Seat before = found.get();
-        Seat after = command.change().at(context::area).of(before);
+        Seat after = changed(context, before, command.change().at(context::area));
         boolean isBack = !Capacity.counts(context.state(), before) && Capacity.counts(context.state(), after);
         if (isBack && !Capacity.hasRoomForSeat(context.state(), policy)) {
             return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
-        Optional<Outcome.Rejected> lent = isLent(context, before, after);
-        if (lent.isPresent()) {
-            return Decision.of(lent.get());
+        Optional<Outcome.Rejected> refused = refused(context, before, after);
+        if (refused.isPresent()) {
+            return Decision.of(refused.get());
         }
-        List<Reservation> hit = hit(context, before, after);
-        if (!hit.isEmpty() && command.reserved() == SeatCommand.WhenReserved.REFUSE) {
-            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(hit.size()));
+        Displacement affected = new Displacement(context).seatChanges(before, after);
+        if (affected.count() > 0 && command.reserved() == SeatCommand.WhenReserved.REFUSE) {
+            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affected.count()));
         }
-        if (hit.size() > policy.duePerTickMax()) {
+        if (affected.count() > policy.duePerTickMax()) {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
         List<Seat> others =
                 command.reserved() == SeatCommand.WhenReserved.MOVE ? alike(context.state(), before) : List.of();
-        List<SeatEvent> events = new ArrayList<>(leave(context, hit, others));
+        List<SeatEvent> events = new ArrayList<>(affected.events((from, made) -> moved(context, from, others, made)));
         events.add(SeatEvent.Changed.updated(Cause.SEAT_CHANGED, before, after));
+        events.addAll(loansClosed(context, before, after));
         events.addAll(waitOn(context, after));
         events.addAll(opened(context, before, after));
         return new Decision(new Outcome.Changed(after), List.copyOf(events));
     }
 
+    static Seat changed(RuleContext context, Seat before, SeatChange change) {
+        return context.isFrom(Level.THREE) ? change.of(before, context.now()) : change.of(before);
+    }
+
+    /** Returns why a seat can't be changed in this way, regardless of its reservations. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, Seat before, Seat after) {
+        return after.details().closings().size() > CLOSURES_MAX
+                ? Optional.of(Refusal.limitReached("seatClosuresMax", CLOSURES_MAX))
+                : isLent(context, before, after);
+    }
+
     /** A lent seat must first be marked as out of order among the places for loans, which tells its holder. */
-    static Optional<Outcome.Rejected> isLent(RuleContext context, Seat before, Seat after) {
+    private static Optional<Outcome.Rejected> isLent(RuleContext context, Seat before, Seat after) {
         return before.lentIn(new Slot(context.now(), Instant.MAX))
                 .filter(any -> after.maintenance() && !before.maintenance())
                 .map(Refusal.SEAT_LENT::rejected);
+    }
+
+    /** Returns an event for each loan during a new closure, so that its holder is notified. The loan is unchanged. These
+     * events must directly follow the seat's own event. */
+    static List<SeatEvent> loansClosed(RuleContext context, Seat before, Seat after) {
+        LoanBook book = context.state().loans();
+        return after
+                .closureAddedTo(before)
+                .filter(closure -> context.isFrom(Level.THREE) && closure.end().isAfter(context.now()))
+                .map(context::rest)
+                .filter(closure -> after.lentIn(closure).isPresent())
+                .stream()
+                .flatMap(closure -> book.places().stream()
+                        .filter(place -> place.seat().equals(Optional.of(after.id())))
+                        .flatMap(place -> book.loansAt(place.number()))
+                        .filter(loan -> loan.owner().isPresent()
+                                && loan.held().filter(closure::overlaps).isPresent()))
+                .<SeatEvent>map(loan -> SeatEvent.Changed.updated(Cause.LENT_SEAT_CLOSED, loan, loan))
+                .toList();
     }
 
     /** Offers a seat that is open again to those who wait, until its next reservation. */
@@ -90,10 +128,22 @@ final class ClosingRules {
 
     /** Takes back offers of a seat that is closed now. Those people wait on in their old place. */
     static List<SeatEvent> waitOn(RuleContext context, Seat changed) {
+        boolean hasOtherHours = context.isFrom(Level.THREE)
+                && context.state()
+                        .seat(changed.id())
+                        .filter(old -> context.calendar(old) != context.calendar(changed))
+                        .isPresent();
         return waitOn(
                 context,
                 changed.id(),
-                (entry, rest) -> entry.span().isPresent() ? changed.isClosed(rest) : changed.isClosedThroughout(rest));
+                (entry, rest) -> hasOtherHours && isLost(context.calendar(changed), entry, rest)
+                        || (entry.span().isPresent() ? changed.isClosed(rest) : changed.isClosedThroughout(rest)));
+    }
+
+    /** Returns whether the opening hours forbid taking the rest of an offer. */
+    static boolean isLost(Calendar hours, WaitlistEntry entry, Slot rest) {
+        return hours.openUntil(rest.start(), rest.end())
+                .isBefore(entry.span().isPresent() ? rest.end() : rest.start().plusNanos(1));
     }
 
     /** @param isLost whether somebody can't have the rest of what they were offered */
@@ -108,16 +158,6 @@ final class ClosingRules {
                 .toList();
     }
 
-    /** Reservations to come for which the seat was open, and will not be. */
-    static List<Reservation> hit(RuleContext context, Seat before, Seat after) {
-        return context.state().schedule(before.id()).stream()
-                .flatMap(schedule -> schedule.after(context.now(), Integer.MAX_VALUE).stream())
-                .filter(each -> each.status().isOpen()
-                        && !before.isClosed(context.rest(each.slot()))
-                        && after.isClosed(context.rest(each.slot())))
-                .toList();
-    }
-
     /** Seats of the same area that offer as much, those with near numbers first. */
     private static List<Seat> alike(SeatState state, Seat closed) {
         return state.seats().stream()
@@ -129,29 +169,15 @@ final class ClosingRules {
                 .toList();
     }
 
-    private List<SeatEvent> leave(RuleContext context, List<Reservation> hit, List<Seat> others) {
-        List<SeatEvent> events = new ArrayList<>();
-        List<Reservation> made = new ArrayList<>();
-        for (Reservation from : hit) {
-            var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot()))
-                    .after(made);
-            Optional<Reservation> moved = others.stream()
-                    .filter(seat -> isFree(context.state(), seat, request))
-                    .findFirst()
-                    .map(seat -> ReservationRules.reservation(context, seat.id(), request));
-            if (moved.isPresent()) {
-                Reservation there = changes.there(context, from, moved.get());
-                made.add(there);
-                events.add(SeatEvent.Changed.updated(
-                        Cause.MOVED, from, Stays.continued(context, ChangeRules.left(context, from))));
+    private Optional<Reservation> moved(
+            RuleContext context, Reservation from, List<Seat> others, List<Reservation> made) {
+        var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot())).after(made);
+        return others.stream()
+                .filter(seat -> isFree(context.state(), seat, request))
+                .findFirst()
+                .map(seat -> changes.there(context, from, ReservationRules.reservation(context, seat.id(), request)))
                 // A user who is away comes back to the new seat.
-                events.add(SeatEvent.Changed.added(
-                        Cause.MOVED, from.isAway() ? there.withCheckInDeadline(from.checkInDeadline()) : there));
-            } else {
-                events.add(SeatEvent.Changed.updated(Cause.CANCELLED, from, ChangeRules.left(context, from)));
-            }
-        }
-        return events;
+                .map(there -> from.isAway() ? there.withCheckInDeadline(from.checkInDeadline()) : there);
     }
 
     private static boolean isFree(SeatState state, Seat seat, SeatRequest request) {

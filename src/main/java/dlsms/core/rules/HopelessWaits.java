@@ -80,7 +80,7 @@ final class HopelessWaits {
     // Staff who number seats or draw a plan change thousands.
     private static boolean mayClose(Seat before, Seat after) {
         return !Scope.of(before).equals(Scope.of(after))
-                || !before.details().closing().equals(after.details().closing())
+                || !before.details().closings().equals(after.details().closings())
                 || !before.details().lent().equals(after.details().lent())
                 || before.details().retired() != after.details().retired();
     }

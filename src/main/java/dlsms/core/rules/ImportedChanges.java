@@ -13,6 +13,7 @@ final class ImportedChanges {
 
     private final List<SeatEvent> events = new ArrayList<>();
     private int added;
+    private int changed;
 
     void add(Cause cause, StateRecord record) {
         events.add(SeatEvent.Changed.added(cause, record));
@@ -23,7 +24,13 @@ final class ImportedChanges {
     void change(Cause cause, StateRecord before, StateRecord after) {
         if (!after.equals(before)) {
             events.add(SeatEvent.Changed.updated(cause, before, after));
+            changed += 1;
         }
+    }
+
+    /** Adds events that follow from the latest change. */
+    void addEvents(List<SeatEvent> following) {
+        events.addAll(following);
     }
 
     /** How many are new so far. */
@@ -34,7 +41,7 @@ final class ImportedChanges {
     /** @param others that follow from these */
     Decision decision(List<SeatEvent> others) {
         return new Decision(
-                new Outcome.Imported(added, events.size() - added),
+                new Outcome.Imported(added, changed),
                 Stream.concat(events.stream(), others.stream()).toList());
     }
 }

@@ -9,7 +9,6 @@ import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatChange;
@@ -139,8 +138,10 @@ final class LoanDraft {
     Optional<Outcome.Rejected> refusesOrReserved(LoanPlace place, Slot slot) {
         return refuses(place, slot)
                 .or(() -> seat(place)
-                        .filter(seat -> !ClosingRules.hit(context, seat, seat.lent(List.of(slot)))
-                                .isEmpty())
+                        .filter(seat -> new Displacement(context)
+                                        .seatChanges(seat, seat.lent(List.of(slot)))
+                                        .count()
+                                > 0)
                         .map(seat -> Refusal.PLACE_PROMISED.rejected("place", place.shown())));
     }
 
@@ -161,18 +162,15 @@ final class LoanDraft {
     /** Returns the decision of a command that may take the time of reservations. */
     Decision done(LoanRecord record, boolean cancelReservations, Policy policy) {
         List<SeatEvent.Changed> seats = changedSeats();
-        List<Reservation> hit = seats.stream()
-                .flatMap(each ->
-                        ClosingRules.hit(context, (Seat) each.before().orElseThrow(), (Seat) each.record()).stream())
-                .toList();
-        if (!hit.isEmpty() && !cancelReservations) {
-            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(hit.size()));
+        var affected = new Displacement(context);
+        seats.forEach(each -> affected.seatChanges((Seat) each.before().orElseThrow(), (Seat) each.record()));
+        if (affected.count() > 0 && !cancelReservations) {
+            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affected.count()));
         }
-        if (hit.size() > policy.duePerTickMax()) {
+        if (affected.count() > policy.duePerTickMax()) {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
-        hit.forEach(
-                each -> events.add(SeatEvent.Changed.updated(Cause.CANCELLED, each, ChangeRules.left(context, each))));
+        events.addAll(affected.events());
         return new Decision(new Outcome.Changed(record), withSeats(seats));
     }
 

@@ -89,7 +89,7 @@ final class LocalDayRules {
             if (microsWanted(asked, day) > Micros.ofMinutes(minutesMax)) {
                 return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).from(day.end()));
             }
-            if (asked.others().size() >= numberMax && count(asked, day) >= numberMax) {
+            if (asked.others().size() >= numberMax && !Stays.isInterrupted(asked) && count(asked, day) >= numberMax) {
                 return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(numberMax).from(day.end()));
             }
             begin = day.end();
@@ -111,7 +111,12 @@ final class LocalDayRules {
         return then.mapToInt(LiveReservation::stayNumber)
                 .filter(stay -> stay != own)
                 .distinct()
+                .filter(stay -> !isInterrupted(asked, stay))
                 .count();
+    }
+
+    private static boolean isInterrupted(RuledRequest asked, int stay) {
+        return asked.others().stream().anyMatch(each -> each.isInterrupted() && each.stayNumber() == stay);
     }
 
     private static long microsWanted(RuledRequest asked, Slot day) {

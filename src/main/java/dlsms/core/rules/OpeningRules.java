@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.hours.Calendar;
 import dlsms.core.hours.Hours;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Cause;
@@ -8,14 +7,10 @@ import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Refusal;
-import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
-import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.value.Slot;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +22,7 @@ final class OpeningRules {
     /** Days that are not like others, of one place. */
     static final int SPECIAL_DAYS_MAX = 1_000;
 
-    /** Reservations that one closure cancels. */
+    /** Reservations that one closure shortens or cancels. */
     static final int CANCELLED_MAX = 10_000;
 
     private OpeningRules() {}
@@ -69,16 +64,14 @@ final class OpeningRules {
             SeatCommand.SetOpeningHours command,
             Optional<OpeningHours> before,
             OpeningHours after) {
-        List<Reservation> hit = hit(context, after);
-        if (!hit.isEmpty() && !command.cancelReservations()) {
-            return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(hit.size()));
+        Displacement affected = affected(context, after);
+        if (affected.count() > 0 && !command.cancelReservations()) {
+            return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(affected.count()));
         }
-        if (hit.size() > CANCELLED_MAX) {
+        if (affected.count() > CANCELLED_MAX) {
             return Decision.of(Refusal.limitReached("closingCancelsMax", CANCELLED_MAX));
         }
-        List<SeatEvent> events = new ArrayList<>();
-        hit.forEach(
-                each -> events.add(SeatEvent.Changed.updated(Cause.CANCELLED, each, ChangeRules.left(context, each))));
+        List<SeatEvent> events = new ArrayList<>(affected.events());
         boolean nothingLeft = after.zone().isEmpty() && after.hours().isEmpty();
         Decision set = Decision.set(Cause.OPENING_HOURS_SET, before, after, nothingLeft);
         events.addAll(set.events());
@@ -92,39 +85,20 @@ final class OpeningRules {
         return context.state().seats().stream()
                 .filter(seat -> after.scope().has(seat)
                         && !context.state().offersOf(seat.id()).isEmpty())
-                .flatMap(seat -> ClosingRules.waitOn(context, seat.id(), (entry, rest) -> {
-                            Instant closes = then.at(seat).openUntil(rest.start(), rest.end());
-                            return closes.isBefore(
-                                    entry.span().isPresent()
-                                            ? rest.end()
-                                            : rest.start().plusNanos(1));
-                        })
-                        .stream())
+                .flatMap(seat ->
+                        ClosingRules.waitOn(
+                                context, seat.id(), (entry, rest) -> ClosingRules.isLost(then.at(seat), entry, rest))
+                                .stream())
                 .toList();
     }
 
-    /** Reservations to come for which it was open, and will not be. */
-    private static List<Reservation> hit(RuleContext context, OpeningHours after) {
-        Calendars now = context.state().calendars();
-        Calendars then = now.with(after);
-        List<Reservation> hit = new ArrayList<>();
-        for (Seat seat : context.state().seats()) {
-            if (after.scope().has(seat)) {
-                Calendar open = now.at(seat);
-                Calendar closed = then.at(seat);
-                context.state().schedule(seat.id()).orElseThrow().after(context.now(), Integer.MAX_VALUE).stream()
-                        .filter(each -> each.status().isOpen())
-                        .filter(each -> isOpen(open, context.now(), each) && !isOpen(closed, context.now(), each))
-                        .forEach(hit::add);
-            }
-        }
-        return hit;
-    }
-
-    private static boolean isOpen(Calendar calendar, Instant now, Reservation reservation) {
-        Slot slot = reservation.slot();
-        Instant from = slot.start().isAfter(now) ? slot.start() : now;
-        return calendar.isOpen(from, slot.end());
+    private static Displacement affected(RuleContext context, OpeningHours after) {
+        Calendars then = context.state().calendars().with(after);
+        var affected = new Displacement(context);
+        context.state().seats().stream()
+                .filter(after.scope()::has)
+                .forEach(seat -> affected.hoursChange(seat, then.at(seat)));
+        return affected;
     }
 
     /** The table of a time zone's offsets was made anew: for each place that lies in it. */

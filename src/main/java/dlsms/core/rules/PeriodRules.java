@@ -77,6 +77,7 @@ final class PeriodRules {
         }
         BookingRule numberMax = period.kind().reservationsMax();
         return rules.has(numberMax)
+                        && !Stays.isInterrupted(asked)
                         && had(asked, numberMax, period).reservations() - countedBefore(asked, period)
                                 >= rules.get(numberMax)
                 ? Optional.of(hasEnough(period.kind())
@@ -89,6 +90,7 @@ final class PeriodRules {
     private static int countedBefore(RuledRequest asked, Period period) {
         return asked.request().instead().stream()
                         .anyMatch(old -> isCounted(old)
+                                && !old.details().interrupted()
                                 && period.time().contains(old.slot().start()))
                 ? 1
                 : 0;
@@ -131,7 +133,7 @@ final class PeriodRules {
         for (LiveReservation each : asked.countedWith(limit)) {
             if (each.start() >= from && each.start() < until && each.status().isOpen() && !each.isUncounted()) {
                 minutes += minutes(each.end() - each.start());
-                count += 1;
+                count += each.isInterrupted() ? 0 : 1;
             }
         }
         return had.plus(new PeriodUse.Amount(minutes, count));
@@ -224,7 +226,7 @@ final class PeriodRules {
             }
             PeriodUse.Amount amount = amount(over.slot());
             boolean goesOn = cause == Cause.MOVED && goesOn(context, kind.reservationsMax(), over, decision);
-            PeriodUse.Amount counted = goesOn ? amount.goingOn() : amount;
+            PeriodUse.Amount counted = goesOn || over.details().interrupted() ? amount.goingOn() : amount;
             return Stream.of(
                     context.isFrom(Level.TWO)
                             ? PeriodUse.at(Scope.of(seat), kind, first, counted)
@@ -239,6 +241,7 @@ final class PeriodRules {
         return context.state()
                 .user(over.user())
                 .flatMap(user -> user.standing().history().use(kind, first))
+                .filter(any -> !over.details().interrupted())
                 .filter(use ->
                         use.areas().getOrDefault(area, PeriodUse.Amount.NONE).reservations() > 0)
                 .map(any -> PeriodUse.at(area, kind, first, new PeriodUse.Amount(0, -1)));

@@ -103,12 +103,12 @@ final class SeatImport {
     }
 
     private Optional<Outcome.Rejected> change(Seat before, SeatChange change) {
-        Seat after = change.of(before);
-        Optional<Outcome.Rejected> lent = ClosingRules.isLent(context, before, after);
-        if (lent.isPresent()) {
-            return lent;
+        Seat after = ClosingRules.changed(context, before, change);
+        Optional<Outcome.Rejected> refused = ClosingRules.refused(context, before, after);
+        if (refused.isPresent()) {
+            return refused;
         }
-        int hit = ClosingRules.hit(context, before, after).size();
+        int hit = new Displacement(context).seatChanges(before, after).count();
         if (hit > 0) {
             return Optional.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(hit));
         }
@@ -117,6 +117,7 @@ final class SeatImport {
             return Optional.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
         changes.change(Cause.SEAT_CHANGED, before, after);
+        changes.addEvents(ClosingRules.loansClosed(context, before, after));
         changed.add(before.number());
         byLabel.getOrDefault(key(before), new TreeMap<>()).remove(before.number());
         keep(after);

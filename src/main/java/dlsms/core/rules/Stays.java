@@ -4,6 +4,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Stay;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Slot;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -23,8 +24,23 @@ final class Stays {
         Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
         return with(
                 context,
-                next.with(ReservationDetails.movedFrom(old)),
+                next.with(
+                        ReservationDetails.movedFrom(old).withInterrupted(staysInterrupted(context, old, next.slot()))),
                 new Stay(start, Optional.empty(), Optional.empty(), false));
+    }
+
+    /** Returns whether a stay that continues in {@code slot} remains interrupted. With another start it counts again. */
+    static boolean staysInterrupted(RuleContext context, Reservation old, Slot slot) {
+        Instant start = old.slot().start();
+        return old.details().interrupted()
+                && !slot.start().isBefore(start)
+                && !slot.start().isAfter(context.fromNow(start));
+    }
+
+    /** Returns whether the request continues a stay that limits on the number of reservations ignore. */
+    static boolean isInterrupted(RuledRequest asked) {
+        Optional<Reservation> old = asked.request().instead();
+        return old.isPresent() && staysInterrupted(asked.context(), old.get(), asked.slot());
     }
 
     /** Records a cancellation or check-out. Users can undo only their own. */

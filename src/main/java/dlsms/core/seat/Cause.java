@@ -138,6 +138,8 @@ public enum Cause {
     LOAN_EXTENDED,
     /** The loan has ended early. */
     LOAN_ENDED,
+    /** The loan's holder was notified that the seat is closed for a while. */
+    LENT_SEAT_CLOSED,
     /** The loan ends soon. */
     LOAN_ENDS_SOON,
     /** An old loan was anonymized or deleted. */

@@ -16,7 +16,8 @@ import java.util.function.Function;
  * @param until the end of a suspension; in messages also the end of an offer, a reservation or the check-in period
  * @param since when the user joined the waitlist, for waitlist notices
  * @param reason the reason given by staff, or the message sent to a waitlisted user; may be empty
- * @param wanted the period requested on the waitlist, or only its start; empty for any time and for other notices
+ * @param wanted the period requested on the waitlist, or only its start, or the closure of a lent seat; otherwise
+ *     empty
  * @param loan present if the kind is {@link Kind#LOAN}
  */
 public record PersonalNotice(
@@ -146,7 +147,7 @@ public record PersonalNotice(
         CANCELLED,
         /** Staff have given the user another seat. */
         MOVED,
-        /** Staff have changed when the reservation ends. */
+        /** Staff have changed when the reservation starts or ends. */
         CHANGED,
         /** The user did not check in, so the seat was released. */
         NO_SHOW,
@@ -194,6 +195,8 @@ public record PersonalNotice(
         NO_SHOW_WITHDRAWN,
         /** The user's suspension was ended early. */
         PAUSE_LIFTED,
+        /** The seat that is lent to the user is closed during {@code wanted}. */
+        LENT_SEAT_CLOSED,
         /** A loan or an application changed. {@link LoanNews} has the details. */
         LOAN,
         /** The user must check in soon. This kind and all later ones are sent as messages but not shown on the page. */
@@ -225,7 +228,7 @@ public record PersonalNotice(
          */
         public boolean isOptional() {
             return switch (this) {
-                case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSE_LIFTED -> true;
+                case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSE_LIFTED, LENT_SEAT_CLOSED -> true;
                 case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED -> true;
                 default -> false;
             };

@@ -6,6 +6,7 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.StableHash;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Optional reservation properties; all need at least level 2. Add new fields here, because reservation copies and the
@@ -17,19 +18,16 @@ import java.util.Optional;
  *     reserving
  * @param report the latest report that the seat is empty
  * @param series the id of the first of several reservations that were made in one step; needs level 3
+ * @param interrupted true if a closure shortened or ended the stay, so that limits on the number of reservations ignore
+ *     it; needs level 3
  */
 public record ReservationDetails(
-        Optional<Origin> origin,
-        Optional<Proof> proof,
-        boolean uncounted,
-        Optional<EmptyReport> report,
-        Party party,
-        Stay stay,
-        Optional<ReservationId> series) {
+        Optional<Origin> origin, Optional<Proof> proof, boolean uncounted, Optional<EmptyReport> report, Party party,
+        Stay stay, Optional<ReservationId> series, boolean interrupted) {
 
     /** The default details. Nearly all reservations share this instance. */
     public static final ReservationDetails USUAL = new ReservationDetails(
-            Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE, Stay.WHOLE, Optional.empty());
+            Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE, Stay.WHOLE, Optional.empty(), false);
 
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
     public record Origin(ReservationId id, Instant created) {
@@ -49,47 +47,59 @@ public record ReservationDetails(
 
     /** Returns the details of the reservation that continues {@code before}. */
     public static ReservationDetails movedFrom(Reservation before) {
-        ReservationDetails old = before.details();
-        return new ReservationDetails(
-                Optional.of(Origin.of(before)),
-                old.proof,
-                old.uncounted,
-                Optional.empty(),
-                old.party,
-                Stay.WHOLE,
-                old.series);
+        return before.details().changed(copy -> {
+            copy.origin = Optional.of(Origin.of(before));
+            copy.report = Optional.empty();
+            copy.stay = Stay.WHOLE;
+            copy.interrupted = false;
+        });
     }
 
     public ReservationDetails withProof(Optional<Proof> other) {
-        return other.equals(proof)
-                ? this
-                : new ReservationDetails(origin, other, uncounted, report, party, stay, series);
+        return changed(copy -> copy.proof = other);
     }
 
     public ReservationDetails withUncounted(boolean other) {
-        return other == uncounted ? this : new ReservationDetails(origin, proof, other, report, party, stay, series);
+        return changed(copy -> copy.uncounted = other);
     }
 
     public ReservationDetails with(EmptyReport other) {
-        return new ReservationDetails(origin, proof, uncounted, Optional.of(other), party, stay, series);
+        return changed(copy -> copy.report = Optional.of(other));
     }
 
     public ReservationDetails with(Party other) {
-        return other.equals(party)
-                ? this
-                : new ReservationDetails(origin, proof, uncounted, report, other, stay, series);
+        return changed(copy -> copy.party = other);
     }
 
     public ReservationDetails with(Stay other) {
-        return other.equals(stay)
-                ? this
-                : new ReservationDetails(origin, proof, uncounted, report, party, other, series);
+        return changed(copy -> copy.stay = other);
     }
 
     public ReservationDetails withSeries(Optional<ReservationId> other) {
-        return other.equals(series)
-                ? this
-                : new ReservationDetails(origin, proof, uncounted, report, party, stay, other);
+        return changed(copy -> copy.series = other);
+    }
+
+    public ReservationDetails withInterrupted(boolean other) {
+        return changed(copy -> copy.interrupted = other);
+    }
+
+    private ReservationDetails changed(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        var result = new ReservationDetails(copy.origin, copy.proof, copy.uncounted, copy.report, copy.party, copy.stay, copy.series, copy.interrupted);
+        return result.equals(this) ? this : result;
+    }
+
+    /** A mutable copy, so that each method names only the fields that it changes. */
+    private final class Copy {
+        Optional<Origin> origin = origin();
+        Optional<Proof> proof = proof();
+        boolean uncounted = uncounted();
+        Optional<EmptyReport> report = report();
+        Party party = party();
+        Stay stay = stay();
+        Optional<ReservationId> series = series();
+        boolean interrupted = interrupted();
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -108,5 +118,8 @@ public record ReservationDetails(
             stay.hashInto(hash);
         }
         series.ifPresent(first -> hash.add("series").add(first.value()));
+        if (interrupted) {
+            hash.add("interrupted");
+        }
     }
 }

@@ -35,11 +35,26 @@ public record Seat(
 
     /** Returns whether the seat is closed or lent during any part of the slot. */
     public boolean isClosed(Slot slot) {
-        return maintenance
-                || details.closing()
-                        .filter(closing -> closing.slot().overlaps(slot))
-                        .isPresent()
-                || lentIn(slot).isPresent();
+        return maintenance || closureIn(slot).isPresent() || lentIn(slot).isPresent();
+    }
+
+    /** Returns the first closure that overlaps the slot. */
+    public Optional<Slot> closureIn(Slot slot) {
+        return details.closings().isEmpty()
+                ? Optional.empty()
+                : details.closings().stream()
+                        .map(SeatDetails.Closing::slot)
+                        .filter(slot::overlaps)
+                        .findFirst();
+    }
+
+    /** Returns the period of the closure that this seat has and its earlier version {@code before} lacks. */
+    public Optional<Slot> closureAddedTo(Seat before) {
+        return details.closings().stream()
+                .map(SeatDetails.Closing::slot)
+                .filter(slot -> before.details.closings().stream()
+                        .noneMatch(old -> old.slot().equals(slot)))
+                .findFirst();
     }
 
     /** Returns the first loan or allocation period that overlaps the slot. */
@@ -50,14 +65,22 @@ public record Seat(
     }
 
     public Seat lent(List<Slot> times) {
+        return with(details.closings(), times);
+    }
+
+    public Seat withClosures(List<SeatDetails.Closing> closures) {
+        return with(closures, details.lent());
+    }
+
+    private Seat with(List<SeatDetails.Closing> closures, List<Slot> lent) {
         var next = new SeatDetails(
                 details.features(),
                 details.quantities(),
-                details.closing(),
+                closures,
                 details.position(),
                 details.retired(),
                 details.texts(),
-                times);
+                lent);
         return new Seat(id, branch, area, power, monitor, maintenance, label, next);
     }
 

@@ -4,6 +4,7 @@ import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.StableHash;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param features the features, in declaration order
  * @param quantities the quantities that differ from their default
- * @param closing the seat's closure, if any
+ * @param closings the closures, ordered by start; below level 3 there is at most one
  * @param position the position on the area's floor plan, if set
  * @param retired true if the seat is permanently gone and appears only in the history
  * @param texts the text fields that are not empty
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 public record SeatDetails(
         List<SeatFeature> features,
         SortedMap<SeatQuantity, Integer> quantities,
-        Optional<Closing> closing,
+        List<Closing> closings,
         Optional<Position> position,
         boolean retired,
         SortedMap<SeatText, String> texts,
@@ -35,7 +36,7 @@ public record SeatDetails(
     public static final SeatDetails USUAL = new SeatDetails(
             List.of(),
             Collections.emptySortedMap(),
-            Optional.empty(),
+            List.of(),
             Optional.empty(),
             false,
             Collections.emptySortedMap(),
@@ -43,6 +44,7 @@ public record SeatDetails(
 
     public SeatDetails {
         features = List.copyOf(features);
+        closings = List.copyOf(closings);
         var unusual = new TreeMap<>(quantities);
         unusual.entrySet().removeIf(entry -> entry.getValue() == entry.getKey().usual());
         quantities = copy(unusual);
@@ -52,7 +54,7 @@ public record SeatDetails(
 
     /** Returns the times in which the seat is closed or lent. */
     public Stream<Slot> blocked() {
-        return Stream.concat(closing.map(Closing::slot).stream(), lent.stream());
+        return Stream.concat(closings.stream().map(Closing::slot), lent.stream());
     }
 
     private static <F, V> SortedMap<F, V> copy(SortedMap<F, V> values) {
@@ -91,7 +93,24 @@ public record SeatDetails(
      *
      * @param reason an explanation for users; may be empty
      */
-    public record Closing(Slot slot, String reason) {}
+    public record Closing(Slot slot, String reason) {
+
+        /** In a change, removes all of a seat's closures. */
+        public static final Closing NONE = removalOf(Instant.EPOCH);
+
+        /** Returns the value that, in a change, removes the closure with this start. */
+        public static Closing removalOf(Instant start) {
+            return new Closing(new Slot(start, start), "");
+        }
+
+        public boolean removesAll() {
+            return slot.equals(NONE.slot);
+        }
+
+        public boolean isRemoval() {
+            return !slot.start().isBefore(slot.end());
+        }
+    }
 
     /** Hashes only non-default details, because older releases lack these fields and must compute the same hash. */
     public void hashInto(StableHash hash) {
@@ -101,7 +120,7 @@ public record SeatDetails(
         hash.add(features.size());
         features.forEach(feature -> hash.add(feature.name()));
         hash.add(people());
-        closing.ifPresent(closed -> hash.add(closed.reason())
+        closings.forEach(closed -> hash.add(closed.reason())
                 .add(Micros.of(closed.slot().start()))
                 .add(Micros.of(closed.slot().end())));
         position.ifPresent(at -> hash.add(at.x()).add(at.y()));

@@ -3,8 +3,10 @@ package dlsms.core.statemachine;
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.Loan;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
@@ -86,6 +88,8 @@ public final class PersonalNotices {
                         .map(kind -> ofReservation(entry, reservation, kind, id));
             case SeatEvent.Changed changed when changed.cause() == Cause.NO_SHOW_COUNTED -> paused(entry, changed, id);
             case SeatEvent.Changed changed
+            when changed.cause() == Cause.LENT_SEAT_CLOSED -> lentSeatClosed(entry, (Loan) changed.record(), id);
+case SeatEvent.Changed changed
             when changed.cause() == Cause.OFFER_OVER || changed.cause() == Cause.OFFER_WITHDRAWN ->
                 waitsOn(entry, changed, id);
             case SeatEvent.Changed changed
@@ -119,6 +123,29 @@ public final class PersonalNotices {
                 told.message(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** The seat's change precedes the events of its loans. */
+    private static Optional<PersonalNotice> lentSeatClosed(OutboxEntry entry, Loan loan, NoticeId id) {
+        return entry.events().subList(0, id.number()).reversed().stream()
+                .flatMap(event -> event.changed().stream())
+                .filter(changed -> changed.cause() == Cause.SEAT_CHANGED)
+                .findFirst()
+                .map(changed -> {
+                    var seat = (Seat) changed.record();
+                    return new PersonalNotice(
+                            id,
+                            loan.user(),
+                            PersonalNotice.Kind.LENT_SEAT_CLOSED,
+                            entry.stamp(),
+                            Optional.empty(),
+                            Optional.of(seat.id()),
+                            Optional.empty(),
+                            Optional.empty(),
+                            entry.actor().reason(),
+                            seat.closureAddedTo((Seat) changed.before().orElseThrow()),
+                            Optional.empty());
+                });
     }
 
     private static PersonalNotice ofReservation(

@@ -344,7 +344,8 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                 new Cell(X.name(), position.map(at -> Integer.toString(at.x())).orElse("")));
         cells.add(
                 new Cell(Y.name(), position.map(at -> Integer.toString(at.y())).orElse("")));
-        Optional<SeatDetails.Closing> closing = seat.details().closing();
+        Optional<SeatDetails.Closing> closing =
+                seat.details().closings().stream().findFirst();
         Function<Instant, String> local =
                 moment -> calendars.at(seat).local(moment).toString().replace('T', ' ');
         cells.add(new Cell(

@@ -49,6 +49,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     SEAT_RESTORED,
                     WAITS_ON,
                     CLOSED_THEN,
+                    LENT_SEAT_CLOSED,
                     CHECK_IN_SOON,
                     ENDS_SOON,
                     CLOSES_SOON,

@@ -5,6 +5,7 @@ import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.value.Slot;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -134,9 +135,12 @@ public record MessageText(String language, String subject, String advice, List<S
         }
     }
 
-    /** Formats a slot's day, start and end as the web pages do. */
+    /** Formats a slot's day, start and end as the web pages do. A slot of several days also shows its last day. */
     private static String when(Slot slot, ZoneId zone, MessageWords words) {
         String start = moment(slot.start(), zone, words);
+        if (slot.length().compareTo(Duration.ofHours(25)) > 0) {
+            return start + " – " + moment(slot.end(), zone, words);
+        }
         return slot.end().isAfter(slot.start()) ? start + " – " + words.clock(slot.end(), zone) : start;
     }
 

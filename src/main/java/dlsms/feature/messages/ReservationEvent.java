@@ -29,6 +29,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
             case SEAT_FREE,
                     WAITS_ON,
                     CLOSED_THEN,
+                    LENT_SEAT_CLOSED,
                     WAIT_ENDED,
                     TAKEN_OFF_WAITLIST,
                     PAUSED,

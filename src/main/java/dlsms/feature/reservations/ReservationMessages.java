@@ -48,6 +48,7 @@ public final class ReservationMessages {
         message.setAway(reservation.isAway())
                 .setUncounted(reservation.details().uncounted())
                 .setContinued(reservation.isContinued())
+                .setInterrupted(reservation.details().interrupted())
                 .setReportedEmpty(reservation.isReportedEmpty());
         return message.build();
     }

@@ -17,16 +17,12 @@ import dlsms.wire.v1.SeatPosition;
 import dlsms.wire.v1.UpdateAreaRequest;
 import dlsms.wire.v1.UpdateBranchRequest;
 import dlsms.wire.v1.UpdateSeatRequest;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Converts API requests to changes of branches, areas and seats. */
 final class ChangeMessages {
-
-    /** An empty closure period, which means that the seat is open. */
-    private static final Slot OPEN = new Slot(Instant.EPOCH, Instant.EPOCH);
 
     private ChangeMessages() {}
 
@@ -107,13 +103,23 @@ final class ChangeMessages {
     }
 
     private static Result<Optional<SeatDetails.Closing>> closing(UpdateSeatRequest request) {
+        if (request.hasRemoveClosingTime()) {
+            return removal(request).map(Optional::of);
+        }
         SeatClosing closing = request.getClosing();
         if (!request.hasClosing()) {
             return Result.ok(Optional.empty());
         }
         Result<Slot> slot = closing.hasStartTime() || closing.hasEndTime()
                 ? Convert.ordered(closing.getStartTime(), closing.getEndTime())
-                : Result.ok(OPEN);
+                : Result.ok(SeatDetails.Closing.NONE.slot());
         return slot.map(when -> Optional.of(new SeatDetails.Closing(when, closing.getReason())));
+    }
+
+    private static Result<SeatDetails.Closing> removal(UpdateSeatRequest request) {
+        return request.hasClosing()
+                ? Convert.badValue("remove_closing_time", "remove_closing_time can't be combined with closing")
+                : Convert.instant("remove_closing_time", request.getRemoveClosingTime())
+                        .map(SeatDetails.Closing::removalOf);
     }
 }

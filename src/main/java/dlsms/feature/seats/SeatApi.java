@@ -18,10 +18,12 @@ import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.IdentityCache;
 import dlsms.service.grpc.Masks;
 import dlsms.service.grpc.Page;
+import dlsms.service.grpc.PreviewMessages;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.Area;
 import dlsms.wire.v1.Availability;
 import dlsms.wire.v1.Branch;
+import dlsms.wire.v1.ChangePreview;
 import dlsms.wire.v1.CreateSeatRequest;
 import dlsms.wire.v1.GetAvailabilityRequest;
 import dlsms.wire.v1.GetSeatLabelRequest;
@@ -304,6 +306,20 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                                 change,
                                 reserved)),
                 SeatMessages::seat);
+    }
+
+    @Override
+    public void previewSeatUpdate(UpdateSeatRequest request, StreamObserver<ChangePreview> to) {
+        Replies.send(
+                to,
+                incoming -> Masks.applied(request)
+                        .flatMap(ChangeMessages::change)
+                        .then(change -> seats.preview(
+                                incoming.read(),
+                                new SeatId(request.getSeatId()),
+                                change,
+                                request.getMoveReservations())),
+                PreviewMessages::message);
     }
 
     @Override

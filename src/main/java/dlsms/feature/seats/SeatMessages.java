@@ -41,7 +41,10 @@ public final class SeatMessages {
                 .setLent(view.status() == Seats.Status.LENT)
                 .setAvailable(view.available())
                 .setRetired(seat.details().retired());
-        seat.details().closing().map(SeatMessages::closing).ifPresent(message::setClosing);
+        times.currentOrNext(seat.details().closings())
+                .map(SeatMessages::closing)
+                .ifPresent(message::setClosing);
+        seat.details().closings().forEach(each -> message.addClosings(closing(each)));
         seat.details()
                 .position()
                 .ifPresent(position -> message.setPosition(

@@ -87,11 +87,23 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
                 .toList();
     }
 
+    /** Returns the first of the seat's closures that was not over when these times were computed, or else the last. */
+    Optional<SeatDetails.Closing> currentOrNext(List<SeatDetails.Closing> closures) {
+        for (SeatDetails.Closing each : closures) {
+            boolean isOmitted =
+                    moreFrom.filter(from -> !from.isAfter(each.slot().start())).isPresent();
+            if (isOmitted || taken.contains(new Taken(each.slot(), Why.CLOSED))) {
+                return Optional.of(each);
+            }
+        }
+        return closures.isEmpty() ? Optional.empty() : Optional.of(closures.getLast());
+    }
+
     /** Returns the periods in which the seat is unavailable without a reservation: offered, closed or lent. */
     static Stream<Taken> blocked(SeatSchedule seat) {
         SeatDetails details = seat.seat().details();
         Stream<Taken> unreservable = Stream.concat(
-                details.closing().stream().map(closing -> new Taken(closing.slot(), Why.CLOSED)),
+                details.closings().stream().map(closing -> new Taken(closing.slot(), Why.CLOSED)),
                 details.lent().stream().map(slot -> new Taken(slot, Why.LENT)));
         return Stream.concat(seat.offered().stream().map(slot -> new Taken(slot, Why.OFFERED)), unreservable);
     }

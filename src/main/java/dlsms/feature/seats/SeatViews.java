@@ -41,7 +41,7 @@ record SeatViews(Instant now, Calendars calendars) {
     private Seats.Status status(Seat seat, Holding held) {
         if (seat.isClosed(new Slot(now, now.plusNanos(1)))) {
             boolean isClosedByStaff = seat.maintenance()
-                    || seat.details().closing().stream()
+                    || seat.details().closings().stream()
                             .anyMatch(closing -> closing.slot().contains(now));
             return isClosedByStaff ? Seats.Status.MAINTENANCE : Seats.Status.LENT;
         }

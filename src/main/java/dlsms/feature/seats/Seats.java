@@ -16,11 +16,13 @@ import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.PlaceNames;
 import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.TextRule;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.service.Call;
+import dlsms.service.ChangePreview;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -330,13 +332,29 @@ public final class Seats {
     public CompletableFuture<Result<SeatView>> change(
             Call call, SeatId id, SeatChange change, SeatCommand.WhenReserved reserved) {
         String reason = change.closing().map(SeatDetails.Closing::reason).orElse("");
-        return Inputs.check(validate(change))
+        return check(change)
                 .then(fine -> gateway.propose(
                         call.actor().reason().isEmpty() ? call.because(reason) : call,
                         new SeatCommand.ChangeSeat(id, change, reserved),
                         Outcome.Changed.class,
                         Outcome.Changed::record))
                 .thenCompose(result -> result.thenShow(changed -> get(call.here(result.index()), id)));
+    }
+
+    /** Returns what {@link #change} would do to reservations and loans, if it may shorten and cancel reservations. */
+    public CompletableFuture<Result<ChangePreview>> preview(Call call, SeatId id, SeatChange change, boolean move) {
+        var reserved = move ? SeatCommand.WhenReserved.MOVE : SeatCommand.WhenReserved.CANCEL;
+        return check(change)
+                .then(fine -> ChangePreview.of(gateway, call, new SeatCommand.ChangeSeat(id, change, reserved)));
+    }
+
+    private Result<Inputs.Success> check(SeatChange change) {
+        // Below level 3, any removal would remove the seat's closure regardless of its start.
+        return Inputs.check(
+                validate(change),
+                change.closing()
+                        .filter(closing -> closing.isRemoval() && !closing.removesAll())
+                        .flatMap(any -> gateway.tooNew(Level.THREE)));
     }
 
     private static Optional<Failure> validate(SeatChange change) {

@@ -6,7 +6,9 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Scope;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.PreviewMessages;
 import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.ChangePreview;
 import dlsms.wire.v1.FindHolidaysRequest;
 import dlsms.wire.v1.FindHolidaysResponse;
 import dlsms.wire.v1.ImportHolidaysRequest;
@@ -107,6 +109,32 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                                         special,
                                         request.getCancelReservations()))),
                 HoursMessages::message);
+    }
+
+    @Override
+    public void previewOpeningHours(OpeningHours request, StreamObserver<ChangePreview> to) {
+        var scope = new Scope(request.getBranch(), request.getArea());
+        Replies.send(
+                to,
+                incoming -> HoursMessages.week(request)
+                        .then(week -> HoursMessages.special(request.getSpecialDaysList())
+                                .then(special -> settings.preview(
+                                        incoming.read(),
+                                        scope,
+                                        new OpeningSettings.Usual(request.getTimeZone(), week),
+                                        special))),
+                PreviewMessages::message);
+    }
+
+    @Override
+    public void previewSpecialDays(SetSpecialDaysRequest request, StreamObserver<ChangePreview> to) {
+        var scope = new Scope(request.getBranch(), request.getArea());
+        Replies.send(
+                to,
+                incoming -> HoursMessages.special(request.getSpecialDaysList())
+                        .then(special -> HoursMessages.dates("usual_dates", request.getUsualDatesList())
+                                .then(usual -> settings.previewSpecial(incoming.read(), scope, special, usual))),
+                PreviewMessages::message);
     }
 
     @Override

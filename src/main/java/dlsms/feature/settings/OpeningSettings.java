@@ -10,6 +10,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.TextRule;
 import dlsms.service.Call;
+import dlsms.service.ChangePreview;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -70,23 +71,32 @@ public final class OpeningSettings {
     /**
      * Sets a place's time zone, weekly hours and special days.
      *
-     * @param cancelReservations whether to cancel reservations at times that become closed; otherwise any such
+     * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any such
      *     reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> set(
             Call call, Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special, boolean cancelReservations) {
+        return weekCommand(scope, usual, special, cancelReservations).then(command -> set(call, command));
+    }
+
+    /** Returns what {@link #set} would do to reservations, if it may shorten and cancel them. */
+    public CompletableFuture<Result<ChangePreview>> preview(
+            Call call, Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special) {
+        return weekCommand(scope, usual, special, true).then(command -> preview(call, command));
+    }
+
+    private Result<SeatCommand.SetOpeningHours> weekCommand(
+            Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special, boolean cancelReservations) {
         Optional<ZoneOffsets> table = TimeZones.table(usual.zone(), gateway.now());
         return Inputs.check(
                         unknownZone(usual.zone(), table),
                         tooMany("week", usual.week().values()))
-                .then(valid -> set(
-                        call,
-                        new SeatCommand.SetOpeningHours(
-                                scope,
-                                Optional.of(new SeatCommand.UsualHours(table, usual.week())),
-                                special,
-                                new TreeSet<>(),
-                                cancelReservations)));
+                .map(valid -> new SeatCommand.SetOpeningHours(
+                        scope,
+                        Optional.of(new SeatCommand.UsualHours(table, usual.week())),
+                        special,
+                        new TreeSet<>(),
+                        cancelReservations));
     }
 
     private static Optional<Failure> unknownZone(String zone, Optional<ZoneOffsets> found) {
@@ -99,7 +109,7 @@ public final class OpeningSettings {
      * Sets special days, whose hours differ from the weekly hours. Other special days are kept.
      *
      * @param usualAgain the days that revert to the weekly hours
-     * @param cancelReservations whether to cancel reservations at times that become closed; otherwise any such
+     * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any such
      *     reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> setSpecial(
@@ -118,17 +128,30 @@ public final class OpeningSettings {
                 new SeatCommand.SetOpeningHours(scope, Optional.empty(), special, usualAgain, cancelReservations));
     }
 
+    /** Returns what {@link #setSpecial} would do to reservations, if it may shorten and cancel them. */
+    public CompletableFuture<Result<ChangePreview>> previewSpecial(
+            Call call, Scope scope, SortedMap<LocalDate, SpecialDay> special, SortedSet<LocalDate> usualAgain) {
+        return preview(call, new SeatCommand.SetOpeningHours(scope, Optional.empty(), special, usualAgain, true));
+    }
+
     private CompletableFuture<Result<OpeningHours>> set(Call call, SeatCommand.SetOpeningHours command) {
+        return check(command).then(valid -> gateway.change(call, command, OpeningHours.class));
+    }
+
+    private CompletableFuture<Result<ChangePreview>> preview(Call call, SeatCommand.SetOpeningHours command) {
+        return check(command).then(valid -> ChangePreview.of(gateway, call, command));
+    }
+
+    private static Result<Inputs.Success> check(SeatCommand.SetOpeningHours command) {
         var special = new TreeMap<>(command.special());
         return Inputs.check(
-                        Inputs.place(command.scope()),
-                        tooMany(
-                                "special_days",
-                                special.values().stream().map(SpecialDay::open).toList()),
-                        special.values().stream()
-                                .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
-                                .findFirst())
-                .then(valid -> gateway.change(call, command, OpeningHours.class));
+                Inputs.place(command.scope()),
+                tooMany(
+                        "special_days",
+                        special.values().stream().map(SpecialDay::open).toList()),
+                special.values().stream()
+                        .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
+                        .findFirst());
     }
 
     private static Optional<Failure> tooMany(String field, java.util.Collection<List<OpenSpan>> days) {

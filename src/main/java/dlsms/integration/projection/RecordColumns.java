@@ -71,10 +71,13 @@ final class RecordColumns {
             optionalTime("closed_until", seat -> closed(seat).map(Slot::end)),
             text(
                     "closed_reason",
-                    seat -> seat.details()
-                            .closing()
-                            .map(SeatDetails.Closing::reason)
-                            .orElse("")),
+                    seat -> firstClosure(seat).map(SeatDetails.Closing::reason).orElse("")),
+            text(
+                    "more_closures",
+                    seat -> seat.details().closings().stream()
+                            .skip(1)
+                            .map(each -> each.slot().start() + "/" + each.slot().end() + " " + each.reason())
+                            .collect(Collectors.joining("\n"))),
             number("plan_x", seat -> position(seat).x()),
             number("plan_y", seat -> position(seat).y()),
             flag("retired", seat -> seat.details().retired()),
@@ -107,7 +110,8 @@ final class RecordColumns {
             new Column<>("party", reservation -> party(reservation.party())),
             flag("continued", Reservation::isContinued),
             new Column<>(
-                    "series_id", reservation -> reservation.details().series().map(ReservationId::value)));
+                    "series_id", reservation -> reservation.details().series().map(ReservationId::value)),
+            flag("interrupted", reservation -> reservation.details().interrupted()));
 
     static final List<Column<WaitlistEntry>> WAITLIST = List.of(
             number("user_id", entry -> entry.user().value()),
@@ -212,7 +216,11 @@ final class RecordColumns {
     }
 
     private static Optional<Slot> closed(Seat seat) {
-        return seat.details().closing().map(SeatDetails.Closing::slot);
+        return firstClosure(seat).map(SeatDetails.Closing::slot);
+    }
+
+    private static Optional<SeatDetails.Closing> firstClosure(Seat seat) {
+        return seat.details().closings().stream().findFirst();
     }
 
     private static String branch(PlaceRecord set) {

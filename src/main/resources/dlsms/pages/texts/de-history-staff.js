@@ -186,6 +186,7 @@ export const texts = {
   'did.KeyLost': '{actor} hat vermerkt, dass {person} den Schlüssel für {lent} verloren hat',
   'did.KeyPassedOn': '{person} behält Schlüssel oder Code für die nächste Ausleihe',
   'did.KeyPassedOn-old': 'Die Ausleihe von {lent} an {person} endete ohne Rückgabe von Schlüssel oder Code',
+  'did.LentSeatClosed': '{person} wurde benachrichtigt, dass {lent} zeitweise geschlossen ist',
   'did.KeyReminded': '{person} wurde an den Schlüssel für {lent} erinnert',
   'did.AllocationAnnounced': '{actor} hat die Verlosung „{title}“ für {days} angekündigt',
   'did.AllocationFrozen': 'Die Liste von „{title}“ wurde geschlossen',

@@ -13,7 +13,7 @@ export const texts = {
   'staff.month-before': 'Der Monat davor',
   'staff.month-after': 'Der nächste Monat',
   'staff.all-day': 'Ganztags',
-  'staff.cancel-those': 'Reservierungen stornieren, die in geschlossene Zeiten fallen',
+  'staff.cancel-those': 'Reservierungen kürzen oder stornieren, die in geschlossene Zeiten fallen',
   'staff.on-this-day': 'An diesem Tag ist die Bibliothek',
   'staff.is-closed': 'geschlossen',
   'staff.other-hours': 'zu anderen Zeiten offen',

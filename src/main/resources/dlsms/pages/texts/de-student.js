@@ -308,6 +308,7 @@ export const texts = {
   'news.cancelled': 'Die Bibliothek hat Ihren Platz {seat} abgesagt: {when}. Bitte wählen Sie einen anderen.',
   'news.moved': 'Sie haben jetzt einen anderen Platz: {seat}, {when}.',
   'news.changed': 'Ihre Zeit an Platz {seat} hat sich geändert: {when}.',
+  'news.lent-seat-closed': 'Ihr Platz {seat} ist von {from} bis {until} geschlossen. Ihre Ausleihe läuft weiter.',
   'news.waits-on': 'Platz {seat} ist doch nicht für Sie frei (Sperrung oder Obergrenze). Sie warten weiter.',
   'news.wait-ended': 'Sie stehen nicht mehr auf der Warteliste: Den Platz gibt es nicht mehr.',
   'news.wait-ended-seat': 'Sie stehen nicht mehr auf der Warteliste für Platz {seat}: Es gibt ihn nicht mehr.',

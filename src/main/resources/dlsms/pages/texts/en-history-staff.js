@@ -187,6 +187,7 @@ export const texts = {
   'did.KeyLost': '{actor} noted that {person} has lost the key of {lent}',
   'did.KeyPassedOn': '{person} keeps the key or code for the next loan',
   'did.KeyPassedOn-old': 'The loan of {lent} to {person} ended without a return of the key or code',
+  'did.LentSeatClosed': '{person} was notified that {lent} is closed for a while',
   'did.KeyReminded': '{person} was reminded of the key of {lent}',
   'did.AllocationAnnounced': '{actor} announced the allocation “{title}” for {days}',
   'did.AllocationFrozen': 'The list of “{title}” was closed',

@@ -12,7 +12,7 @@ export const texts = {
   'staff.month-before': 'The month before',
   'staff.month-after': 'The next month',
   'staff.all-day': 'All day',
-  'staff.cancel-those': 'Cancel the reservations that fall into closed times',
+  'staff.cancel-those': 'Shorten or cancel the reservations that fall into closed times',
   'staff.on-this-day': 'On this day the library',
   'staff.is-closed': 'is closed',
   'staff.other-hours': 'has other hours',

@@ -302,6 +302,7 @@ export const texts = {
   'news.cancelled': 'The library has cancelled your seat {seat}: {when}. Please choose another one.',
   'news.moved': 'You have another seat now: {seat}, {when}.',
   'news.changed': 'Your time at seat {seat} has changed: {when}.',
+  'news.lent-seat-closed': 'Your seat {seat} is closed from {from} to {until}. Your loan continues.',
   'news.waits-on': 'Seat {seat} is no longer free for you: it is closed, or you reached a limit. You stay in line.',
   'news.wait-ended': 'You are no longer on the waitlist: the seat is gone for good.',
   'news.wait-ended-seat': 'You are no longer on the waitlist for seat {seat}: it is gone for good.',

@@ -186,6 +186,7 @@ export const texts = {
   'did.KeyLost': '{actor} 登记了 {person} 遗失 {lent} 的钥匙',
   'did.KeyPassedOn': '{person} 的钥匙或密码已转至下一次借用',
   'did.KeyPassedOn-old': '{person} 对 {lent} 的借用已结束，无需交还钥匙或更换密码',
+  'did.LentSeatClosed': '已通知 {person}：{lent} 暂时关闭',
   'did.KeyReminded': '已提醒 {person} 归还 {lent} 的钥匙',
   'did.AllocationAnnounced': '{actor} 发布了抽签“{title}”（{days}）',
   'did.AllocationFrozen': '“{title}”的名单已冻结',

@@ -13,7 +13,7 @@ export const texts = {
   'staff.month-before': '上个月',
   'staff.month-after': '下个月',
   'staff.all-day': '全天',
-  'staff.cancel-those': '取消闭馆时段内的预约',
+  'staff.cancel-those': '缩短或取消闭馆时段内的预约',
   'staff.on-this-day': '当天图书馆',
   'staff.is-closed': '闭馆',
   'staff.other-hours': '开放时间不同',

@@ -300,6 +300,7 @@ export const texts = {
   'news.cancelled': '图书馆取消了您的座位 {seat}：{when}。请另选座位。',
   'news.moved': '您的座位已更换为 {seat}：{when}。',
   'news.changed': '您在座位 {seat} 的时间已更改：{when}。',
+  'news.lent-seat-closed': '您的座位 {seat} 将于 {from} 至 {until} 关闭，借用仍然有效。',
   'news.waits-on': '座位 {seat} 届时关闭或您已达到限额，无法供您使用。您仍在排队。',
   'news.wait-ended': '您已不再排队：该座位已不再提供。',
   'news.wait-ended-seat': '您已不再排队等候座位 {seat}：该座位已不再提供。',

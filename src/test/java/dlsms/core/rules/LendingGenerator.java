@@ -200,7 +200,11 @@ public final class LendingGenerator implements CommandGenerator {
                                 UserChange.described(Optional.empty(), Optional.empty(), Optional.of("PhD")));
                     case 12, 13 ->
                         new SeatCommand.ChangeSeat(
-                                seat, Library.closed(dice.nextBoolean()), SeatCommand.WhenReserved.CANCEL);
+                                seat,
+                                dice.nextInt(3) == 0
+                                        ? SeatChanges.closed(new Slot(now, now.plus(Duration.ofDays(10))), "Paint")
+                                        : Library.closed(dice.nextBoolean()),
+                                SeatCommand.WhenReserved.CANCEL);
                     case 6, 7 ->
                         new SeatCommand.JoinWaitlist(
                                 student(),

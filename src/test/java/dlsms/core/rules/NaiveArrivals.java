@@ -241,7 +241,8 @@ final class NaiveArrivals {
                 Optional.empty(),
                 missed.party(),
                 Stay.WHOLE,
-                missed.details().series());
+                missed.details().series(),
+                false);
         Reservation made = library.made(new SeatCommand.Reserve(missed.user(), missed.seat(), rest), now);
         if (library.isAtLevelThree()) {
             library.replace(library.continued(missed.with(Status.CANCELLED)));

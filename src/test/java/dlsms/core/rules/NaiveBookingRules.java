@@ -175,8 +175,8 @@ final class NaiveBookingRules {
                 .orElse(slot.start());
         return library.book.counted(BookingRule.GAP_MINUTES, command, others).stream()
                 .filter(each ->
-                        gap > 0 && each.status().blocks() && !each.details().uncounted())
-                .filter(each -> each.slot().end().plus(Duration.ofDays(1)).isAfter(now))
+                        gap > 0 && each.status().blocks() && !each.details().uncounted() && !each.details().interrupted())
+.filter(each -> each.slot().end().plus(Duration.ofDays(1)).isAfter(now))
                 .filter(each -> old.stream().noneMatch(own -> own.stayId().equals(each.stayId())))
                 .filter(each -> !NaiveLibrary.stayStart(each).equals(start))
                 .filter(each -> each.slot().end().until(slot.start()).toMinutes() < gap

@@ -214,7 +214,8 @@ final class NaiveChanges {
                     Optional.empty(),
                     party,
                     Stay.WHOLE,
-                    old.details().series());
+                    old.details().series(),
+                    false);
             Reservation made = library.continuing(old, library.made(wanted, now).with(details), now);
             Optional<Proof> proof = library.proofs.proof(actor, now, made, command.proof());
             return library.reserving
@@ -339,7 +340,8 @@ final class NaiveChanges {
                 Optional.empty(),
                 old.party(),
                 library.continuing(old, made, now).details().stay(),
-                old.details().series());
+                old.details().series(),
+                NaiveClosing.staysInterrupted(old, slot, now));
         if (old.status() == Status.CHECKED_IN) {
             return made.with(details).checkedInAt(now);
         }

@@ -9,15 +9,21 @@ import dlsms.core.seat.Profile;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Seat closures in the {@link NaiveLibrary} model. Affected reservations can move to the nearest free seat. */
 final class NaiveClosing {
@@ -37,7 +43,7 @@ final class NaiveClosing {
             return Refusal.SEAT_UNKNOWN.rejected();
         }
         Seat seat = found.get();
-        Seat changed = command.change().at(library::area).of(seat);
+        Seat changed = changed(library, seat, command.change().at(library::area), now);
         if (NaiveImports.isOneTooMany(library, seat, changed)) {
             return Refusal.limitReached("seatsMax", library.policy.seatsMax());
         }
@@ -52,7 +58,12 @@ final class NaiveClosing {
             Optional<Seat> other = command.reserved() == SeatCommand.WhenReserved.MOVE
                     ? nearest(seat, rest(each, now))
                     : Optional.empty();
-            other.ifPresentOrElse(free -> move(each, free, now), () -> library.replace(NaiveStays.left(each, now)));
+            Optional<Slot> kept = kept(library, each, now, piece -> !isClosed(changed, piece));
+            if (other.isPresent() && (kept.isEmpty() || each.status() == Reservation.Status.CONFIRMED)) {
+                move(each, other.get(), now);
+            } else {
+                shortenOrCancel(library, each, kept, now);
+            }
         }
         library.seats.set(library.seats.indexOf(seat), changed);
         library.waitlist.waitOn(changed, now);
@@ -61,6 +72,59 @@ final class NaiveClosing {
             library.waitlist.opened(changed, now);
         }
         return new Outcome.Changed(changed);
+    }
+
+    static Seat changed(NaiveLibrary library, Seat seat, SeatChange change, Instant now) {
+        if (!library.isAtLevelThree() || change.closing().isEmpty()) {
+            return change.of(seat);
+        }
+        Slot next = change.closing().get().slot();
+        var byStart = new TreeMap<Instant, SeatDetails.Closing>();
+        seat.details().closings().forEach(each -> byStart.put(each.slot().start(), each));
+        byStart.values()
+                .removeIf(each -> !each.slot().end().isAfter(now) || next.end().equals(Instant.EPOCH));
+        byStart.remove(next.start());
+        if (next.end().isAfter(next.start())) {
+            byStart.put(next.start(), change.closing().get());
+        }
+        return change.of(seat).withClosures(List.copyOf(byStart.values()));
+    }
+
+    /** Returns the longest run of at least three open five-minute pieces. A seated user can keep only the first run. */
+    static Optional<Slot> kept(NaiveLibrary library, Reservation reservation, Instant now, Predicate<Slot> isOpen) {
+        Slot rest = rest(reservation, now);
+        Slot best = new Slot(now, now);
+        Instant runStart = rest.start();
+        for (Instant piece : NaiveOpeningHours.pieces(rest).toList()) {
+            var run = new Slot(runStart, piece.plus(Duration.ofMinutes(5)));
+            if (isOpen.test(new Slot(piece, run.end()))) {
+                best = run.micros() > best.micros() ? run : best;
+            } else if (reservation.status() == Reservation.Status.CHECKED_IN) {
+                break;
+            } else {
+                runStart = run.end();
+            }
+        }
+        return Optional.of(best)
+                .filter(run -> library.isAtLevelThree() && run.length().toMinutes() >= 15);
+    }
+
+    static void shortenOrCancel(NaiveLibrary library, Reservation old, Optional<Slot> kept, Instant now) {
+        Reservation marked = old.with(old.details().withInterrupted(library.isAtLevelThree()));
+        if (kept.isEmpty()) {
+            library.replace(NaiveStays.left(marked, now));
+        } else if (kept.get().start().equals(rest(old, now).start())) {
+            library.replace(marked.until(kept.get().end()));
+        } else {
+            Reservation anew = library.made(new SeatCommand.Reserve(old.user(), old.seat(), kept.get()), now);
+            library.replace(marked.in(kept.get()).withCheckInDeadline(anew.checkInDeadline()));
+        }
+    }
+
+    /** Returns whether a stay that continues in the slot is still ignored by limits on the number of reservations. */
+    static boolean staysInterrupted(Reservation old, Slot slot, Instant now) {
+        return old.details().interrupted()
+                && List.of(old.slot().start(), rest(old, now).start()).contains(slot.start());
     }
 
     private List<Reservation> hit(Seat seat, Seat changed, Instant now) {
@@ -107,18 +171,22 @@ final class NaiveClosing {
                 library.replace(new User(id, "erased-" + id, "", "", Role.STUDENT, user.created(), nobodys(now))));
     }
 
+    static Stream<Slot> closures(Seat seat) {
+        return seat.details().closings().stream().map(SeatDetails.Closing::slot);
+    }
+
     static boolean isClosed(Seat seat, Slot slot) {
         return seat.maintenance()
-                || seat.details().closing().isPresent()
-                        && seat.details().closing().get().slot().start().isBefore(slot.end())
-                        && seat.details().closing().get().slot().end().isAfter(slot.start());
+                || closures(seat)
+                        .anyMatch(each ->
+                                each.start().isBefore(slot.end()) && each.end().isAfter(slot.start()));
     }
 
     static boolean isAllClosed(Seat seat, Slot slot) {
         return seat.maintenance()
-                || seat.details().closing().isPresent()
-                        && !seat.details().closing().get().slot().start().isAfter(slot.start())
-                        && !seat.details().closing().get().slot().end().isBefore(slot.end());
+                || closures(seat)
+                        .anyMatch(each -> !each.start().isAfter(slot.start())
+                                && !each.end().isBefore(slot.end()));
     }
 
     private static AccountStanding nobodys(Instant now) {

@@ -114,7 +114,7 @@ final class NaiveImports {
                 if (hit > 0) {
                     return Refusal.SEAT_HAS_RESERVATIONS.rejected(hit).ofItem(number);
                 }
-                Seat after = row.change().of(found.get());
+                Seat after = NaiveClosing.changed(library, found.get(), row.change(), now);
                 if (isOneTooMany(library, found.get(), after)) {
                     return full(number);
                 }
@@ -173,7 +173,8 @@ final class NaiveImports {
                         && each.status().isOpen()
                         && each.slot().end().isAfter(now))
                 .filter(each -> !NaiveClosing.isClosed(seat, NaiveClosing.rest(each, now))
-                        && NaiveClosing.isClosed(change.of(seat), NaiveClosing.rest(each, now)))
+                        && NaiveClosing.isClosed(
+                                NaiveClosing.changed(library, seat, change, now), NaiveClosing.rest(each, now)))
                 .count();
     }
 }

@@ -265,7 +265,7 @@ final class NaiveLibrary {
 
     Reservation continuing(Reservation old, Reservation next, Instant now) {
         return with(
-                next,
+                next.with(next.details().withInterrupted(NaiveClosing.staysInterrupted(old, next.slot(), now))),
                 new Stay(Optional.of(stayStart(old)).filter(now::isAfter), Optional.empty(), Optional.empty(), false));
     }
 

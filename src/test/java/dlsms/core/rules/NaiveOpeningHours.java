@@ -78,19 +78,26 @@ final class NaiveOpeningHours {
             Instant now, SeatCommand.SetOpeningHours command, Optional<OpeningHours> before, OpeningHours changed) {
         List<Reservation> open = library.kept().stream()
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(now))
-                .filter(each -> closes(each.seat(), from(each.slot(), now)).isEmpty())
+                .filter(each -> library.isAtLevelThree()
+                        || closes(each.seat(), from(each.slot(), now)).isEmpty())
                 .toList();
+        var closedBefore = new TreeMap<Integer, List<Instant>>();
+        open.forEach(each -> closedBefore.put(each.number(), closedPieces(each, now)));
         before.ifPresent(all::remove);
         all.add(changed);
         List<Reservation> hit = open.stream()
-                .filter(each -> closes(each.seat(), from(each.slot(), now)).isPresent())
+                .filter(each -> !closedBefore.get(each.number()).containsAll(closedPieces(each, now)))
                 .toList();
         if (!hit.isEmpty() && !command.cancelReservations()) {
             all.remove(changed);
             before.ifPresent(all::add);
             return Refusal.CLOSING_HITS_RESERVATIONS.rejected(hit.size());
         }
-        hit.forEach(each -> library.replace(NaiveStays.left(each, now)));
+        hit.forEach(each -> NaiveClosing.shortenOrCancel(
+                library,
+                each,
+                NaiveClosing.kept(library, each, now, piece -> isOpen(each.seat(), piece.start())),
+                now));
         library.waitlist.waitOn(now, (entry, rest) -> {
             Seat seat = library.seat(entry.offer().orElseThrow().seat()).orElseThrow();
             Optional<Instant> closes = closes(seat.id(), rest);
@@ -103,6 +110,12 @@ final class NaiveOpeningHours {
             all.remove(changed);
         }
         return new Outcome.Changed(changed);
+    }
+
+    private List<Instant> closedPieces(Reservation reservation, Instant now) {
+        return pieces(from(reservation.slot(), now))
+                .filter(piece -> !isOpen(reservation.seat(), piece))
+                .toList();
     }
 
     Outcome renew(Actor actor, ZoneOffsets zone) {
@@ -156,7 +169,7 @@ final class NaiveOpeningHours {
                 .toList();
         return way.isUncounted(library.book.of(command))
                 ? Optional.empty()
-                : tooMuchOfADay(command, counted).or(() -> library.periods.refused(command, others));
+                : tooMuchOfADay(command, counted, now).or(() -> library.periods.refused(command, others, now));
     }
 
     Optional<Instant> closes(SeatId seat, Slot slot) {
@@ -273,7 +286,7 @@ final class NaiveOpeningHours {
                 .orElseThrow();
     }
 
-    private Optional<Outcome> tooMuchOfADay(SeatCommand.Reserve command, List<Reservation> others) {
+    private Optional<Outcome> tooMuchOfADay(SeatCommand.Reserve command, List<Reservation> others, Instant now) {
         SeatId seat = command.seat();
         NaiveRules rules = library.book.of(command);
         if (!rules.isOn(BookingRule.DAY_MINUTES_MAX) && !rules.isOn(BookingRule.DAY_RESERVATIONS_MAX)) {
@@ -297,6 +310,9 @@ final class NaiveOpeningHours {
                             .count();
                     long number = ofNumber.stream()
                             .filter(each -> pieces(each.slot()).anyMatch(isThen))
+                            .filter(each -> others.stream()
+                                    .noneMatch(part -> part.details().interrupted()
+                                            && part.stayId().equals(each.stayId())))
                             .filter(each -> library.isAtLevelThree()
                                     ? library.changing.stream()
                                             .noneMatch(own -> own.stayId().equals(each.stayId()))
@@ -309,7 +325,7 @@ final class NaiveOpeningHours {
                         return Stream.<Outcome>of(
                                 Refusal.DAY_TOO_LONG.rejected(minutesMax).from(next));
                     }
-                    return number >= numberMax
+                    return number >= numberMax && !library.periods.isInterrupted(command, now)
                             ? Stream.<Outcome>of(
                                     Refusal.DAY_HAS_ENOUGH.rejected(numberMax).from(next))
                             : Stream.<Outcome>empty();

@@ -91,7 +91,7 @@ final class NaivePeriods {
      *
      * @param others the other reservations of all users
      */
-    Optional<Outcome> refused(SeatCommand.Reserve command, List<Reservation> others) {
+    Optional<Outcome> refused(SeatCommand.Reserve command, List<Reservation> others, Instant now) {
         NaiveRules rules = library.book.of(command);
         LocalDate day = day(command.seat(), command.slot());
         for (Limit limit : LIMITS.stream().filter(each -> each.isSet(rules)).toList()) {
@@ -115,23 +115,32 @@ final class NaivePeriods {
             }
             long resumed = library
                     .changing
-                    .filter(NaivePeriods::isCounted)
+                    .filter(old -> isCounted(old) && !old.details().interrupted())
                     .map(old -> day(old.seat(), old.slot()))
                     .filter(start -> !start.isBefore(first) && start.isBefore(next))
                     .stream()
                     .count();
-            if (had(limit.number(), command, then, used).reservations() - resumed >= numberMax) {
+            if (had(limit.number(), command, then, used).reservations() - resumed >= numberMax
+                    && !isInterrupted(command, now)) {
                 return Optional.of(limit.hasEnough().rejected(numberMax).from(from));
             }
         }
         return Optional.empty();
     }
 
+    /** Returns whether the request continues an interrupted stay. */
+    boolean isInterrupted(SeatCommand.Reserve command, Instant now) {
+        return library.changing
+                .filter(old -> NaiveClosing.staysInterrupted(old, command.slot(), now))
+                .isPresent();
+    }
+
     private PeriodUse.Amount had(
             BookingRule limit, SeatCommand.Reserve command, List<Reservation> open, List<PeriodUse> used) {
         var amounts = new ArrayList<PeriodUse.Amount>();
         for (Reservation each : library.book.counted(limit, command, open)) {
-            amounts.add(new PeriodUse.Amount((int) each.slot().length().toMinutes(), 1));
+            amounts.add(new PeriodUse.Amount(
+                    (int) each.slot().length().toMinutes(), each.details().interrupted() ? 0 : 1));
         }
         for (PeriodUse use : used) {
             amounts.add(use.somewhere());
@@ -189,7 +198,9 @@ final class NaivePeriods {
         for (Limit limit : LIMITS) {
             if (limit.isSet(rules) && !used.details().uncounted()) {
                 boolean goesOn = next.isPresent() && library.book.isSameLimit(limit.number(), used, next.get());
-                var amount = new PeriodUse.Amount((int) used.slot().length().toMinutes(), goesOn ? 0 : 1);
+                var amount = new PeriodUse.Amount(
+                        (int) used.slot().length().toMinutes(),
+                        goesOn || used.details().interrupted() ? 0 : 1);
                 remember(used, limit, limit.boundary(day(used.seat(), used.slot()), -1, rules), amount);
             }
         }
@@ -213,7 +224,10 @@ final class NaivePeriods {
                     .map(use -> use.areas().get(library.areaOf(over.seat())))
                     .filter(amount -> amount.reservations() > 0)
                     .isPresent();
-            if (limit.isSet(rules) && isCounted(over) && wasCounted) {
+            if (limit.isSet(rules)
+                    && isCounted(over)
+                    && wasCounted
+                    && !over.details().interrupted()) {
                 remember(over, limit, first, new PeriodUse.Amount(0, -1));
             }
         }

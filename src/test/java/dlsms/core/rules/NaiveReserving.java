@@ -106,7 +106,10 @@ final class NaiveReserving {
             return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
         }
         if (NaiveClosing.isClosed(seat, command.slot())) {
-            Slot closed = seat.details().closing().orElseThrow().slot();
+            Slot closed = NaiveClosing.closures(seat)
+                    .filter(command.slot()::overlaps)
+                    .findFirst()
+                    .orElseThrow();
             return Optional.of(Refusal.SEAT_CLOSED_THEN.rejected(closed).from(closed.end()));
         }
         return library.reservations.stream()

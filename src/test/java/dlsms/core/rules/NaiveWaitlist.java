@@ -184,8 +184,7 @@ final class NaiveWaitlist {
                     && each.slot().end().isAfter(now);
             end = isNext && each.slot().start().isBefore(end) ? each.slot().start() : end;
         }
-        if (seat.details().closing().isPresent()) {
-            Instant closes = seat.details().closing().get().slot().start();
+        for (Instant closes : NaiveClosing.closures(seat).map(Slot::start).toList()) {
             end = closes.isAfter(now) && closes.isBefore(end) ? closes : end;
         }
         if (end.isAfter(now)) {

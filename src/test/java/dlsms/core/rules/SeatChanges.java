@@ -9,7 +9,7 @@ public final class SeatChanges {
 
     private SeatChanges() {}
 
-    /** Returns a change that closes a seat during {@code slot}. An empty slot reopens the seat. */
+    /** Returns a change that closes a seat during {@code slot}. An empty slot removes closures. */
     public static SeatChange closed(Slot slot, String reason) {
         return SeatChange.builder()
                 .closing(new SeatDetails.Closing(slot, reason))

@@ -292,9 +292,10 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                         : new SeatCommand.SeatTime(new SeatId(3 - seat), slot));
     }
 
-    /** Returns the slot of a closure, which is empty half of the time. */
+    /** Returns the slot of a closure, or half of the time one that removes closures. */
     private Slot closed(Instant now) {
-        return length % 2 == 0 ? new Slot(now, now) : slot(now);
+        Instant removed = length % 4 == 0 ? Instant.EPOCH : slot(now).start();
+        return length % 2 == 0 ? new Slot(removed, removed) : slot(now);
     }
 
     private SeatChange change(Instant now) {

@@ -87,7 +87,7 @@ public final class SampleLetters {
             default -> true;
         };
         boolean isReserved = switch (kind) {
-            case SEAT_FREE, WAITS_ON, WAIT_ENDED -> false;
+            case SEAT_FREE, WAITS_ON, WAIT_ENDED, LENT_SEAT_CLOSED -> false;
             default -> isAboutSeat;
         };
         var reservation = new Reservation(
@@ -117,7 +117,9 @@ public final class SampleLetters {
                 until,
                 Optional.of(NOW).filter(any -> kind == PersonalNotice.Kind.SEAT_FREE),
                 reason,
-                Optional.of(TIME).filter(any -> kind == PersonalNotice.Kind.CLOSED_THEN),
+                kind == PersonalNotice.Kind.LENT_SEAT_CLOSED
+                        ? Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10))))
+                        : Optional.of(TIME).filter(any -> kind == PersonalNotice.Kind.CLOSED_THEN),
                 Optional.empty());
     }
 }

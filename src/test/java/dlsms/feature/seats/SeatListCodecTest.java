@@ -42,7 +42,7 @@ class SeatListCodecTest {
                                 ? new SeatDetails(
                                         List.of(),
                                         new TreeMap<>(Map.of(SeatQuantity.PEOPLE, 2)),
-                                        Optional.empty(),
+                                        List.of(),
                                         Optional.of(new SeatDetails.Position(1, 10_000)),
                                         true,
                                         new TreeMap<>(Map.of(SeatText.NOTE, "The socket is below the desk.")),

@@ -12,6 +12,8 @@ import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -164,6 +166,77 @@ class SeatsOverHttpTest extends OnOneNode {
                         .getAsString())
                 .isEqualTo("FREE");
         assertThat(node.send(node.by(ALICE, list)).body()).contains(seat);
+    }
+
+    @Test
+    void planningAnotherClosureKeepsTheCurrentOne() {
+        change("{" + closing(-1, 5) + "}");
+        JsonObject seat = json(change("{" + closing(30, 31) + "}"));
+        assertThat(seat.get("state").getAsString()).isEqualTo("CLOSED");
+        assertThat(seat.getAsJsonArray("closings")).hasSize(2).startsWith(seat.get("closing"));
+
+        String removal = "\"remove_closing_time\":\"" + now.minusSeconds(3_600) + "\"";
+        assertThat(change("{" + removal + "," + closing(1, 2) + "}").statusCode())
+                .isEqualTo(400);
+        seat = json(change("{" + removal + "}"));
+        assertThat(seat.get("state").getAsString()).isEqualTo("FREE");
+        assertThat(seat.getAsJsonArray("closings")).containsExactly(seat.get("closing"));
+
+        seat = json(change("{" + closing(-3, -2) + "}"));
+        assertThat(seat.getAsJsonArray("closings")).hasSize(2).endsWith(seat.get("closing"));
+    }
+
+    @Test
+    void holderOfALentSeatIsNotifiedOfItsClosure() {
+        String branch =
+                json(change("{\"label\":\"A9\"}")).get("branch").getAsString().replace(" ", "%20");
+        node.send(post(node.byStaff("/v1/branches/" + branch + "/loanPlaces"), "{\"kind\":\"SEAT\",\"seat_ids\":[3]}"));
+        LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+        String loan = "{\"place_id\":1,\"user\":\"1\",\"first_day\":\"%s\",\"last_day\":\"%s\"}"
+                .formatted(today.plusDays(1), today.plusDays(90));
+        assertThat(node.send(post(node.byStaff("/v1/loans"), loan)).statusCode())
+                .isEqualTo(200);
+        assertThat(preview("/v1/seats/3:preview", "{" + closing(48, 288) + "}")
+                        .get("loan_count")
+                        .getAsInt())
+                .isEqualTo(1);
+
+        change("{" + closing(48, 288) + "}");
+        change("{" + closing(48, 288) + "}");
+        change("{" + closing(2_400, 2_401) + "}");
+        await().untilAsserted(() -> assertThat(
+                        node.send(node.by(ALICE, "/v1/users/me/notices")).body())
+                .containsOnlyOnce("LENT_SEAT_CLOSED")
+                .containsOnlyOnce("LOAN_")
+                .contains("Painters", "\"seat_id\":3"));
+    }
+
+    private JsonObject preview(String path, String body) {
+        return json(node.send(post(node.byStaff(path), body)));
+    }
+
+    @Test
+    void previewShowsTheEffectsOfAChangeWithoutMakingIt() {
+        reserve(2, 4);
+        reserve(4, 5);
+        JsonObject preview = preview("/v1/seats/3:preview", "{" + closing(3, 5) + "}");
+        assertThat(preview.toString())
+                .contains("\"shortened_count\":1", "\"cancelled_count\":1")
+                .containsSubsequence("SHORTENED", "new_end_time", "CANCELLED");
+        assertThat(preview("/v1/seats/3:preview", "{\"move_reservations\":true," + closing(3, 5) + "}")
+                        .toString())
+                .contains("\"moved_count\":2");
+        assertThat(preview("/v1/openingHours:preview", "{\"closed_all_week\":true}")
+                        .toString())
+                .contains("\"cancelled_count\":2");
+        LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+        String days = "{\"special_days\":[{\"date\":\"%s\"},{\"date\":\"%s\"}]}".formatted(today, today.plusDays(1));
+        assertThat(preview("/v1/openingHours:previewSpecialDays", days).toString())
+                .contains("\"cancelled_count\":2");
+        assertThat(node.send(post(node.by(ALICE, "/v1/seats/3:preview"), "{\"closed\":true}"))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(json(reserve(4, 5)).get("reason").getAsString()).isEqualTo("SEAT_TAKEN");
     }
 
     @Test

@@ -45,6 +45,8 @@ class ReservationFieldsTest {
                     Optional.of(NOW), Optional.of(NOW.plusSeconds(1)), Optional.of(NOW.plusSeconds(60)), true)),
             "series_id",
             ReservationDetails.USUAL.withSeries(Optional.of(new ReservationId(1))),
+            "interrupted",
+            ReservationDetails.USUAL.withInterrupted(true),
             "uncounted",
             ReservationDetails.USUAL.withUncounted(true),
             "reported_at",

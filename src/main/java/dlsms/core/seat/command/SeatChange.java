@@ -6,10 +6,14 @@ import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.VersionedField;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,7 +25,8 @@ import java.util.stream.Stream;
  * An update to a seat. Absent fields stay unchanged.
  *
  * @param features the features to add (true) or remove (false)
- * @param closing the new closure; a zero-length period reopens the seat
+ * @param closing a closure to add, or a {@linkplain SeatDetails.Closing#isRemoval removal}. Below level 3 it replaces
+ *     the seat's only closure
  * @param position the position on the floor plan; {@link SeatDetails.Position#NONE} removes the seat from the plan
  * @param retired true closes the seat and hides it from lists; false shows it in lists again
  * @param area the new area, in the same branch
@@ -91,6 +96,26 @@ public record SeatChange(
                 VersionedField.storedAt(level, texts));
     }
 
+    /**
+     * Returns the changed seat by the rules of level 3, at which a seat has several closures. A change of closures also
+     * drops those that are over.
+     */
+    public Seat of(Seat seat, Instant now) {
+        return closing.filter(next -> !next.removesAll())
+                .map(next -> of(seat).withClosures(closures(seat, next, now)))
+                .orElseGet(() -> of(seat));
+    }
+
+    private static List<SeatDetails.Closing> closures(Seat seat, SeatDetails.Closing next, Instant now) {
+        Stream<SeatDetails.Closing> kept = seat.details().closings().stream()
+                .filter(each -> each.slot().end().isAfter(now)
+                        && !each.slot().start().equals(next.slot().start()));
+        return Stream.concat(kept, Stream.of(next).filter(added -> !added.isRemoval()))
+                .sorted(Comparator.comparing(SeatDetails.Closing::slot, Slot.ORDER))
+                .toList();
+    }
+
+    /** Returns the changed seat. A new closure replaces all others, as below level 3. */
     public Seat of(Seat seat) {
         return new Seat(
                 seat.id(),
@@ -115,8 +140,8 @@ public record SeatChange(
                                 features.getOrDefault(feature, before.features().contains(feature)))
                         .toList(),
                 quantities(before),
-                closing.or(before::closing)
-                        .filter(next -> next.slot().start().isBefore(next.slot().end())),
+                closing.map(next -> next.isRemoval() ? List.<SeatDetails.Closing>of() : List.of(next))
+                        .orElse(before.closings()),
                 position.or(() -> before.position().filter(old -> stays)).filter(SeatDetails.Position::isOnPlan),
                 isRetired(before),
                 texts(before),

@@ -280,9 +280,9 @@ public sealed interface SeatCommand {
     enum WhenReserved {
         /** Refuse to close the seat. */
         REFUSE,
-        /** Cancel the reservations. */
+        /** Shorten the reservations, or cancel them if too little remains. */
         CANCEL,
-        /** Move the reservations to equivalent seats in the same area, or cancel them if none is free. */
+        /** Move the reservations to equivalent seats in the same area, or else shorten or cancel them. */
         MOVE
     }
 

@@ -21,7 +21,7 @@ public final class SeatSchedule {
         this.seat = seat;
         this.reservations = reservations;
         this.offered = offered;
-        this.blocked = seat.details().closing().isEmpty()
+        this.blocked = seat.details().closings().isEmpty()
                         && seat.details().lent().isEmpty()
                 ? offered
                 : Stream.concat(offered.stream(), seat.details().blocked()).toList();

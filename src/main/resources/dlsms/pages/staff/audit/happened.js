@@ -28,7 +28,7 @@ export const kinds = {
 
 /** The fields omitted from change lists, because they never change or another field covers them. */
 export const unlisted = [
-  'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason',
+  'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason', 'more_closures',
 ];
 
 /** The events whose changed fields are listed. */
@@ -105,10 +105,10 @@ function sentenceFor(event, before, after) {
   if (event === 'SeatChanged' && isNew('retired') && after.retired) {
     return ['SeatRetired', 'retired', 'maintenance'];
   }
-  if (event === 'SeatChanged' && after.closed_from && (isNew('closed_from') || isNew('closed_until'))) {
+  if (event === 'SeatChanged' && addedClosure(before, after)) {
     return ['SeatClosedFor'];
   }
-  if (event === 'SeatChanged' && (isNew('maintenance') || isNew('closed_from'))) {
+  if (event === 'SeatChanged' && (isNew('maintenance') || closures(after).length < closures(before).length)) {
     return [after.maintenance ? 'SeatClosed' : 'SeatOpened', 'maintenance'];
   }
   if (event === 'UserChanged' && isNew('blocked')) {
@@ -126,13 +126,27 @@ function sentenceFor(event, before, after) {
   return [event === 'RetentionSet' && !after.days ? 'RetentionOff' : event];
 }
 
+/**
+ * Returns the start and end of each closure in a seat's row.
+ * @param {Row} row
+ * @returns {string[][]}
+ */
+const closures = (row) => (row.closed_from ? [
+  [row.closed_from, row.closed_until],
+  ...[...(row.more_closures ?? '').matchAll(/^(\S+Z)\/(\S+Z) /gm)].map((line) => line.slice(1)),
+] : []);
+
+/** @param {Row} before @param {Row} after */
+const addedClosure = (before, after) => closures(after)
+  .find((each) => !closures(before).some((old) => old.every((at, i) => Date.parse(at) === Date.parse(each[i]))));
+
 /** @param {Entry} entry @param {Row} row @param {PlaceName} placeName @returns {Record<string, string>} */
 function valuesOf(entry, row, placeName) {
   const near = entry.create_time;
   const at = (/** @type {string | undefined} */ moment) => (moment ? timeNear(moment, near) : '');
   const place = row.branch ? placeName(row.branch, row.area) : say('staff.all-libraries');
   const seat = seatName(entry.seat);
-  const [start, end] = [row.starts_at ?? row.closed_from, row.ends_at ?? row.closed_until];
+  const [start, end] = [row.starts_at, row.ends_at];
   return {
     actor: actorName(entry),
     person: entry.person ? personName(entry.person) : say('did.somebody'),
@@ -239,7 +253,8 @@ export function tell(entry, placeName) {
   const [before, after] = [entry.before, entry.after].map((json) => /** @type {Row} */ (JSON.parse(json || '{}')));
   const row = { ...before, ...after };
   const event = entry.event ?? '';
-  const values = valuesOf(entry, row, placeName);
+  const closure = addedClosure(before, after);
+  const values = valuesOf(entry, closure ? { ...row, starts_at: closure[0], ends_at: closure[1] } : row, placeName);
   const isRetimed = event === 'Moved' && entry.previous_seat && entry.previous_seat.id === entry.seat?.id;
   const [name, ...said] = isRetimed ? ['Retimed'] : sentenceFor(event, before, after);
   const isByOther = entry.actor_id ? entry.actor_id !== entry.person?.id

@@ -173,29 +173,27 @@ function closedHours(area, day) {
       <i class="shut" .style=${`inset-inline-start: ${from}%; inline-size: ${until - from}%`}></i>`);
 }
 
-/** @param {Seat} seat @param {Reservation[]} reservations @param {Schemas['OpenDay']} day */
-const line = (seat, reservations, day) => html`
+/** @param {Seat} seat @param {Reservation[]} reservations */
+const line = (seat, reservations) => html`
   <li class="line" data-seat=${seat.id}>
     <button class="seat-name" aria-label=${say('staff.book-seat', { seat: seatName(seat) })}
       @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${seat.people && seat.people > 1
         ? say('staff.people-at', { count: seat.people }) : seat.features?.includes('power') ? '⚡' : ''}</small>
     </button>
-    <div class="track">${closed(seat, day)}${lent(seat)}${reservations
+    <div class="track">${closed(seat)}${lent(seat)}${reservations
       .filter((each) => each.status !== 'CANCELLED')
       .map((each) => block(each, reservations, seat))}</div></li>`;
 
-/** @param {Seat} seat @param {Schemas['OpenDay']} day */
-function closed(seat, day) {
-  const from = time(seat.closing?.start_time ?? day.start_time).getTime();
-  const until = time(seat.closing?.end_time ?? day.end_time).getTime();
+/** @param {Seat} seat */
+function closed(seat) {
+  const closures = (seat.closings ?? []).map((each) => (
+    { from: time(each.start_time).getTime(), until: time(each.end_time).getTime(), reason: each.reason }));
   const now = libraryNow().getTime();
-  const isForGood = isClosed(seat) && !(seat.closing && from <= now && until > now);
-  if (!isForGood && (!seat.closing || from >= shown.until || until <= shown.from)) {
-    return nothing;
-  }
-  const why = seat.closing?.reason ? say('staff.closed-why', { reason: seat.closing.reason }) : say('staff.closed');
-  return html`<span class="block blocked" .style=${isForGood ? place(shown.from, shown.until) : place(from, until)}>
-    <span>${why}</span></span>`;
+  const isForGood = isClosed(seat) && !closures.some(({ from, until }) => from <= now && until > now);
+  return (isForGood ? [{ from: shown.from, until: shown.until, reason: '' }] : closures)
+    .filter(({ from, until }) => from < shown.until && until > shown.from)
+    .map(({ from, until, reason }) => html`<span class="block blocked" .style=${place(from, until)}>
+      <span>${reason ? say('staff.closed-why', { reason }) : say('staff.closed')}</span></span>`);
 }
 
 /** @param {Seat} seat */

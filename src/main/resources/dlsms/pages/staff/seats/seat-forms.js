@@ -2,18 +2,17 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { date, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { clock, date, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
 import { count, languages, say } from '../../words.js';
+import { affectedCount, effects } from '../change-preview.js';
 import {
-  all, areaName, attempt, choose, close, desk, open, path, refreshAreas, refreshBranches, seatName, show,
+  areaName, attempt, choose, close, desk, open, path, refreshAreas, refreshBranches, seatName,
 } from '../desk.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
 import { box, field, form, reason } from '../parts.js';
-import { span } from '../reservations/reservation.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
-/** @typedef {import('../desk.js').Reservation} Reservation */
 
 export const features = /** @type {const} */ ([
   'power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room',
@@ -96,16 +95,26 @@ export function editSeats(those, done) {
   const had = features.filter((each) => those.every((seat) => seat.features?.includes(each)));
   const people = String(those[0].people ?? 1);
   const area = areaName(those[0].area);
+  let previewedArea = area;
+  const preview = previewed(those, () => ({ area: areaId(previewedArea) }));
   open(() => form(titleOf(those), html`
     ${one ? field(say('staff.label'), 'label', one.label, { max: 20, focus: true }) : nothing}
     ${featureBoxes(had)}
     ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
     ${one ? field(say('staff.note'), 'note', one.note) : nothing}
     ${fieldOfAreas(area)}
-    ${reason()}`, {
+    ${reason()}
+    ${preview.affected() ? preview.view() : nothing}`, {
     text: say('staff.save'),
-    said: say('staff.said-seats-changed'),
     send: async (values) => {
+      // Another area may have other opening hours. If that affects reservations, staff must save again.
+      if (values.area !== previewedArea) {
+        previewedArea = values.area;
+        await preview.refresh();
+        if (preview.affected()) {
+          return;
+        }
+      }
       /**
        * Holds only the changed fields, because the other fields may differ between the selected seats.
        * @type {Record<string, unknown>}
@@ -115,10 +124,11 @@ export function editSeats(those, done) {
       Object.assign(body, one && { label: values.label },
         one && values.note !== (one.note ?? '') && { note: values.note },
         values.people !== people && { people: Number(values.people) },
-        values.area !== area && { area: areaId(values.area) }, { reason: values.reason });
+        values.area !== area && { area: areaId(values.area) }, { reason: values.reason }, preview.fate());
       for (const seat of those) {
         await change(seat, body);
       }
+      desk.said = say('staff.said-seats-changed');
       await refreshAreas();
       done();
       close();
@@ -131,49 +141,73 @@ const titleOf = (those) => (those.length === 1 ? say('staff.seat-named', { seat:
   : count('staff.seat-one', 'staff.seat-many', those.length));
 
 /**
- * Returns the current and future reservations of the given seats.
+ * Keeps the preview of a change of seats, and the staff's choice of whether reservations may move.
  * @param {Seat[]} those
- * @returns {Promise<Reservation[]>}
+ * @param {() => object} body returns the change
  */
-const reservationsOf = async (those) => (await Promise.all(those.map((seat) =>
-  all(`/v1/seats/${seat.id}/reservations?`, 'reservations')))).flat();
+function previewed(those, body) {
+  /** @type {import('../change-preview.js').Preview[]} */
+  let previews = [];
+  let moves = true;
+  const affected = () => affectedCount(previews);
+  const fate = () => (affected() ? { move_reservations: moves, cancel_reservations: !moves } : {});
+  const refresh = async () => {
+    const request = { verb: 'POST', body: { ...body(), move_reservations: moves } };
+    const next = [];
+    for (const seat of those) {
+      next.push(await ask(`/v1/seats/${seat.id}:preview`, request));
+    }
+    previews = next;
+  };
+  const choice = (/** @type {boolean} */ value, /** @type {string} */ text) => html`
+    <label class="box"><input type="radio" name="fate" value=${value ? 'move' : 'cancel'} .checked=${moves === value}
+      @change=${() => { moves = value; return attempt(refresh); }}> ${text}</label>`;
+  const view = () => (affected() ? html`
+    <fieldset><legend>${count('staff.hits-one', 'staff.hits-many', affected())}</legend>
+      ${effects(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
+    </fieldset>` : html`<p class="small">${say('staff.hits-nobody')}</p>${effects(previews)}`);
+  return { affected, fate, refresh, view };
+}
 
 /**
- * Opens the dialog that closes seats for a period or indefinitely. It lists the affected reservations.
+ * Opens the dialog that closes seats for a period or indefinitely. It shows the effects on reservations and loans.
  * @param {Seat[]} those
  * @param {() => void} done
  */
 export const closeSeats = (those, done) => attempt(async () => {
-  const all = await reservationsOf(those);
   const now = libraryNow();
   const later = new Date(now.getTime() + 24 * hour);
   const times = {
     day: date(now), from: timeOfDay(now), lastDay: date(later), until: timeOfDay(later), isForGood: false };
   const set = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
     times[name] = /** @type {HTMLInputElement} */ (event.target).value;
-    show();
+    return attempt(preview.refresh);
   };
   const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
     <label class="field">${label} <input name=${name} required .value=${times[name]} @change=${set(name)}
       type=${name === 'from' || name === 'until' ? 'time' : 'date'}></label>`;
-  const from = () => (times.isForGood ? libraryNow() : moment(times.day, times.from));
-  const until = () => (times.isForGood ? new Date(8.64e15) : moment(times.lastDay, times.until));
-  const hit = () => all.filter((each) => time(each.start_time) < until() && time(each.end_time) > from());
+  const what = (why = '') => (times.isForGood ? { closed: true } : { closing: {
+    start_time: moment(times.day, times.from).toISOString(),
+    end_time: moment(times.lastDay, times.until).toISOString(),
+    reason: why,
+  } });
+  const preview = previewed(those, what);
+  await preview.refresh();
   open(() => form(`${say('staff.close-seats')} · ${titleOf(those)}`, html`
     ${times.isForGood ? nothing : html`
       <div class="pair">${input('day', say('staff.from'))}${input('from', say('staff.time'))}</div>
       <div class="pair">${input('lastDay', say('staff.until'))}${input('until', say('staff.time'))}</div>`}
     <label class="box"><input type="checkbox" .checked=${times.isForGood}
-      @change=${() => { times.isForGood = !times.isForGood; show(); }}> ${say('staff.until-opened')}</label>
+      @change=${() => { times.isForGood = !times.isForGood; return attempt(preview.refresh); }}>
+      ${say('staff.until-opened')}</label>
     ${reason()}
-    ${affectedList(hit())}`, {
+    ${preview.view()}
+    ${those.length === 1 ? closureList(those[0]) : nothing}`, {
     text: say('staff.close-seats'),
     said: say('staff.said-closed'),
     send: async (values) => {
-      const closing = { start_time: from().toISOString(), end_time: until().toISOString(), reason: values.reason };
-      const what = times.isForGood ? { closed: true } : { closing };
       for (const seat of those) {
-        await change(seat, { ...what, reason: values.reason, ...fate(values) });
+        await change(seat, { ...what(values.reason), reason: values.reason, ...preview.fate() });
       }
       done();
       close();
@@ -181,16 +215,26 @@ export const closeSeats = (those, done) => attempt(async () => {
   }));
 });
 
-/** @param {Record<string, string>} values */
-const fate = (values) => ({ move_reservations: values.fate === 'move', cancel_reservations: values.fate === 'cancel' });
+/** @param {Seat} seat */
+const comingClosures = (seat) => (seat.closings ?? []).filter((each) => time(each.end_time) > libraryNow());
 
-/** @param {Reservation[]} hit */
-const affectedList = (hit) => (hit.length ? html`
-  <fieldset><legend>${count('staff.hits-one', 'staff.hits-many', hit.length)}</legend>
-    <ul class="hit">${hit.map((each) => html`<li>${each.user_name} <small>${span(each)}</small></li>`)}</ul>
-    <label class="box"><input type="radio" name="fate" value="move" checked> ${say('staff.move-them')}</label>
-    <label class="box"><input type="radio" name="fate" value="cancel"> ${say('staff.cancel-them')}</label>
-  </fieldset>` : html`<p class="small">${say('staff.hits-nobody')}</p>`);
+/**
+ * Lists a seat's current and planned closures, each with a button that removes it.
+ * @param {Seat} seat
+ */
+function closureList(seat) {
+  const at = (/** @type {string | undefined} */ text) => `${shortDay(time(text))}, ${clock(time(text))}`;
+  const remove = (/** @type {string | undefined} */ start) => attempt(async () => {
+    await change(seat, { remove_closing_time: start });
+    close();
+  }, say('staff.said-closure-removed'));
+  return comingClosures(seat).length ? html`
+    <fieldset class="closures"><legend>${say('staff.closures')}</legend>${comingClosures(seat).map((each) => html`
+      <div class="row"><span class="grow">${at(each.start_time)} – ${at(each.end_time)}
+        <small>${each.reason}</small></span>
+        <button type="button" aria-label="${say('staff.remove')}: ${at(each.start_time)}"
+          @click=${() => remove(each.start_time)}>${say('staff.remove')}</button></div>`)}</fieldset>` : nothing;
+}
 
 /** @param {Seat[]} those @param {() => void} done */
 export const openSeats = (those, done) => attempt(async () => {
@@ -202,14 +246,15 @@ export const openSeats = (those, done) => attempt(async () => {
 
 /** @param {Seat[]} those @param {() => void} done */
 export const retireSeats = (those, done) => attempt(async () => {
-  const hit = await reservationsOf(those);
+  const preview = previewed(those, () => ({ retired: true }));
+  await preview.refresh();
   open(() => form(`${say('staff.retire')} · ${titleOf(those)}`, html`
-    <p>${say('staff.retire-what')}</p>${reason()}${affectedList(hit)}`, {
+    <p>${say('staff.retire-what')}</p>${reason()}${preview.view()}`, {
     text: say('staff.retire'),
     said: say('staff.said-retired'),
     send: async (values) => {
       for (const seat of those) {
-        await change(seat, { retired: true, reason: values.reason, ...fate(values) });
+        await change(seat, { retired: true, reason: values.reason, ...preview.fate() });
       }
       await refreshAreas();
       done();

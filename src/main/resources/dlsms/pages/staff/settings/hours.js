@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { clock, date, day, moment, shortDay, time, timeOfDay, useZone } from '../../times.js';
 import { locale, say } from '../../words.js';
+import { previewedHours } from '../change-preview.js';
 import { areaName, close, desk, look, open, path, show } from '../desk.js';
 import { importHolidays } from './holidays.js';
 import { areaChoices, cancelBox, field, form, select, value } from '../parts.js';
@@ -168,6 +169,7 @@ function editDay(each, isSpecial) {
   };
   const title = day(moment(first, '12:00'));
   const where = state.area ? ` · ${areaName(state.area)}` : '';
+  const change = previewedHours('/v1/openingHours:setSpecialDays', '/v1/openingHours:previewSpecialDays');
   open(() => form(shortDay(moment(first, '12:00')) + where, html`
     <fieldset><legend>${say('staff.on-this-day')}</legend>
       ${choice('closed', 'staff.is-closed')}${choice('open', 'staff.other-hours')}
@@ -176,7 +178,7 @@ function editDay(each, isSpecial) {
       ${addButton(title, () => spans.push({ opens: '', closes: '' }))}</div>` : nothing}
     ${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true })}
     ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}
-    ${cancelBox()}`, {
+    ${change.view()}${cancelBox()}`, {
     text: say('staff.save'),
     said: say('staff.said-hours'),
     send: async (values) => {
@@ -195,7 +197,7 @@ function editDay(each, isSpecial) {
         special_days: kind === 'usual' ? [] : dates.map((one) => (
           { date: one, open_times: openTimes, reason: values.reason })),
       };
-      await ask('/v1/openingHours:setSpecialDays', { verb: 'POST', body });
+      await change.send(body);
       await refresh();
       close();
     },

@@ -1,9 +1,9 @@
 /** The form for the regular weekly opening hours. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
 import { zoneNow } from '../../times.js';
 import { say } from '../../words.js';
+import { previewedHours } from '../change-preview.js';
 import { close, open, show } from '../desk.js';
 import { cancelBox, form, reason } from '../parts.js';
 import { addButton, span, spanFields } from './spans.js';
@@ -47,6 +47,7 @@ export function editWeek(place, set, wider, done) {
   const choice = (/** @type {string} */ id, /** @type {string} */ text) => html`
     <label class="box"><input type="radio" name="without" value=${id} required .checked=${without === id}
       @change=${() => { without = id; show(); }}> ${text}</label>`;
+  const change = previewedHours('/v1/openingHours:set', '/v1/openingHours:preview');
   open(() => form(say('staff.usual-week'), html`
     <table class="week-form"><tbody>${week.map(row)}</tbody></table>
     ${isEmpty() ? html`<fieldset><legend>${say('staff.no-times')}</legend>
@@ -60,7 +61,7 @@ export function editWeek(place, set, wider, done) {
         .value=${place.time_zone}></label>
     <datalist id="zones">${timeZones().map((each) => html`<option value=${each}></option>`)}
       </datalist>
-    ${reason()}${cancelBox()}`, {
+    ${reason()}${change.view()}${cancelBox()}`, {
     text: say('staff.save'),
     said: say('staff.said-hours'),
     send: async (values) => {
@@ -70,7 +71,7 @@ export function editWeek(place, set, wider, done) {
         closed_all_week: isEmpty() && without === 'closed',
         week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
       };
-      await ask('/v1/openingHours:set', { verb: 'POST', body });
+      await change.send(body);
       await done();
       close();
     },

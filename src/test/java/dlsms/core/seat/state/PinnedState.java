@@ -144,7 +144,7 @@ public final class PinnedState {
         var details = new SeatDetails(
                 List.of(SeatFeature.WINDOW, SeatFeature.GROUP_ROOM),
                 new TreeMap<>(Map.of(SeatQuantity.PEOPLE, 6)),
-                Optional.of(new SeatDetails.Closing(slot(50), "Paint")),
+                List.of(new SeatDetails.Closing(slot(50), "Paint")),
                 Optional.of(new SeatDetails.Position(10, 20)),
                 true,
                 new TreeMap<>(Map.of(SeatText.NOTE, "Draughty")),
@@ -164,7 +164,8 @@ public final class PinnedState {
                 Optional.of(new ReservationDetails.EmptyReport(time(2), true)),
                 new Party(4, guests, 2, some(3), some(4), true),
                 Stay.WHOLE,
-                Optional.empty());
+                Optional.empty(),
+                false);
         return new Reservation(
                 new ReservationId(3),
                 ANN,

@@ -1,0 +1,170 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the reservations that lose time when staff close, move or lend a seat or change opening hours, and does the
+ * least harm to each. Below level 3 none is shortened.
+ */
+final class Displacement {
+
+    /** A shorter remainder of a reservation is not worth keeping. */
+    private static final Duration USABLE_MIN = Duration.ofMinutes(15);
+
+    private final RuleContext context;
+    private final List<Affected> affected = new ArrayList<>();
+
+    /**
+     * @param seat the seat after the change
+     * @param open the parts of the reservation's remaining time that stay available, in order
+     */
+    private record Affected(Reservation reservation, Seat seat, List<Slot> open) {}
+
+    /** Finds an equivalent seat for a reservation. */
+    interface Relocation {
+        /**
+         * Returns the reservation that continues {@code from} at another seat, or empty if none is free.
+         *
+         * @param made the reservations that the same change has already made
+         */
+        Optional<Reservation> moved(Reservation from, List<Reservation> made);
+    }
+
+    Displacement(RuleContext context) {
+        this.context = context;
+    }
+
+    /** Adds the reservations that a change of their seat affects. Another area may have other opening hours. */
+    Displacement seatChanges(Seat before, Seat after) {
+        Calendar hours = context.calendar(context.isFrom(Level.THREE) ? after : before);
+        return add(before, after, hours);
+    }
+
+    /** Adds the reservations that new opening hours of their seat affect. */
+    Displacement hoursChange(Seat seat, Calendar hours) {
+        return add(seat, seat, hours);
+    }
+
+    int count() {
+        return affected.size();
+    }
+
+    private Displacement add(Seat before, Seat after, Calendar hours) {
+        Calendar oldHours = context.calendar(before);
+        context.state().schedule(before.id()).stream()
+                .flatMap(schedule -> schedule.after(context.now(), Integer.MAX_VALUE).stream())
+                .filter(each -> each.status().isOpen())
+                .forEach(each -> {
+                    Slot rest = context.rest(each.slot());
+                    boolean placeCloses = closes(oldHours, hours, rest);
+                    if (placeCloses || !before.isClosed(rest) && after.isClosed(rest)) {
+                        // Staff may reserve outside opening hours, so these count only if they have changed.
+                        List<Slot> open = placeCloses ? openParts(hours, rest) : List.of(rest);
+                        affected.add(new Affected(each, after, openParts(after, open)));
+                    }
+                });
+        return this;
+    }
+
+    /** Returns whether a part of the slot becomes closed. Below level 3 the whole slot must have been open. */
+    private boolean closes(Calendar before, Calendar after, Slot slot) {
+        if (after.isOpen(slot.start(), slot.end())) {
+            return false;
+        }
+        return context.isFrom(Level.THREE)
+                ? openParts(before, slot).stream().anyMatch(part -> !after.isOpen(part.start(), part.end()))
+                : before.isOpen(slot.start(), slot.end());
+    }
+
+    private static List<Slot> openParts(Calendar hours, Slot slot) {
+        List<Slot> parts = new ArrayList<>();
+        Instant from = slot.start();
+        while (from.isBefore(slot.end())) {
+            Instant until = hours.openUntil(from, slot.end());
+            if (until.isAfter(from)) {
+                parts.add(new Slot(from, until));
+            }
+            from = until.isBefore(slot.end()) ? hours.nextOpening(until).orElse(slot.end()) : slot.end();
+        }
+        return parts;
+    }
+
+    private static List<Slot> openParts(Seat seat, List<Slot> slots) {
+        List<Slot> parts = seat.maintenance() ? List.of() : slots;
+        for (Slot blocked : seat.details().blocked().toList()) {
+            parts = parts.stream().flatMap(part -> part.without(blocked)).toList();
+        }
+        return parts;
+    }
+
+    /** Returns the events that shorten or cancel the affected reservations. */
+    List<SeatEvent> events() {
+        return events((from, made) -> Optional.empty());
+    }
+
+    /**
+     * Returns the events that shorten, move or cancel the affected reservations. A seated user stays until the closure
+     * if that is worthwhile. For the others a move comes first, because it preserves all their time.
+     */
+    List<SeatEvent> events(Relocation relocation) {
+        List<SeatEvent> events = new ArrayList<>();
+        List<Reservation> made = new ArrayList<>();
+        for (Affected each : affected) {
+            Reservation from = each.reservation();
+            Optional<Reservation> shorter = remainder(each).map(part -> shortened(each, part));
+            Optional<Reservation> moved = isSeated(from) && shorter.isPresent()
+                    ? Optional.empty()
+                    : relocation.moved(from, List.copyOf(made));
+            Reservation left = ChangeRules.left(context, from);
+            if (moved.isPresent()) {
+                made.add(moved.get());
+                events.add(SeatEvent.Changed.updated(Cause.MOVED, from, Stays.continued(context, left)));
+                events.add(SeatEvent.Changed.added(Cause.MOVED, moved.get()));
+            } else {
+                Cause cause = shorter.isPresent() ? Cause.SHORTENED : Cause.CANCELLED;
+                events.add(SeatEvent.Changed.updated(cause, from, interrupted(shorter.orElse(left))));
+            }
+        }
+        return events;
+    }
+
+    /** Returns the longest usable part, the earliest of equals. A seated user can keep only the part before the closure. */
+    private Optional<Slot> remainder(Affected each) {
+        Instant from = context.fromNow(each.reservation().slot().start());
+        return each.open().stream()
+                .filter(part -> context.isFrom(Level.THREE) && part.length().compareTo(USABLE_MIN) >= 0)
+                .filter(part -> !isSeated(each.reservation()) || part.start().equals(from))
+                .reduce((best, next) -> next.micros() > best.micros() ? next : best);
+    }
+
+    private static boolean isSeated(Reservation reservation) {
+        return reservation.status() == Reservation.Status.CHECKED_IN;
+    }
+
+    /** A reservation that now starts later gets a check-in deadline for its new start. */
+    private Reservation shortened(Affected each, Slot part) {
+        Reservation reservation = each.reservation();
+        if (part.start().equals(context.fromNow(reservation.slot().start()))) {
+            return reservation.until(part.end());
+        }
+        return reservation
+                .in(part)
+                .withCheckInDeadline(
+                        BookingRuleChecks.checkInDeadline(context.about(part), each.seat(), reservation.user(), part));
+    }
+
+    private Reservation interrupted(Reservation reservation) {
+        return reservation.with(reservation.details().withInterrupted(context.isFrom(Level.THREE)));
+    }
+}

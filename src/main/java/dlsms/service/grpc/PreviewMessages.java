@@ -1,0 +1,59 @@
+package dlsms.service.grpc;
+
+import dlsms.core.seat.Reservation;
+import dlsms.service.ChangePreview.Affected;
+import dlsms.wire.v1.AffectedReservation;
+import dlsms.wire.v1.AffectedReservation.Effect;
+import dlsms.wire.v1.ChangePreview;
+
+/** Converts the preview of a change of seats or opening hours to its API message. */
+public final class PreviewMessages {
+
+    private static final int LISTED_RESERVATIONS_MAX = 100;
+
+    private PreviewMessages() {}
+
+    public static ChangePreview message(dlsms.service.ChangePreview preview) {
+        return ChangePreview.newBuilder()
+                .setShortenedCount(count(preview, Effect.SHORTENED))
+                .setMovedCount(count(preview, Effect.MOVED))
+                .setCancelledCount(count(preview, Effect.CANCELLED))
+                .setLoanCount(preview.loans())
+                .addAllReservations(preview.reservations().stream()
+                        .limit(LISTED_RESERVATIONS_MAX)
+                        .map(PreviewMessages::message)
+                        .toList())
+                .build();
+    }
+
+    private static int count(dlsms.service.ChangePreview preview, Effect effect) {
+        return (int) preview.reservations().stream()
+                .filter(each -> effect(each) == effect)
+                .count();
+    }
+
+    private static Effect effect(Affected affected) {
+        if (affected.after().isEmpty()) {
+            return Effect.CANCELLED;
+        }
+        return affected.isMoved() ? Effect.MOVED : Effect.SHORTENED;
+    }
+
+    private static AffectedReservation message(Affected affected) {
+        Reservation old = affected.before().reservation();
+        var message = AffectedReservation.newBuilder()
+                .setId(old.number())
+                .setUserName(affected.userName())
+                .setSeat(affected.before().seat().shown())
+                .setStartTime(Convert.timestamp(old.slot().start()))
+                .setEndTime(Convert.timestamp(old.slot().end()))
+                .setEffect(effect(affected));
+        affected.after()
+                .ifPresent(next -> message.setNewSeat(next.seat().shown())
+                        .setNewStartTime(
+                                Convert.timestamp(next.reservation().slot().start()))
+                        .setNewEndTime(
+                                Convert.timestamp(next.reservation().slot().end())));
+        return message.build();
+    }
+}

@@ -1,0 +1,57 @@
+/** Shows what a change of seats or opening hours would do to reservations and loans, before staff make it. */
+
+import { html, nothing } from '../lib/lit-html.js';
+import { ask } from '../api.js';
+import { clock, shortDay, time } from '../times.js';
+import { say } from '../words.js';
+import { desk } from './desk.js';
+
+/** @typedef {import('dlsms/api').components['schemas']} Schemas */
+/** @typedef {Schemas['ChangePreview']} Preview */
+
+const counts = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan']);
+
+/** @param {Preview[]} previews @param {typeof counts[number]} name */
+const sum = (previews, name) => previews.reduce((total, each) => total + (each[`${name}_count`] ?? 0), 0);
+
+/** @param {Preview[]} previews */
+export const affectedCount = (previews) =>
+  sum(previews, 'shortened') + sum(previews, 'moved') + sum(previews, 'cancelled');
+
+/** @param {string | undefined} start @param {string | undefined} end */
+const period = (start, end) => `${shortDay(time(start))}, ${clock(time(start))} – ${clock(time(end))}`;
+
+/** @param {Schemas['AffectedReservation']} each */
+function effect(each) {
+  switch (each.effect) {
+    case 'SHORTENED': return say('staff.will-keep', { when: period(each.new_start_time, each.new_end_time) });
+    case 'MOVED': return say('staff.will-move', { seat: each.new_seat ?? '' });
+    default: return say('staff.will-lose');
+  }
+}
+
+/** @param {Preview[]} previews */
+export const effects = (previews) => html`
+  <p role="status">${counts.filter((name) => sum(previews, name))
+    .map((name) => say(`staff.preview-${name}`, { count: sum(previews, name) })).join(' · ')}</p>
+  ${affectedCount(previews) ? html`
+    <ul class="hit" tabindex="0">${previews.flatMap((preview) => preview.reservations ?? []).map((each) => html`
+      <li>${each.user_name} <small>${say('staff.seat-named', { seat: each.seat ?? '' })},
+        ${period(each.start_time, each.end_time)}</small> → ${effect(each)}</li>`)}</ul>` : nothing}`;
+
+/**
+ * Returns a function that changes opening hours, and a view of the reservations that made the API refuse the change.
+ * @param {string} path
+ * @param {string} previewPath
+ */
+export function previewedHours(path, previewPath) {
+  /** @type {Preview[]} */
+  let previews = [];
+  return {
+    view: () => (desk.refusal === 'CLOSING_HITS_RESERVATIONS' ? effects(previews) : nothing),
+    send: async (/** @type {object} */ body) => {
+      previews = [await ask(previewPath, { verb: 'POST', body })];
+      await ask(path, { verb: 'POST', body });
+    },
+  };
+}
