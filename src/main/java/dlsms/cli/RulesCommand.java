@@ -88,7 +88,7 @@ final class RulesCommand {
 
     private static String text(BookingRulesTrial trial) {
         return ("Of %,d reservations made since %s, %,d would have been refused."
-                        + " Seats would have been free for %,d more hours.%s")
+                        + " Seats would have been free for %,d more hours.%s%s")
                 .formatted(
                         trial.getReservationCount(),
                         TimeText.of(trial.getSinceTime()),
@@ -96,7 +96,11 @@ final class RulesCommand {
                         trial.getFreedMinutes() / 60,
                         trial.getReasonsList().stream()
                                 .map(each -> "\n  %s %,d".formatted(each.getReason(), each.getCount()))
-                                .collect(Collectors.joining()));
+                                .collect(Collectors.joining()),
+                        trial.getUntriedRulesCount() == 0
+                                ? ""
+                                : "\nPast reservations don't show the effect of: "
+                                        + String.join(", ", trial.getUntriedRulesList()));
     }
 
     private static List<String> row(BookingRules rules) {

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -357,6 +358,12 @@ final class UserCommand {
         if (user.getBlocked()) {
             return "no, blocked";
         }
-        return user.hasPausedUntilTime() ? "from " + TimeText.of(user.getPausedUntilTime()) : "yes";
+        return (user.hasPausedUntilTime() ? "from " + TimeText.of(user.getPausedUntilTime()) : "yes")
+                + user.getLocalSuspensionsList().stream()
+                        .map(local -> ", in %s from %s"
+                                .formatted(
+                                        local.getArea().isEmpty() ? local.getBranch() : local.getArea(),
+                                        TimeText.of(local.getEndTime())))
+                        .collect(Collectors.joining());
     }
 }

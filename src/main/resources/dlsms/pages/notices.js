@@ -46,6 +46,7 @@ export function sentence(notice, seat) {
     case 'NO_SHOW': return say('news.no-show', { seat, when });
     case 'STAYED_AWAY': return say('news.stayed-away', { seat });
     case 'PAUSED': return say('news.paused', { day: day(time(notice.end_time)) });
+    case 'PAUSED_HERE': return say('me.paused-here', { place: notice.reason ?? '', day: day(time(notice.end_time)) });
     case 'SEAT_RESTORED': return say('news.seat-restored', { seat, when });
     case 'NO_SHOW_WITHDRAWN': return say('news.no-show-withdrawn', { seat, when });
     case 'PAUSE_LIFTED': return say('news.pause-lifted') + why;

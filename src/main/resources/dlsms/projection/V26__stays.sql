@@ -6,12 +6,26 @@ ALTER TABLE reservations ADD COLUMN series_id integer;
 -- Whether a closure shortened or ended the reservation.
 ALTER TABLE reservations ADD COLUMN interrupted boolean NOT NULL DEFAULT false;
 
+ALTER TABLE reservations
+    ADD COLUMN extensions integer NOT NULL DEFAULT 0,
+    ADD COLUMN no_check_in boolean NOT NULL DEFAULT false,
+    ADD COLUMN seat_problem text;
+
+-- The branches and areas in which a user has had a suspension that applies only there.
+ALTER TABLE users ADD COLUMN paused_in text NOT NULL DEFAULT '';
+
+CREATE OR REPLACE VIEW public.users AS
+SELECT id, student_id, name, staff, created_at, user_group, blocked, no_shows, paused_until_at, card, staff_branches,
+       operator, email, language, messages, ends_at, paused_in
+FROM projection.users WHERE epoch = (SELECT epoch FROM projection.position);
+
 -- A seat's closures after the first, one per line: start/end and the reason.
 ALTER TABLE seats ADD COLUMN more_closures text NOT NULL DEFAULT '';
 
 CREATE OR REPLACE VIEW public.reservations AS
 SELECT id, user_id, seat_id, starts_at, ends_at, status, created_at, checked_in_at, release_at, first_id, proof,
-       uncounted, reported_at, party::jsonb AS party, continued, series_id, interrupted
+       uncounted, reported_at, party::jsonb AS party, continued, series_id, interrupted, extensions, no_check_in,
+       seat_problem
 FROM projection.reservations WHERE epoch = (SELECT epoch FROM projection.position);
 
 -- A reservation that was cancelled after its check-in counts as kept.
@@ -43,7 +57,12 @@ ALTER TABLE booking_rules
     ADD COLUMN reserve_before_days integer,
     ADD COLUMN week_start integer,
     ADD COLUMN late_cancel_counts boolean,
-    ADD COLUMN leaving_counts boolean;
+    ADD COLUMN leaving_counts boolean,
+    ADD COLUMN no_check_in boolean,
+    ADD COLUMN extensions_max integer,
+    ADD COLUMN pause_only_here boolean,
+    ADD COLUMN no_shows_use_quota boolean,
+    ADD COLUMN limits_for_guests boolean;
 
 CREATE OR REPLACE VIEW public.booking_rules AS
 SELECT id, branch, area, minutes_min, minutes_max, start_step_minutes, ahead_hours_max, open_reservations_max,
@@ -55,5 +74,6 @@ SELECT id, branch, area, minutes_min, minutes_max, start_step_minutes, ahead_hou
        month_reservations_max, term_minutes_max, term_reservations_max, term_starts, sitting_down_is_free, mealtimes,
        late_return_counts, further_pause_days, groups_only, groups_excluded, people_min, confirmations_min,
        confirm_minutes, approval_hours, presence, networks, presence_on_return, gap_minutes, reserve_before_days,
-       week_start, late_cancel_counts, leaving_counts
+       week_start, late_cancel_counts, leaving_counts, no_check_in, extensions_max, pause_only_here, no_shows_use_quota,
+       limits_for_guests
 FROM projection.booking_rules WHERE epoch = (SELECT epoch FROM projection.position);

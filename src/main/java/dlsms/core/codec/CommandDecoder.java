@@ -63,6 +63,7 @@ final class CommandDecoder {
                             Levels.decode(command.getRaiseLevel().getLevel()),
                             command.getRaiseLevel().getAsOf())),
             body(BodyCase.CHANGE_END, command -> ReservationCodec.decode(command.getChangeEnd())),
+            body(BodyCase.REPORT_PROBLEM, command -> ReservationCodec.decode(command.getReportProblem())),
             body(BodyCase.UNDO, command -> ReservationCodec.decodeUndo(command.getUndo())),
             body(BodyCase.MOVE, command -> ReservationCodec.decode(command.getMove())),
             body(BodyCase.RESERVE_SEVERAL, command -> ReservationCodec.decode(command.getReserveSeveral())),

@@ -65,6 +65,7 @@ final class CommandEncoder {
                 target.setRaiseLevel(
                         RaiseLevel.newBuilder().setLevel(level.number()).setAsOf(asOf));
             case SeatCommand.ChangeEnd change -> target.setChangeEnd(ReservationCodec.encode(change));
+            case SeatCommand.ReportProblem report -> target.setReportProblem(ReservationCodec.encode(report));
             case SeatCommand.Undo undo -> target.setUndo(ReservationCodec.encode(undo));
             case SeatCommand.Move move -> target.setMove(ReservationCodec.encode(move));
             case SeatCommand.ReserveSeveral several -> target.setReserveSeveral(ReservationCodec.encode(several));

@@ -45,6 +45,7 @@ public final class CommandIdentity {
             // A phone may change its network, and so its proof of presence, between retries.
             case SeatCommand.CheckIn checkIn -> checkIn.proof().isPresent();
             case SeatCommand.SitDown sitDown -> sitDown.proof().isPresent();
+            case SeatCommand.ReportProblem report -> report.proof().isPresent();
             case SeatCommand.Undo undo -> undo.proof().isPresent();
             case SeatCommand.Move move -> move.proof().isPresent();
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();

@@ -87,6 +87,8 @@ final class CommandTexts {
             case SeatCommand.SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) ->
                 "seat user " + user + " on seat " + seat + " until " + end + proof(proof);
             case SeatCommand.StepAway(ReservationId id) -> "leave the seat of reservation " + id + " for a while";
+            case SeatCommand.ReportProblem report ->
+                "report a problem with the seat of reservation " + report.reservation();
             case SeatCommand.Undo undo -> "undo the end of reservation " + undo.reservation();
             case SeatCommand.End(ReservationId id) -> "end reservation " + id;
             case SeatCommand.ChangeSeat change ->

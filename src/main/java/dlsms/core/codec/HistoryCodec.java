@@ -2,11 +2,16 @@ package dlsms.core.codec;
 
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountLife;
+import dlsms.core.seat.Charge;
 import dlsms.core.seat.LimitPeriod;
+import dlsms.core.seat.Penalties;
 import dlsms.core.seat.PeriodUse;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
 import dlsms.wire.command.AreaUse;
+import dlsms.wire.command.LocalPenalties;
 import dlsms.wire.command.Standing;
 import dlsms.wire.command.WeekUse;
 import java.time.LocalDate;
@@ -41,6 +46,47 @@ final class HistoryCodec {
         history.life().used().map(Micros::of).ifPresent(record::setUsed);
         history.life().ends().map(Micros::of).ifPresent(record::setEnds);
         record.setEndedByStaff(history.life().endedByStaff());
+        history.localPenalties().forEach(each -> record.addLocalPenalties(encode(each)));
+        history.charges().forEach(each -> record.addCharges(encode(each)));
+    }
+
+    private static LocalPenalties encode(Penalties penalties) {
+        var record = LocalPenalties.newBuilder().setPlace(PresenceCodec.encode(penalties.place()));
+        penalties.noShows().forEach(start -> record.addNoShows(Micros.of(start)));
+        penalties.pausedUntil().map(Micros::of).ifPresent(record::setPausedUntil);
+        penalties.pauses().forEach(pause -> record.addPauses(ValueCodec.encode(pause)));
+        penalties.pausedFor().forEach(start -> record.addPausedFor(Micros.of(start)));
+        return record.build();
+    }
+
+    private static Penalties decode(LocalPenalties record) {
+        return new Penalties(
+                PresenceCodec.decode(record.getPlace()),
+                record.getNoShowsList().stream().map(Micros::toInstant).toList(),
+                ValueCodec.optional(record.hasPausedUntil(), record.getPausedUntil()),
+                record.getPausesList().stream().map(ValueCodec::decode).toList(),
+                record.getPausedForList().stream().map(Micros::toInstant).toList());
+    }
+
+    private static dlsms.wire.command.Charge encode(Charge charge) {
+        return dlsms.wire.command.Charge.newBuilder()
+                .setStayId(charge.stay().value())
+                .setSeatId(charge.seat().value())
+                .setSlot(ValueCodec.encode(charge.slot()))
+                .setAsGuest(charge.asGuest())
+                .setInterrupted(charge.interrupted())
+                .setCountsUntil(Micros.of(charge.countsUntil()))
+                .build();
+    }
+
+    private static Charge decode(dlsms.wire.command.Charge record) {
+        return new Charge(
+                new ReservationId(record.getStayId()),
+                new SeatId(record.getSeatId()),
+                ValueCodec.decode(record.getSlot()),
+                record.getAsGuest(),
+                record.getInterrupted(),
+                Micros.toInstant(record.getCountsUntil()));
     }
 
     private static WeekUse encodeWeek(PeriodUse use) {
@@ -89,7 +135,11 @@ final class HistoryCodec {
                 record.getPausesList().stream().map(ValueCodec::decode).toList(),
                 record.getPausedForList().stream().map(Micros::toInstant).toList(),
                 record.hasPassage() ? Optional.of(PresenceCodec.decode(record.getPassage())) : Optional.empty(),
-                life(record));
+                life(record),
+                record.getLocalPenaltiesList().stream()
+                        .map(HistoryCodec::decode)
+                        .toList(),
+                record.getChargesList().stream().map(HistoryCodec::decode).toList());
     }
 
     private static AccountLife life(Standing record) {

@@ -73,7 +73,7 @@ final class PresenceCodec {
         }
     }
 
-    private static Place encode(Scope place) {
+    static Place encode(Scope place) {
         return Place.newBuilder()
                 .setBranch(place.branch())
                 .setArea(place.area())

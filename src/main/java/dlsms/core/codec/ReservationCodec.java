@@ -3,6 +3,7 @@ package dlsms.core.codec;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.Stay;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.SeatCommand;
@@ -13,12 +14,14 @@ import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.ChangeEnd;
 import dlsms.wire.command.CheckIn;
 import dlsms.wire.command.Move;
+import dlsms.wire.command.ReportProblem;
 import dlsms.wire.command.ReservationRecord;
 import dlsms.wire.command.ReservationStatus;
 import dlsms.wire.command.Reserve;
 import dlsms.wire.command.ReserveSeveral;
 import dlsms.wire.command.SitDown;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Encodes and decodes reservations and the commands that change them. */
 public final class ReservationCodec {
@@ -52,6 +55,10 @@ public final class ReservationCodec {
         details.stay().givenBack().map(Micros::of).ifPresent(record::setGivenBack);
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
         record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
+        record.setExtensions(details.extensions()).setNoCheckIn(details.noCheckIn());
+        details.problem()
+                .ifPresent(
+                        problem -> record.setProblem(problem.kind().name()).setProblemTime(Micros.of(problem.time())));
         details.series().ifPresent(first -> record.setSeriesId(first.value()));
         if (!details.party().equals(Party.NONE)) {
             record.setParty(PartyCodec.encode(details.party()));
@@ -89,7 +96,13 @@ public final class ReservationCodec {
                         ValueCodec.optional(record.hasResumableUntil(), record.getResumableUntil()),
                         record.getContinued()),
                 record.getSeriesId() == 0 ? Optional.empty() : Optional.of(new ReservationId(record.getSeriesId())),
-                record.getInterrupted());
+                record.getInterrupted(),
+                record.getExtensions(),
+                record.getNoCheckIn(),
+                record.getProblem().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new SeatProblem(
+                                problem(record.getProblem()), Micros.toInstant(record.getProblemTime()))));
     }
 
     static ReservationStatus encode(Reservation.Status status) {
@@ -199,6 +212,28 @@ public final class ReservationCodec {
     static SeatCommand decodeUndo(CheckIn command) {
         return new SeatCommand.Undo(
                 new ReservationId(command.getReservationId()), PresenceCodec.proof(command.getProof()));
+    }
+
+    static ReportProblem encode(SeatCommand.ReportProblem command) {
+        return ReportProblem.newBuilder()
+                .setReservationId(command.reservation().value())
+                .setKind(command.kind().name())
+                .setProof(PresenceCodec.encode(command.proof()))
+                .build();
+    }
+
+    static SeatCommand decode(ReportProblem command) {
+        return new SeatCommand.ReportProblem(
+                new ReservationId(command.getReservationId()),
+                problem(command.getKind()),
+                PresenceCodec.proof(command.getProof()));
+    }
+
+    private static SeatProblem.Kind problem(String name) {
+        return Stream.of(SeatProblem.Kind.values())
+                .filter(kind -> kind.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new CorruptDataException("unknown seat problem " + name));
     }
 
     static ChangeEnd encode(SeatCommand.ChangeEnd command) {

@@ -32,8 +32,7 @@ final class Availability {
         Slot slot = asked.added();
         if (seat.isClosed(slot)) {
             Optional<Slot> lent = seat.lentIn(slot);
-            Slot closed =
-                    lent.orElseGet(() -> seat.closureIn(slot).orElseThrow());
+            Slot closed = lent.orElseGet(() -> seat.closureIn(slot).orElseThrow());
             Refusal why = lent.isPresent() ? Refusal.SEAT_LENT : Refusal.SEAT_CLOSED_THEN;
             return Optional.of(why.rejected(closed).from(closed.end()));
         }

@@ -19,5 +19,7 @@ enum BookingPath {
     /** Getting an offer from the waitlist. */
     OFFER,
     /** Confirming an invitation. */
-    GUEST
+    GUEST,
+    /** Changing to an equivalent seat, because the reserved one is occupied or broken. */
+    RELOCATE
 }

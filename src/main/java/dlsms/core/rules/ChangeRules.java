@@ -50,7 +50,7 @@ final class ChangeRules {
         return Eligibility.refused(context, context.seatOf(reservation), request)
                 .map(Decision::of)
                 .orElseGet(() -> {
-                    Reservation extended = reservation.until(end);
+                    Reservation extended = ExtensionRules.extended(context, reservation, end);
                     List<SeatEvent> events = new ArrayList<>();
                     events.add(SeatEvent.Changed.updated(Cause.EXTENDED, reservation, extended));
                     events.addAll(OfferRules.taken(context, List.of(extended), new DoneSoFar()));
@@ -148,7 +148,7 @@ final class ChangeRules {
                 .orElseGet(() -> moved(context, from, ProofRules.moved(context, from, there, command.proof())));
     }
 
-    private Decision moved(RuleContext context, Reservation from, Reservation there) {
+    Decision moved(RuleContext context, Reservation from, Reservation there) {
         var done = new DoneSoFar();
         List<SeatEvent> events = new ArrayList<>();
         events.add(SeatEvent.Changed.updated(Cause.MOVED, from, Stays.continued(context, left(context, from))));

@@ -159,7 +159,7 @@ final class ClosingRules {
     }
 
     /** Seats of the same area that offer as much, those with near numbers first. */
-    private static List<Seat> alike(SeatState state, Seat closed) {
+    static List<Seat> alike(SeatState state, Seat closed) {
         return state.seats().stream()
                 .filter(seat -> seat.branch().equals(closed.branch())
                         && seat.area().equals(closed.area())
@@ -171,7 +171,8 @@ final class ClosingRules {
 
     private Optional<Reservation> moved(
             RuleContext context, Reservation from, List<Seat> others, List<Reservation> made) {
-        var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot())).after(made);
+        var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot()))
+                .after(made);
         return others.stream()
                 .filter(seat -> isFree(context.state(), seat, request))
                 .findFirst()

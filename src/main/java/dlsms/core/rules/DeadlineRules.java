@@ -39,12 +39,12 @@ final class DeadlineRules {
     /** Checks that the request is made at the right time before its start. */
     static Optional<Outcome.Rejected> wrongNotice(RuledRequest asked) {
         return switch (asked.path()) {
-            case RESERVE, WAIT, RESTORE, OFFER, GUEST -> tooLateToReserve(asked.rules(), asked);
+            case RESERVE, WAIT, RESTORE, OFFER, GUEST, RELOCATE -> tooLateToReserve(asked.rules(), asked);
             case SIT_DOWN ->
                 asked.rules().isOn(BookingRule.RESERVATION_NEEDED)
                         ? Optional.of(Refusal.RESERVATION_NEEDED.rejected())
                         : Optional.empty();
-            case EXTEND -> ExtensionRules.tooEarly(asked);
+            case EXTEND -> ExtensionRules.tooOften(asked).or(() -> ExtensionRules.tooEarly(asked));
             case MOVE -> tooLateToMoveIn(asked);
             // A new time that starts now must have a valid length, unlike the rest of a moved reservation.
             case RESCHEDULE -> tooLateToReserve(asked.rules(), asked).or(() -> SlotRules.refusedAsNew(asked));

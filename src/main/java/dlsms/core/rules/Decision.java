@@ -15,6 +15,15 @@ public record Decision(Outcome outcome, List<SeatEvent> events) {
         return new Decision(outcome, List.of(events));
     }
 
+    /** Returns the decision with other events before its own. */
+    Decision after(List<SeatEvent> earlier) {
+        return earlier.isEmpty()
+                ? this
+                : new Decision(
+                        outcome,
+                        Stream.concat(earlier.stream(), events.stream()).toList());
+    }
+
     Decision with(SeatEvent last) {
         return new Decision(
                 outcome, Stream.concat(events.stream(), Stream.of(last)).toList());

@@ -43,8 +43,9 @@ final class Eligibility {
 
     private static Optional<Outcome.Rejected> first(RuledRequest asked, Predicate<Requirement> applies) {
         for (Requirement requirement : ORDER.get(asked.path())) {
-            Optional<Outcome.Rejected> refused =
-                    applies.test(requirement) ? check(requirement, asked) : Optional.empty();
+            Optional<Outcome.Rejected> refused = applies.test(requirement) && requirement.appliesTo(asked)
+                    ? check(requirement, asked)
+                    : Optional.empty();
             if (refused.isPresent()) {
                 return refused;
             }
@@ -58,7 +59,7 @@ final class Eligibility {
             case VALID_TIME -> Availability.invalidTime(asked);
             case APPROVAL -> PartyRules.extensionRefused(asked.context(), asked.old());
             case FREE_SEAT -> Availability.seatRefused(asked);
-            case STANDING -> UserRules.refused(asked.context(), asked.user());
+            case STANDING -> UserRules.refused(asked);
             case GROUP -> BookingRuleChecks.wrongGroup(asked.rules());
             case NOTICE -> DeadlineRules.wrongNotice(asked);
             case SLOTS -> SlotRules.refused(asked);

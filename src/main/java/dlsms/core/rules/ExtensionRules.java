@@ -7,6 +7,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,27 @@ final class ExtensionRules {
                 .anyMatch(entry -> entry.span()
                         .map(added::overlaps)
                         .orElseGet(() -> entry.desired().map(added::contains).orElse(true)));
+    }
+
+    static Optional<Outcome.Rejected> tooOften(RuledRequest asked) {
+        return asked.rules()
+                .value(BookingRule.EXTENSIONS_MAX)
+                .filter(max -> counts(asked.context(), asked.old())
+                        && asked.old().details().extensions() >= max)
+                .map(Refusal.EXTENDED_ENOUGH::rejected);
+    }
+
+    /** Returns the reservation with a later end, and with the extension counted. */
+    static Reservation extended(RuleContext context, Reservation old, Instant end) {
+        return old.until(end)
+                .with(old.details().withExtensions(old.details().extensions() + (counts(context, old) ? 1 : 0)));
+    }
+
+    /** An extension before the start doesn't count, because the user could reserve the longer time instead. */
+    private static boolean counts(RuleContext context, Reservation old) {
+        return context.isFrom(Level.THREE)
+                && !context.actor().staff()
+                && !context.now().isBefore(old.slot().start());
     }
 
     static Optional<Outcome.Rejected> tooEarly(RuledRequest asked) {

@@ -1,6 +1,7 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Party;
@@ -20,38 +21,45 @@ final class GuestChecks {
 
     private GuestChecks() {}
 
-    /** Returns why the guest can't confirm the invitation. */
-    static Optional<Outcome.Rejected> refused(RuleContext context, UserId guest, Reservation room) {
-        return refused(context, context.seatOf(room), guest, room);
+    /**
+     * Returns why the guest can't confirm the invitation.
+     *
+     * @param confirmed the rooms that the same command has confirmed
+     */
+    static Optional<Outcome.Rejected> refused(
+            RuleContext context, UserId guest, Reservation room, List<Reservation> confirmed) {
+        return refused(context, context.seatOf(room), request(guest, room).after(confirmed));
     }
 
-    private static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, UserId guest, Reservation room) {
-        var request =
-                new SeatRequest(BookingPath.GUEST, guest, room.slot(), Optional.of(room), List.of(), PartyWish.ALONE);
+    private static SeatRequest request(UserId guest, Reservation room) {
+        return new SeatRequest(BookingPath.GUEST, guest, room.slot(), Optional.of(room), List.of(), PartyWish.ALONE);
+    }
+
+    private static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request) {
         // Below level 3 the rules for users did not apply to guests.
         RuleContext asker =
                 context.isFrom(Level.THREE) ? context : new RuleContext(context.state(), Actor.SYSTEM, context.now());
         return Eligibility.refused(asker, seat, request);
     }
 
-    /** Refuses a host's request if a guest who has confirmed could not confirm the added time. */
+    /** Refuses a host's request if a guest who has confirmed could not confirm the new time. */
     static Optional<Outcome.Rejected> busyGuest(RuledRequest asked) {
-        for (Guest guest : asked.request().party().guests()) {
-            if (guest.hasConfirmed()
-                    && refused(asked.context(), asked.seat(), guest.user(), room(asked))
-                            .isPresent()) {
-                return Optional.of(Refusal.GUEST_ELSEWHERE.rejected());
-            }
-        }
-        return Optional.empty();
+        return asked.request().party().guests().stream()
+                .filter(Guest::hasConfirmed)
+                .flatMap(guest -> refused(asked.context(), asked.seat(), request(guest.user(), room(asked))).stream())
+                .findFirst()
+                .map(why -> why.refusal() == Refusal.GUEST_BUSY || why.refusal() == Refusal.HAS_SEAT_THEN
+                        ? Refusal.GUEST_ELSEWHERE.rejected()
+                        : Refusal.GUEST_OVER_LIMIT.rejected());
     }
 
+    /** Returns the room in the time to check. Quotas concern the whole time, and conflicts only the added time. */
     private static Reservation room(RuledRequest asked) {
         return asked.request()
                 .instead()
                 .orElseGet(() -> ReservationRules.reservation(
                         asked.context(), asked.seat().id(), asked.request()))
-                .in(asked.added());
+                .in(asked.rules().isOn(BookingRule.LIMITS_FOR_GUESTS) ? asked.slot() : asked.added());
     }
 
     /** Refuses a guest who has another meeting then. Below level 3 the same host's meetings were exempt. */
@@ -59,7 +67,7 @@ final class GuestChecks {
         SeatState state = asked.context().state();
         Stream<Reservation> hosted = state.reservationsOf(asked.user()).stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty());
-        return Stream.concat(confirmedBy(state, asked.user()), hosted)
+        return Stream.concat(meetings(asked), hosted)
                 .filter(each -> asked.context().isFrom(Level.THREE)
                         ? !asked.request().isSameStay(each)
                         : !each.user().equals(asked.old().user()))
@@ -69,10 +77,12 @@ final class GuestChecks {
                 .map(Refusal.GUEST_BUSY::rejected);
     }
 
-    /** Returns the open reservations whose invitation the guest has confirmed. */
-    static Stream<Reservation> confirmedBy(SeatState state, UserId guest) {
-        return state.parties().invitationsOf(guest).stream()
-                .filter(each -> each.party().guest(guest).orElseThrow().hasConfirmed());
+    /** Returns the open reservations whose invitation the user has confirmed. */
+    static Stream<Reservation> meetings(RuledRequest asked) {
+        Stream<Reservation> confirmed = asked.context().state().parties().confirmedBy(asked.user());
+        return asked.path() == BookingPath.GUEST
+                ? Stream.concat(confirmed, asked.request().made().stream())
+                : confirmed;
     }
 
     /** Returns whether the change withdraws a required confirmation from a room that is in use. Staff may do that. */

@@ -3,6 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.hours.Calendar;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Charge;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
@@ -13,6 +14,7 @@ import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,7 +38,7 @@ final class LocalDayRules {
         return limitsDays(rules) || PeriodRules.isLimited(rules) || rules.isOn(BookingRule.GAP_MINUTES);
     }
 
-    private static boolean limitsDays(BookingRules rules) {
+    static boolean limitsDays(BookingRules rules) {
         return rules.has(BookingRule.DAY_MINUTES_MAX) || rules.has(BookingRule.DAY_RESERVATIONS_MAX);
     }
 
@@ -89,7 +91,8 @@ final class LocalDayRules {
             if (microsWanted(asked, day) > Micros.ofMinutes(minutesMax)) {
                 return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).from(day.end()));
             }
-            if (asked.others().size() >= numberMax && !Stays.isInterrupted(asked) && count(asked, day) >= numberMax) {
+            int left = numberMax - chargedStays(asked, day);
+            if (asked.others().size() >= left && !Stays.isInterrupted(asked) && count(asked, day) >= left) {
                 return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(numberMax).from(day.end()));
             }
             begin = day.end();
@@ -115,6 +118,14 @@ final class LocalDayRules {
                 .count();
     }
 
+    private static int chargedStays(RuledRequest asked, Slot day) {
+        List<Charge> charges = ChargeRules.countedWith(asked, BookingRule.DAY_RESERVATIONS_MAX);
+        return charges.isEmpty()
+                ? 0
+                : ChargeRules.stays(
+                        asked, charges.stream().filter(each -> each.slot().overlaps(day)));
+    }
+
     private static boolean isInterrupted(RuledRequest asked, int stay) {
         return asked.others().stream().anyMatch(each -> each.isInterrupted() && each.stayNumber() == stay);
     }
@@ -127,6 +138,9 @@ final class LocalDayRules {
             if (each.overlaps(from, until) && counts(each, asked.now())) {
                 wanted += Math.min(each.end(), until) - Math.max(each.start(), from);
             }
+        }
+        for (Charge each : ChargeRules.countedWith(asked, BookingRule.DAY_MINUTES_MAX)) {
+            wanted += Math.max(0, each.slot().within(day).micros());
         }
         return wanted;
     }

@@ -1,11 +1,11 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.AccountHistory;
-import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.Penalties;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Level;
@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Counts the reservations that a user didn't use, and pauses users who have too many. */
 final class NoShowRules {
@@ -27,33 +28,64 @@ final class NoShowRules {
 
     private NoShowRules() {}
 
-    /** Counts that nobody came, where staff have said how often that may happen. */
+    /** Counts a no-show, if the rules limit their number. */
     static Optional<SeatEvent> missed(RuleContext context, Reservation reservation, DoneSoFar done) {
         BookingRules rules = context.rules(reservation);
+        Optional<User> user = done.user(context.state(), reservation.user());
+        if (user.isEmpty() || !rules.has(BookingRule.NO_SHOWS_MAX)) {
+            return Optional.empty();
+        }
+        Penalties before = user.get().standing().penalties(placeOf(context, reservation));
         Instant start = reservation.slot().start();
+        // Several seats that were missed together count as one no-show.
+        if (before.noShows().contains(start) || isJustSuspended(context, rules, before)) {
+            return Optional.empty();
+        }
         Instant forgotten = context.now()
                 .minus(Duration.ofDays(rules.value(BookingRule.NO_SHOW_DAYS).orElse(DAYS_USUAL)));
-        return done.user(context.state(), reservation.user())
-                // Several seats that were missed together are one absence.
-                .filter(before -> !before.standing().noShows().contains(start)
-                        && !isJustPaused(context, rules, before.standing()))
-                .flatMap(before -> rules.value(BookingRule.NO_SHOWS_MAX).map(max -> {
-                    AccountStanding missed = before.standing().missed(start, forgotten);
-                    User after = before.with(missed.noShows().size() < max ? missed : paused(context, rules, missed));
-                    done.changed(after);
-                    return SeatEvent.Changed.updated(Cause.NO_SHOW_COUNTED, before, after);
-                }));
+        Penalties missed = before.withNoShows(
+                Stream.concat(before.noShows().stream().filter(forgotten::isBefore), Stream.of(start))
+                        .toList());
+        boolean isTooOften = missed.noShows().size() >= rules.get(BookingRule.NO_SHOWS_MAX);
+        return Optional.of(changed(
+                Cause.NO_SHOW_COUNTED, user.get(), isTooOften ? suspended(context, rules, missed) : missed, done));
+    }
+
+    /** Returns the place in which a no-show counts: the narrower of those that set the two rules, or the library. */
+    private static Scope placeOf(RuleContext context, Reservation missed) {
+        if (!context.rules(missed).isOn(BookingRule.PAUSE_ONLY_HERE)) {
+            return Scope.ALL;
+        }
+        return Stream.of(BookingRule.PAUSE_ONLY_HERE, BookingRule.NO_SHOWS_MAX)
+                .flatMap(rule ->
+                        context
+                                .about(missed.slot())
+                                .setFor(rule, Scope.of(context.seatOf(missed)), missed.user())
+                                .stream())
+                .map(scope -> scope.of(""))
+                .reduce(Scope.ALL, (one, other) -> one.holds(other) ? other : one);
+    }
+
+    private static SeatEvent changed(Cause cause, User before, Penalties penalties, DoneSoFar done) {
+        User after = before.with(before.standing().with(penalties));
+        done.changed(after);
+        return SeatEvent.Changed.updated(cause, before, after);
     }
 
     /** Counts a user's own cancellation after the start as a no-show, where the rules say so. */
     static Optional<SeatEvent> cancelledLate(RuleContext context, Reservation open) {
-        boolean isLate = open.status() == Reservation.Status.CONFIRMED
+        return context.rules(open).isOn(BookingRule.LATE_CANCEL_COUNTS) && isCancelledLate(context, open)
+                ? missed(context, sinceUsable(open), new DoneSoFar())
+                : Optional.empty();
+    }
+
+    /** Returns whether the actor cancels a reservation of their own that they could check in. */
+    static boolean isCancelledLate(RuleContext context, Reservation open) {
+        return open.status() == Reservation.Status.CONFIRMED
                 && !open.isPending()
                 && !context.now().isBefore(open.slot().start())
                 && context.actor().user().equals(open.user())
-                && context.rules(open).isOn(BookingRule.LATE_CANCEL_COUNTS)
                 && !ProofRules.wereScreensOff(context, open);
-        return isLate ? missed(context, sinceUsable(open), new DoneSoFar()) : Optional.empty();
     }
 
     /** Takes back the no-show of a late cancellation that is undone. */
@@ -69,28 +101,28 @@ final class NoShowRules {
                 new Slot(reservation.usableFrom(), reservation.slot().end()));
     }
 
-    private static boolean isJustPaused(RuleContext context, BookingRules rules, AccountStanding standing) {
-        return standing.pausedUntil().equals(Optional.of(context.now().plus(pause(rules, 0))))
-                || standing.history().pauses().stream()
-                        .anyMatch(pause -> pause.start().equals(context.now()));
+    private static boolean isJustSuspended(RuleContext context, BookingRules rules, Penalties penalties) {
+        return penalties.pausedUntil().equals(Optional.of(context.now().plus(pause(rules, 0))))
+                || penalties.pauses().stream().anyMatch(pause -> pause.start().equals(context.now()));
     }
 
     /** Starts a suspension and resets the no-shows, unless a longer suspension is already in effect. */
-    private static AccountStanding paused(RuleContext context, BookingRules rules, AccountStanding standing) {
-        var pauses = new ArrayList<>(standing.history().pauses());
+    private static Penalties suspended(RuleContext context, BookingRules rules, Penalties before) {
+        var pauses = new ArrayList<>(before.pauses());
         pauses.removeIf(each -> !each.end().plus(PAUSE_COUNTS).isAfter(context.now()));
         Instant until = context.now().plus(pause(rules, pauses.size()));
-        if (context.isFrom(Level.THREE)
-                && standing.pausedUntil().filter(until::isBefore).isPresent()) {
-            return standing;
+        if (context.isFrom(Level.THREE) && before.suspension(until).isPresent()) {
+            return before;
         }
         if (rules.text(BookingRule.FURTHER_PAUSE_DAYS).isPresent()) {
             pauses.add(new Slot(context.now(), until));
         }
-        AccountStanding paused = standing.with(List.of(), Optional.of(until));
-        return context.isFrom(Level.TWO)
-                ? paused.with(standing.history().withPauses(pauses, standing.noShows()))
-                : paused;
+        return new Penalties(
+                before.place(),
+                List.of(),
+                Optional.of(until),
+                pauses,
+                context.isFrom(Level.TWO) ? before.noShows() : List.of());
     }
 
     /** @param earlier the number of pauses that the user has had lately */
@@ -102,27 +134,32 @@ final class NoShowRules {
                         : Integer.parseInt(further.get(Math.min(earlier, further.size()) - 1)));
     }
 
-    /** Takes back the no-show of a reservation, and the pause that it has caused. Empty if it wasn't counted. */
+    /** Withdraws a reservation's no-show and the suspension that it caused. Returns empty if it wasn't counted. */
     static Optional<SeatEvent> forgiven(RuleContext context, Reservation reservation, DoneSoFar done) {
         Instant start = reservation.slot().start();
-        User before = done.user(context.state(), reservation.user())
+        User user = done.user(context.state(), reservation.user())
                 .orElse(context.state().accounts().orErased(reservation.user()));
-        AccountStanding standing = before.standing();
-        AccountHistory history = standing.history();
-        var noShows = new ArrayList<>(standing.noShows());
-        Optional<Instant> pausedUntil = standing.pausedUntil();
-        if (history.pausedFor().contains(start)) {
-            noShows.addAll(0, history.pausedFor());
-            var pauses = new ArrayList<>(history.pauses());
-            pauses.removeIf(each -> standing.pausedUntil().equals(Optional.of(each.end())));
-            history = history.withPauses(pauses, List.of());
-            pausedUntil = Optional.empty();
-        }
-        if (!noShows.removeIf(start::equals)) {
-            return Optional.empty();
-        }
-        User after = before.with(standing.with(noShows, pausedUntil).with(history));
-        done.changed(after);
-        return Optional.of(SeatEvent.Changed.updated(Cause.NO_SHOW_FORGIVEN, before, after));
+        return user.standing().penalties().stream()
+                .filter(each -> each.place().has(context.seatOf(reservation)))
+                .map(each -> each.pausedFor().contains(start) ? lifted(each) : each)
+                .filter(each -> each.noShows().contains(start))
+                .findFirst()
+                .map(each -> each.withNoShows(each.noShows().stream()
+                        .filter(other -> !other.equals(start))
+                        .toList()))
+                .map(after -> changed(Cause.NO_SHOW_FORGIVEN, user, after, done));
+    }
+
+    /** Returns the penalties as they were before the latest suspension. */
+    private static Penalties lifted(Penalties suspended) {
+        return new Penalties(
+                suspended.place(),
+                Stream.concat(suspended.pausedFor().stream(), suspended.noShows().stream())
+                        .toList(),
+                Optional.empty(),
+                suspended.pauses().stream()
+                        .filter(each -> !suspended.pausedUntil().equals(Optional.of(each.end())))
+                        .toList(),
+                List.of());
     }
 }

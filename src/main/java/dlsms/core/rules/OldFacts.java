@@ -4,6 +4,7 @@ import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Penalties;
 import dlsms.core.seat.PeriodUse;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
@@ -66,18 +67,27 @@ public final class OldFacts {
         if (standing.noShows().isEmpty() && history.equals(AccountHistory.NONE)) {
             return Optional.empty();
         }
-        var left = new AccountHistory(
+        AccountStanding left = standing.with(new AccountHistory(
                 history.uses().stream().filter(use -> !isOld(user, use)).toList(),
                 history.pauses(),
-                history.pausedFor().stream().allMatch(noShowsBefore::isAfter) ? List.of() : history.pausedFor(),
+                history.pausedFor(),
                 history.passage().filter(passage -> !passage.time().isBefore(before)),
-                history.life());
-        List<Instant> noShows = standing.noShows().stream()
-                .filter(start -> !start.isBefore(noShowsBefore))
-                .toList();
-        return Optional.of(
-                        user.with(standing.with(noShows, standing.pausedUntil()).with(left)))
-                .filter(after -> !after.equals(user));
+                history.life(),
+                history.localPenalties(),
+                history.charges().stream()
+                        .filter(charge -> !charge.countsUntil().isBefore(before))
+                        .toList()));
+        for (Penalties each : standing.penalties()) {
+            left = left.with(new Penalties(
+                    each.place(),
+                    each.noShows().stream()
+                            .filter(start -> !start.isBefore(noShowsBefore))
+                            .toList(),
+                    each.pausedUntil().filter(end -> !each.isLocal() || !end.isBefore(noShowsBefore)),
+                    each.pauses(),
+                    each.pausedFor().stream().allMatch(noShowsBefore::isAfter) ? List.of() : each.pausedFor()));
+        }
+        return Optional.of(user.with(left)).filter(after -> !after.equals(user));
     }
 
     private boolean isOld(User user, PeriodUse use) {

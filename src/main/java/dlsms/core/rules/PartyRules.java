@@ -14,7 +14,6 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.state.RuleBook;
 import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
@@ -210,7 +209,8 @@ final class PartyRules {
 
     /** Answers for the named reservation and, if that is accepted, for the rest of its series where possible. */
     private Decision answerAll(RuleContext context, PartyCommand.AnswerInvitation command, Reservation named) {
-        Decision first = answer(context, command, named);
+        List<Reservation> confirmed = new ArrayList<>();
+        Decision first = answer(context, command, named, confirmed);
         if (!command.wholeSeries() || first.outcome() instanceof Outcome.Rejected) {
             return first;
         }
@@ -218,7 +218,7 @@ final class PartyRules {
         for (TickRules.Current other : restOfSeries(context, named)) {
             Reservation room = other.reservation();
             if (room.party().awaitsAnswerOf(command.guest())) {
-                events.addAll(other.then(answer(context.about(room.slot()), command, room))
+                events.addAll(other.then(answer(context.about(room.slot()), command, room, confirmed))
                         .events());
             }
         }
@@ -234,7 +234,9 @@ final class PartyRules {
                 .toList();
     }
 
-    private Decision answer(RuleContext context, PartyCommand.AnswerInvitation command, Reservation room) {
+    /** @param confirmed the rooms that the command has confirmed so far, to which this method adds */
+    private Decision answer(
+            RuleContext context, PartyCommand.AnswerInvitation command, Reservation room, List<Reservation> confirmed) {
         if (!room.status().isOpen()) {
             return Decision.of(Refusal.NOT_INVITED.rejected());
         }
@@ -244,10 +246,14 @@ final class PartyRules {
                 .map(each -> each.user().equals(guest) ? each.answering(command.accepted()) : each)
                 .toList();
         Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
-        return GuestChecks.refused(context, guest, room)
+        Decision answered = GuestChecks.refused(context, guest, room, confirmed)
                 .filter(any -> command.accepted())
                 .map(Decision::of)
                 .orElseGet(() -> changed(context, cause, room, new PartyWish(party.people(), guests)));
+        if (answered.outcome() instanceof Outcome.Changed && command.accepted() && !party.isConfirmedBy(guest)) {
+            confirmed.add(room);
+        }
+        return answered;
     }
 
     private Decision approval(RuleContext context, PartyCommand.DecideApproval command) {

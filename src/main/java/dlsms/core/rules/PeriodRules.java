@@ -5,6 +5,7 @@ import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.Charge;
 import dlsms.core.seat.LimitPeriod;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PeriodUse;
@@ -90,6 +91,7 @@ final class PeriodRules {
     private static int countedBefore(RuledRequest asked, Period period) {
         return asked.request().instead().stream()
                         .anyMatch(old -> isCounted(old)
+                                && old.user().equals(asked.user())
                                 && !old.details().interrupted()
                                 && period.time().contains(old.slot().start()))
                 ? 1
@@ -135,6 +137,16 @@ final class PeriodRules {
                 minutes += minutes(each.end() - each.start());
                 count += each.isInterrupted() ? 0 : 1;
             }
+        }
+        List<Charge> charges = ChargeRules.countedWith(asked, limit);
+        if (!charges.isEmpty()) {
+            List<Charge> then = charges.stream()
+                    .filter(each -> period.time().contains(each.slot().start()))
+                    .toList();
+            minutes += then.stream()
+                    .mapToInt(each -> minutes(each.slot().micros()))
+                    .sum();
+            count += ChargeRules.stays(asked, then.stream());
         }
         return had.plus(new PeriodUse.Amount(minutes, count));
     }

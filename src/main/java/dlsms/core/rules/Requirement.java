@@ -1,10 +1,12 @@
 package dlsms.core.rules;
 
 import static dlsms.core.rules.Requirement.Cell.F;
+import static dlsms.core.rules.Requirement.Cell.G;
 import static dlsms.core.rules.Requirement.Cell.L;
 import static dlsms.core.rules.Requirement.Cell.N;
 import static dlsms.core.rules.Requirement.Cell.Y;
 
+import dlsms.core.seat.BookingRule;
 import java.util.List;
 
 /**
@@ -12,27 +14,27 @@ import java.util.List;
  * the order of the rows must not change for a released level.
  */
 enum Requirement {
-    // Columns: reserve, sit down, extend, move, reschedule, undo, restore, wait, offer, guest
-    VALID_TIME(Y, Y, F, Y, Y, Y, N, Y, N, N),
-    APPROVAL(N, N, F, N, N, N, N, N, N, N),
-    FREE_SEAT(Y, Y, Y, Y, Y, Y, Y, N, N, N),
-    STANDING(Y, Y, Y, Y, Y, Y, N, Y, Y, N),
-    GROUP(Y, Y, Y, Y, Y, Y, N, Y, N, N),
-    NOTICE(Y, Y, F, L, L, L, N, Y, N, N),
-    SLOTS(Y, Y, F, Y, Y, Y, N, Y, N, N),
-    LENGTH(Y, Y, F, Y, Y, Y, N, Y, N, N),
-    HOURS_AHEAD(Y, Y, N, Y, Y, Y, N, Y, N, N),
-    FREE_GUESTS(N, N, Y, N, L, L, Y, N, N, N),
-    ONE_ROOM(N, N, N, N, N, N, N, N, N, Y),
-    SEATS_AT_A_TIME(Y, Y, Y, Y, Y, Y, Y, N, Y, Y),
-    OPEN_RESERVATIONS(Y, Y, N, Y, Y, Y, Y, N, Y, N),
-    GAP(Y, Y, Y, Y, Y, Y, Y, N, Y, N),
-    OPENING_HOURS(Y, Y, Y, Y, Y, Y, Y, Y, N, N),
-    DAYS_AHEAD(Y, Y, Y, Y, Y, Y, Y, Y, N, N),
-    DAILY_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, N),
-    PERIOD_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, N),
-    PEOPLE(Y, Y, N, Y, Y, Y, N, N, N, N),
-    CAPACITY(Y, Y, N, Y, Y, Y, Y, N, N, N);
+    // Columns: reserve, sit down, extend, move, reschedule, undo, restore, wait, offer, guest, relocate
+    VALID_TIME(Y, Y, F, Y, Y, Y, N, Y, N, N, N),
+    APPROVAL(N, N, F, N, N, N, N, N, N, N, N),
+    FREE_SEAT(Y, Y, Y, Y, Y, Y, Y, N, N, N, Y),
+    STANDING(Y, Y, Y, Y, Y, Y, N, Y, Y, G, N),
+    GROUP(Y, Y, Y, Y, Y, Y, N, Y, N, N, N),
+    NOTICE(Y, Y, F, L, L, L, N, Y, N, N, N),
+    SLOTS(Y, Y, F, Y, Y, Y, N, Y, N, N, N),
+    LENGTH(Y, Y, F, Y, Y, Y, N, Y, N, N, N),
+    HOURS_AHEAD(Y, Y, N, Y, Y, Y, N, Y, N, N, N),
+    FREE_GUESTS(N, N, Y, G, L, L, Y, N, N, N, N),
+    ONE_ROOM(N, N, N, N, N, N, N, N, N, Y, N),
+    SEATS_AT_A_TIME(Y, Y, Y, Y, Y, Y, Y, N, Y, Y, N),
+    OPEN_RESERVATIONS(Y, Y, N, Y, Y, Y, Y, N, Y, N, N),
+    GAP(Y, Y, Y, Y, Y, Y, Y, N, Y, N, N),
+    OPENING_HOURS(Y, Y, Y, Y, Y, Y, Y, Y, N, N, N),
+    DAYS_AHEAD(Y, Y, Y, Y, Y, Y, Y, Y, N, N, N),
+    DAILY_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, G, N),
+    PERIOD_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, G, N),
+    PEOPLE(Y, Y, N, Y, Y, Y, N, N, N, N, N),
+    CAPACITY(Y, Y, N, Y, Y, Y, Y, N, N, N, Y);
 
     /** Whether and when a path checks a requirement. */
     enum Cell {
@@ -40,6 +42,8 @@ enum Requirement {
         F,
         /** Yes. */
         Y,
+        /** Only with {@link BookingRule#LIMITS_FOR_GUESTS}. */
+        G,
         /** Yes, last. */
         L,
         /** No. */
@@ -65,7 +69,13 @@ enum Requirement {
                     case WAIT -> 7;
                     case OFFER -> 8;
                     case GUEST -> 9;
+                    case RELOCATE -> 10;
                 });
+    }
+
+    /** Returns false if the cell for the request's path depends on a rule that is off. */
+    boolean appliesTo(RuledRequest asked) {
+        return on(asked.path()) != Cell.G || asked.rules().isOn(BookingRule.LIMITS_FOR_GUESTS);
     }
 
     /** Returns whether the requirement concerns only the user and the library's settings. Staff are exempt from it. */

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
@@ -94,6 +95,13 @@ final class ReservationRules {
 
     /** As it is made when nothing is in the way. */
     static Reservation reservation(RuleContext context, SeatId id, SeatRequest request) {
+        boolean needsNoCheckIn = context.state().rules().isSet(BookingRule.NO_CHECK_IN)
+                && context.state()
+                        .seat(id)
+                        .filter(seat -> context.about(request.slot())
+                                .rules(seat, request.user())
+                                .isOn(BookingRule.NO_CHECK_IN))
+                        .isPresent();
         return new Reservation(
                 new ReservationId(context.state().lastIds().reservation()
                         + 1
@@ -108,7 +116,7 @@ final class ReservationRules {
                         .seat(id)
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(
                                 context.about(request.slot()), seat, request.user(), request.slot())),
-                ReservationDetails.USUAL);
+                needsNoCheckIn ? ReservationDetails.USUAL.withNoCheckIn(true) : ReservationDetails.USUAL);
     }
 
     /** What happens when these are made. */
@@ -139,8 +147,10 @@ final class ReservationRules {
             if (found.isAway()) {
                 return comeBack(context, found, command.proof());
             }
-            if (context.isFrom(Level.THREE) && found.isCheckedInByGate()) {
-                return Decision.of(new Outcome.CheckedIn(found)); // the user can't know that the gate was first
+            if (context.isFrom(Level.THREE)
+                    && found.status() == Status.CHECKED_IN
+                    && (found.isCheckedInByGate() || found.details().noCheckIn())) {
+                return Decision.of(new Outcome.CheckedIn(found)); // the user can't know of an automatic check-in
             }
             if (context.isFrom(Level.THREE)
                     && found.status() == Status.CHECKED_IN
@@ -151,6 +161,14 @@ final class ReservationRules {
                     ? checkIn(context, found, command.proof())
                     : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
         });
+    }
+
+    /** Checks the user in or ends their break, unless they are present already. */
+    static Decision present(RuleContext context, Reservation open, Optional<Proof> shown) {
+        if (open.status() == Status.CONFIRMED) {
+            return checkIn(context, open, shown);
+        }
+        return open.isAway() ? comeBack(context, open, shown) : Decision.of(new Outcome.CheckedIn(open));
     }
 
     private static Decision comeBack(RuleContext context, Reservation reservation, Optional<Proof> shown) {

@@ -1,10 +1,16 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cause;
 import dlsms.core.seat.LimitPeriod;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.Slot;
@@ -12,14 +18,16 @@ import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What reservations of the past would have met under other rules. No-shows and blocked accounts are not looked at. One
- * thread.
+ * Replays past reservations under other booking rules, including the suspensions that their no-shows would have caused.
+ * Not thread-safe.
  */
 public final class RuleTrial {
 
@@ -30,11 +38,33 @@ public final class RuleTrial {
     private final boolean countsMonths;
     private final SortedMap<UserId, List<Reservation>> accepted = new TreeMap<>();
 
+    /** The accepted reservations that become no-shows, ordered by their check-in deadline. */
+    private final PriorityQueue<Reservation> missed = new PriorityQueue<>(Comparator.comparing(this::deadline));
+
     /** @param state with the rules that are to be tried, and without reservations */
     public RuleTrial(SeatState state) {
         this.state = state;
         this.countsMonths = state.rules().all().stream()
                 .anyMatch(rules -> LimitPeriod.MONTH.isLimitedBy(rules) || LimitPeriod.TERM.isLimitedBy(rules));
+    }
+
+    /** Returns whether a trial evaluates the rule. Past reservations don't record what the other rules depend on. */
+    public static boolean evaluates(BookingRule rule) {
+        return switch (rule) {
+            case MINUTES_MIN, MINUTES_MAX, EXTRA_MINUTES, EXTENSIONS_MAX, START_STEP_MINUTES, LENGTH_STEP_MINUTES ->
+                true;
+            case AHEAD_HOURS_MAX, AHEAD_DAYS_MAX, AHEAD_FROM, ONLY_FOR_NOW, RESERVATION_NEEDED, SLOTS -> true;
+            case RESERVE_BEFORE_MINUTES, RESERVE_BEFORE_DAYS, GAP_MINUTES, GROUPS_ONLY, GROUPS_EXCLUDED -> true;
+            case OPEN_RESERVATIONS_MAX, SEATS_AT_A_TIME_MAX, DAY_MINUTES_MAX, DAY_RESERVATIONS_MAX -> true;
+            case WEEK_MINUTES_MAX, WEEK_RESERVATIONS_MAX, WEEK_START, MONTH_MINUTES_MAX, MONTH_RESERVATIONS_MAX -> true;
+            case TERM_MINUTES_MAX, TERM_RESERVATIONS_MAX, TERM_STARTS, SITTING_DOWN_IS_FREE -> true;
+            case CHECK_IN_LATE_MINUTES, NO_CHECK_IN, NO_SHOWS_MAX, NO_SHOW_DAYS, NO_SHOWS_USE_QUOTA -> true;
+            case PAUSE_DAYS, FURTHER_PAUSE_DAYS, PAUSE_ONLY_HERE, PEOPLE_MIN, CONFIRMATIONS_MIN -> true;
+            case CANCEL_BEFORE_MINUTES, LATE_CANCEL_COUNTS, EXTEND_WITHIN_MINUTES, CHECK_IN_EARLY_MINUTES -> false;
+            case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> false;
+            case LATE_RETURN_COUNTS, LEAVING_COUNTS, PRESENCE, NETWORKS, PRESENCE_ON_RETURN -> false;
+            case OFFER_MINUTES, HOLD_MINUTES, CONFIRM_MINUTES, APPROVAL_HOURS, LIMITS_FOR_GUESTS -> false;
+        };
     }
 
     /** Returns the last reservation of a stay as if it had been made for the whole stay in the first place. */
@@ -56,22 +86,87 @@ public final class RuleTrial {
                 last.details());
     }
 
-    /** Why it would not have been made. To be asked in the order in which they were made. */
+    /** Returns why the user would not have had the seat. Call it for each reservation in the order of creation. */
     public Optional<Outcome.Rejected> refused(Reservation made) {
+        countNoShowsUntil(made.created());
         List<Reservation> before = accepted.computeIfAbsent(made.user(), user -> new ArrayList<>());
         if (!countsMonths) {
             before.removeIf(each -> each.slot().end().plus(COUNTED).isBefore(made.created()));
         }
-        var context = new RuleContext(state, new Actor(made.user(), Role.STUDENT, ""), made.created());
-        boolean satDown = made.checkedIn().equals(Optional.of(made.created()));
-        var request = new SeatRequest(satDown ? BookingPath.SIT_DOWN : BookingPath.RESERVE, made.user(), made.slot())
+        var context =
+                new RuleContext(state, new Actor(made.user(), Role.STUDENT, ""), made.created()).about(made.slot());
+        BookingRules rules = context.rules(made);
+        boolean satDown = made.checkedIn().equals(Optional.of(made.created()))
+                && !made.details().noCheckIn();
+        var request = new SeatRequest(
+                        satDown ? BookingPath.SIT_DOWN : BookingPath.RESERVE,
+                        made.user(),
+                        withoutExtraTime(made, rules))
                 .after(before);
-        Optional<Outcome.Rejected> refused =
-                state.seat(made.seat()).flatMap(seat -> Eligibility.refusedByRules(context, seat, request));
-        if (refused.isEmpty()) {
-            boolean isUncounted = request.isUncounted(context.rules(made));
-            before.add(made.confirmed().with(ReservationDetails.USUAL.withUncounted(isUncounted)));
+        Optional<Outcome.Rejected> refused = state.seat(made.seat())
+                .flatMap(seat ->
+                        Eligibility.refusedByRules(context, seat, request).or(() -> tooFewPeople(made.party(), rules)))
+                .or(() -> rules.value(BookingRule.EXTENSIONS_MAX)
+                        .filter(max -> made.details().extensions() > max)
+                        .map(Refusal.EXTENDED_ENOUGH::rejected));
+        if (refused.isPresent()) {
+            return refused;
         }
-        return refused;
+        Reservation open = made.confirmed()
+                .with(ReservationDetails.USUAL.withUncounted(request.isUncounted(rules)))
+                .withCheckInDeadline(state.seat(made.seat())
+                        .flatMap(seat -> BookingRuleChecks.checkInDeadline(context, seat, made.user(), made.slot())));
+        before.add(open);
+        boolean isLate = !satDown
+                && rules.has(BookingRule.CHECK_IN_LATE_MINUTES)
+                && made.checkedIn().filter(deadline(open)::isBefore).isPresent();
+        if (rules.isOn(BookingRule.NO_CHECK_IN) || !isLate && made.status() != Reservation.Status.NO_SHOW) {
+            return Optional.empty();
+        }
+        missed.add(open);
+        return Optional.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected()).filter(any -> isLate);
+    }
+
+    /** Returns the time that the user had to reserve, if an extension could have added the rest as extra time. */
+    private static Slot withoutExtraTime(Reservation made, BookingRules rules) {
+        Slot slot = made.slot();
+        int extra = made.details().extensions() > 0
+                ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
+                : 0;
+        return rules.value(BookingRule.MINUTES_MAX)
+                .map(max -> slot.start().plus(Duration.ofMinutes(max)))
+                .filter(end -> end.isBefore(slot.end())
+                        && !end.plus(Duration.ofMinutes(extra)).isBefore(slot.end()))
+                .map(end -> new Slot(slot.start(), end))
+                .orElse(slot);
+    }
+
+    private static Optional<Outcome.Rejected> tooFewPeople(Party party, BookingRules rules) {
+        return rules.value(BookingRule.CONFIRMATIONS_MIN)
+                .filter(min -> party.guests().size() < min)
+                .map(Refusal.TOO_FEW_GUESTS::rejected)
+                .or(() -> rules.value(BookingRule.PEOPLE_MIN)
+                        .filter(min -> party.people() < min)
+                        .map(Refusal.TOO_FEW_PEOPLE::rejected));
+    }
+
+    private void countNoShowsUntil(Instant moment) {
+        while (!missed.isEmpty() && !deadline(missed.peek()).isAfter(moment)) {
+            Reservation open = missed.remove();
+            accepted.get(open.user()).remove(open);
+            var context = new RuleContext(state, Actor.SYSTEM, deadline(open));
+            Decision released = Decision.of(
+                    new Outcome.Done(),
+                    SeatEvent.Changed.updated(Cause.NO_SHOW, open, open.with(Reservation.Status.NO_SHOW)));
+            Decision counted = NoShowRules.missed(context, open, new DoneSoFar())
+                    .map(released::with)
+                    .orElse(released);
+            // The state contains no reservations, so only the changes of the account are applied.
+            ChargeRules.recorded(context, counted).events().stream().skip(1).forEach(state::apply);
+        }
+    }
+
+    private Instant deadline(Reservation open) {
+        return state.policy().releasedAt(open).orElseThrow();
     }
 }

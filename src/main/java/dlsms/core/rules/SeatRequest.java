@@ -16,7 +16,7 @@ import java.util.Optional;
  * A user's request for a seat.
  *
  * @param instead the reservation that the request changes or replaces; for a guest, the host's reservation
- * @param made the user's reservations that are not in the state yet, because the same command made them
+ * @param made the user's reservations that are not in the state yet, because the same command made them; for a guest, the rooms that the same command has confirmed
  */
 record SeatRequest(
         BookingPath path,
@@ -81,7 +81,7 @@ record SeatRequest(
 
     private List<LiveReservation> others(SeatState state) {
         List<LiveReservation> others = state.liveOf(user);
-        for (Reservation each : made) {
+        for (Reservation each : path == BookingPath.GUEST ? List.<Reservation>of() : made) {
             others.add(LiveReservation.of(each));
         }
         // The time used before a check-out counts even if the check-out is undone.

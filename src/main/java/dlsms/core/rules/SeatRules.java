@@ -27,6 +27,7 @@ public final class SeatRules {
     private final StayRules stays;
     private final ChangeRules changes;
     private final UndoRules undoing;
+    private final SeatProblemRules problems;
     private final WaitlistRules waitlist;
     private final TickRules ticks;
     private final ClosingRules closing;
@@ -60,6 +61,7 @@ public final class SeatRules {
         this.stays = new StayRules(reservations);
         this.changes = new ChangeRules(policy, reservations);
         this.undoing = new UndoRules(policy, reservations);
+        this.problems = new SeatProblemRules(reservations, changes);
         this.closing = new ClosingRules(policy, changes);
         this.names = new NamesRules(policy, past);
         this.history = new HistoryRules(policy, past);
@@ -87,7 +89,8 @@ public final class SeatRules {
                                 && !context.actor().operates();
         return isForOthers
                 ? Decision.of(Refusal.NOT_ALLOWED.rejected())
-                : PeriodRules.counted(context, decide(aboutItsReservation(context, command), command));
+                : ChargeRules.recorded(
+                        context, PeriodRules.counted(context, decide(aboutItsReservation(context, command), command)));
     }
 
     private static RuleContext aboutItsReservation(RuleContext context, SeatCommand command) {
@@ -118,6 +121,7 @@ public final class SeatRules {
             case SeatCommand.Cancel cancel -> reservations.cancel(context, cancel);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(context, change);
             case SeatCommand.Move move -> changes.move(context, move);
+            case SeatCommand.ReportProblem report -> problems.report(context, report);
             case SeatCommand.Undo undo -> undoing.undo(context, undo);
             case SeatCommand.ReserveSeveral several -> reservations.reserveSeveral(context, several);
             case SeatCommand.JoinWaitlist join -> waitlist.join(context, join);

@@ -63,7 +63,7 @@ final class SeatsAtATime {
     /** Returns the other meetings in the slot that the user has confirmed as a guest. */
     private static List<Held> meetings(RuledRequest asked, Slot slot) {
         RuleContext context = asked.context();
-        return GuestChecks.confirmedBy(context.state(), asked.user())
+        return GuestChecks.meetings(asked)
                 .filter(room -> room.slot().overlaps(slot)
                         && room.slot().end().isAfter(asked.now())
                         && !asked.request().isSameStay(room))

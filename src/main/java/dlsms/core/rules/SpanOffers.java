@@ -173,7 +173,14 @@ public final class SpanOffers {
 
     /** If staff unblock a user or end a pause early, a seat may already be free for the user's waitlist entries. */
     private void look(User before, User after) {
-        if (!UserRules.mayReserve(before, context.now()) && UserRules.mayReserve(after, context.now())) {
+        boolean isLiftedLocally = before.standing().history().localPenalties().stream()
+                .anyMatch(each -> each.suspension(context.now()).isPresent()
+                        && after.standing()
+                                .penalties(each.place())
+                                .pausedUntil()
+                                .isEmpty());
+        if (isLiftedLocally
+                || !UserRules.mayReserve(before, context.now()) && UserRules.mayReserve(after, context.now())) {
             context.state().waitlistOf(after.id()).forEach(entry -> beginning.add(entry.id()));
         }
     }

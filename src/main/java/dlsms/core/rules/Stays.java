@@ -24,8 +24,9 @@ final class Stays {
         Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
         return with(
                 context,
-                next.with(
-                        ReservationDetails.movedFrom(old).withInterrupted(staysInterrupted(context, old, next.slot()))),
+                next.with(ReservationDetails.movedFrom(old)
+                        .withNoCheckIn(next.details().noCheckIn())
+                        .withInterrupted(staysInterrupted(context, old, next.slot()))),
                 new Stay(start, Optional.empty(), Optional.empty(), false));
     }
 

@@ -13,7 +13,6 @@ import dlsms.core.seat.value.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Applies the passage of time: releases unused seats, completes used ones, and passes expired offers on. */
 final class TickRules {
@@ -55,12 +54,7 @@ final class TickRules {
 
         /** Returns the decision with these events before its own. */
         Decision then(Decision decision) {
-            return events.isEmpty()
-                    ? decision
-                    : new Decision(
-                            decision.outcome(),
-                            Stream.concat(events.stream(), decision.events().stream())
-                                    .toList());
+            return decision.after(events);
         }
     }
 
@@ -74,7 +68,8 @@ final class TickRules {
 
     private Current catchUp(RuleContext context, Reservation before, DoneSoFar done) {
         List<SeatEvent> events = new ArrayList<>();
-        Optional<Reservation> arrived = ProofRules.checkedInByGate(context, before, context.now());
+        Optional<Reservation> arrived =
+                ProofRules.checkedInByGate(context, before, context.now()).or(() -> withoutCheckIn(context, before));
         Reservation current = arrived.orElseGet(() -> deadlines.extended(context, before));
         if (!current.equals(before)) {
             Cause change = arrived.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;
@@ -94,6 +89,17 @@ final class TickRules {
             events.addAll(OfferRules.seatFreed(context, current, done));
         }
         return new Current(over, events);
+    }
+
+    /** Checks in a started reservation that needs no check-in. The rule may be newer than the reservation. */
+    private static Optional<Reservation> withoutCheckIn(RuleContext context, Reservation open) {
+        boolean isStarted = open.status() == Status.CONFIRMED
+                && !open.isPending()
+                && !context.now().isBefore(open.slot().start());
+        return isStarted && (open.details().noCheckIn() || context.rules(open).isOn(BookingRule.NO_CHECK_IN))
+                ? Optional.of(open.with(open.details().withNoCheckIn(true))
+                        .checkedInAt(context.notAfterNow(open.usableFrom())))
+                : Optional.empty();
     }
 
     private Cause causeOfEnd(RuleContext context, Reservation due) {

@@ -16,6 +16,7 @@ import dlsms.core.seat.state.PlaceNames;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -160,11 +161,21 @@ final class UserRules {
                 .orElseGet(() -> Decision.of(Refusal.ACCOUNT_UNKNOWN.rejected()));
     }
 
-    /** Why the user can't reserve anything now. */
-    static Optional<Outcome.Rejected> refused(RuleContext context, UserId id) {
-        return context.actor().staff()
-                ? Optional.empty()
-                : context.state().user(id).flatMap(user -> refused(user.standing(), context.now()));
+    /** Refuses a user who is blocked, or suspended at the seat. */
+    static Optional<Outcome.Rejected> refused(RuledRequest asked) {
+        Optional<User> user = asked.context().state().user(asked.user());
+        if (user.isEmpty()) {
+            return Optional.empty();
+        }
+        AccountStanding standing = user.get().standing();
+        Optional<Outcome.Rejected> refused = refused(standing, asked.now());
+        return refused.isPresent() || standing.history().localPenalties().isEmpty()
+                ? refused
+                : standing.history().localPenalties().stream()
+                        .filter(each -> each.place().has(asked.seat()))
+                        .flatMap(each -> each.suspension(asked.now()).stream())
+                        .max(Comparator.naturalOrder())
+                        .map(until -> Refusal.PAUSED_HERE.rejected().from(until));
     }
 
     /** Whether they may reserve by themselves, as far as that depends on how they stand. */

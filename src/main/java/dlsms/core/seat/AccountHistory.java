@@ -6,6 +6,7 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.StableHash;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,12 +19,20 @@ import java.util.stream.Stream;
  * @param pauses the suspensions of the last year; recorded only if repeated suspensions get longer
  * @param pausedFor the no-shows that caused the latest suspension, so that a late proof of presence can lift it
  * @param passage the most recent relevant passage through a gate
+ * @param localPenalties the penalties that apply only to a branch or area, ordered by place
+ * @param charges the charges, oldest first
  */
 public record AccountHistory(
-        List<PeriodUse> uses, List<Slot> pauses, List<Instant> pausedFor, Optional<Passage> passage, AccountLife life) {
+        List<PeriodUse> uses,
+        List<Slot> pauses,
+        List<Instant> pausedFor,
+        Optional<Passage> passage,
+        AccountLife life,
+        List<Penalties> localPenalties,
+        List<Charge> charges) {
 
-    public static final AccountHistory NONE =
-            new AccountHistory(List.of(), List.of(), List.of(), Optional.empty(), AccountLife.UNKNOWN);
+    public static final AccountHistory NONE = new AccountHistory(
+            List.of(), List.of(), List.of(), Optional.empty(), AccountLife.UNKNOWN, List.of(), List.of());
 
     /**
      * The maximum number of terms tracked. Terms can overlap, because branches and areas may start them on different
@@ -35,6 +44,8 @@ public record AccountHistory(
         uses = List.copyOf(uses);
         pauses = List.copyOf(pauses);
         pausedFor = List.copyOf(pausedFor);
+        localPenalties = List.copyOf(localPenalties);
+        charges = List.copyOf(charges);
     }
 
     /** Returns the usage in the period whose first day is {@code first}. */
@@ -65,19 +76,45 @@ public record AccountHistory(
         List<PeriodUse> all = LimitPeriod.ALL.stream()
                 .flatMap(period -> period == added.period() ? byFirst.values().stream() : uses(period))
                 .toList();
-        return new AccountHistory(all, pauses, pausedFor, passage, life);
+        return new AccountHistory(all, pauses, pausedFor, passage, life, localPenalties, charges);
     }
 
     public AccountHistory withPauses(List<Slot> remembered, List<Instant> causesOfLatest) {
-        return new AccountHistory(uses, remembered, causesOfLatest, passage, life);
+        return new AccountHistory(uses, remembered, causesOfLatest, passage, life, localPenalties, charges);
+    }
+
+    /** Replaces the penalties of a branch or area. */
+    AccountHistory with(Penalties local) {
+        List<Penalties> all = Stream.concat(
+                        localPenalties.stream().filter(each -> !each.place().equals(local.place())), Stream.of(local))
+                .filter(each -> !each.equals(Penalties.none(each.place())))
+                .sorted(Comparator.comparing(Penalties::place))
+                .toList();
+        return new AccountHistory(uses, pauses, pausedFor, passage, life, all, charges);
+    }
+
+    public AccountHistory withCharges(List<Charge> next) {
+        return new AccountHistory(uses, pauses, pausedFor, passage, life, localPenalties, next);
+    }
+
+    /** Returns a copy without suspensions, local no-shows, and charges for missed reservations. */
+    public AccountHistory forgiven() {
+        return new AccountHistory(
+                uses,
+                List.of(),
+                List.of(),
+                passage,
+                life,
+                List.of(),
+                charges.stream().filter(Charge::asGuest).toList());
     }
 
     public AccountHistory with(Passage newest) {
-        return new AccountHistory(uses, pauses, pausedFor, Optional.of(newest), life);
+        return new AccountHistory(uses, pauses, pausedFor, Optional.of(newest), life, localPenalties, charges);
     }
 
     AccountHistory with(AccountLife next) {
-        return new AccountHistory(uses, pauses, pausedFor, passage, next);
+        return new AccountHistory(uses, pauses, pausedFor, passage, next, localPenalties, charges);
     }
 
     /** Adds the history to the hash. Older releases count only weeks, and must compute the same hash. */
@@ -101,5 +138,7 @@ public record AccountHistory(
                 .add(newest.number())
                 .add(newest.entered()));
         life.hashInto(hash);
+        localPenalties.forEach(each -> each.hashInto(hash));
+        charges.forEach(each -> each.hashInto(hash));
     }
 }

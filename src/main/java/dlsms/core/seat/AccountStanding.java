@@ -75,17 +75,33 @@ public record AccountStanding(
         return has(AccountFlag.BLOCKED);
     }
 
-    /**
-     * Returns a copy with one more no-show.
-     *
-     * @param start the start of the missed reservation
-     * @param forgotten no-shows up to this time are dropped
-     */
-    public AccountStanding missed(Instant start, Instant forgotten) {
-        return with(
-                Stream.concat(noShows.stream().filter(each -> each.isAfter(forgotten)), Stream.of(start))
-                        .toList(),
-                pausedUntil);
+    /** Returns the penalties of each branch and area, areas first, followed by those of the whole library. */
+    public List<Penalties> penalties() {
+        var general = new Penalties(Scope.ALL, noShows, pausedUntil, history.pauses(), history.pausedFor());
+        return Stream.concat(history.localPenalties().reversed().stream(), Stream.of(general))
+                .toList();
+    }
+
+    /** Returns the penalties of exactly this place. */
+    public Penalties penalties(Scope place) {
+        return penalties().stream()
+                .filter(each -> each.place().equals(place))
+                .findFirst()
+                .orElse(Penalties.none(place));
+    }
+
+    /** Returns the start times of the no-shows that still count, in any place. */
+    public List<Instant> allNoShows() {
+        return penalties().reversed().stream()
+                .flatMap(each -> each.noShows().stream())
+                .toList();
+    }
+
+    /** Replaces the penalties of one place. */
+    public AccountStanding with(Penalties next) {
+        return next.isLocal()
+                ? with(history.with(next))
+                : with(next.noShows(), next.pausedUntil()).with(history.withPauses(next.pauses(), next.pausedFor()));
     }
 
     /** Returns a copy with the given no-shows and suspension end time. */

@@ -126,7 +126,17 @@ public enum BookingRule {
     /** Cancelling after the start without having checked in counts as a no-show. */
     LATE_CANCEL_COUNTS(Kind.FLAG),
     /** Leaving through a gate without checking out or returning counts as a no-show. */
-    LEAVING_COUNTS(Kind.FLAG);
+    LEAVING_COUNTS(Kind.FLAG),
+    /** Reservations are checked in automatically at their start. */
+    NO_CHECK_IN(Kind.FLAG),
+    /** How often a stay can be extended after its start. */
+    EXTENSIONS_MAX(0, 100),
+    /** No-shows and suspensions apply only to the place that sets this rule or {@link #NO_SHOWS_MAX}. */
+    PAUSE_ONLY_HERE(Kind.FLAG),
+    /** No-shows and cancellations after the start count towards the quotas. */
+    NO_SHOWS_USE_QUOTA(Kind.FLAG),
+    /** Quotas and suspensions also apply to guests who confirm an invitation. */
+    LIMITS_FOR_GUESTS(Kind.FLAG);
 
     private static final int DAY_MINUTES = 1_440;
     private static final int LEVEL_ONE_STEP_MINUTES_MAX = 60;

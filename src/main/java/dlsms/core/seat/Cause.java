@@ -53,6 +53,8 @@ public enum Cause {
     MOVED,
     /** A cancellation or check-out was undone, so a new reservation continues the stay. */
     UNDONE,
+    /** A user reported that the reserved seat is occupied or broken. */
+    PROBLEM_REPORTED,
     /** A user on the waitlist reserved the offered seat. */
     OFFER_TAKEN,
     /** A one-time code for setting a password was issued. */

@@ -104,6 +104,12 @@ public record PersonalNotice(
         return kind == Kind.APPROVAL_REQUESTED && user.equals(Actor.SYSTEM.user());
     }
 
+    /** Returns whether this is the reminder of a reservation that needs no check-in. */
+    public boolean isReminderWithoutCheckIn() {
+        return (kind == Kind.CHECK_IN_SOON || kind == Kind.MEETING_SOON)
+                && reservation.filter(Reservation::startsAutomatically).isPresent();
+    }
+
     /** Returns whether this is an invitation or a request that can be answered for a whole series. */
     public boolean isForSeries() {
         return (kind == Kind.INVITED || kind == Kind.APPROVAL_REQUESTED)
@@ -193,6 +199,8 @@ public record PersonalNotice(
         SEAT_RESTORED,
         /** A late proof of presence showed that the user came in time, but the seat could not be restored. */
         NO_SHOW_WITHDRAWN,
+        /** The user is suspended in the branch or area that {@code reason} names. */
+        PAUSED_HERE,
         /** The user's suspension was ended early. */
         PAUSE_LIFTED,
         /** The seat that is lent to the user is closed during {@code wanted}. */
@@ -228,7 +236,7 @@ public record PersonalNotice(
          */
         public boolean isOptional() {
             return switch (this) {
-                case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSE_LIFTED, LENT_SEAT_CLOSED -> true;
+                case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSED_HERE, PAUSE_LIFTED, LENT_SEAT_CLOSED -> true;
                 case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED -> true;
                 default -> false;
             };

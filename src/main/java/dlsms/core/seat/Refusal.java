@@ -124,6 +124,12 @@ public enum Refusal {
     TOO_LATE_FOR_DAY(Kind.PRECONDITION, "Seats must be reserved at least %s days ahead", "reserve_before_days"),
     /** Another reservation of the user is too close. Reports its time. */
     GAP_TOO_SHORT(Kind.PRECONDITION, "A user's reservations must be %s minutes apart", "gap_minutes"),
+    /** The stay has been extended as often as the rules allow. */
+    EXTENDED_ENOUGH(Kind.PRECONDITION, "A reservation can be extended at most %s times", "extensions_max"),
+    /** The user is suspended in this branch or area. Reports when the suspension ends. */
+    PAUSED_HERE(Kind.PRECONDITION, "Too many reservations were not used: no new ones here for a while"),
+    /** A guest who has confirmed is suspended or would exceed a quota. */
+    GUEST_OVER_LIMIT(Kind.PRECONDITION, "A guest's limits don't allow this"),
     /** The reservation starts too soon to be cancelled, shortened or moved. */
     TOO_LATE_TO_CANCEL(Kind.PRECONDITION, "Reservations must be cancelled %s minutes ahead", "cancel_before_minutes"),
     /** Seats cannot be reserved in advance. Reports when reserving becomes possible. */

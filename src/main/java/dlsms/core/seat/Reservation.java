@@ -151,6 +151,11 @@ public record Reservation(
         return status == Status.CONFIRMED && party().deadline().isPresent();
     }
 
+    /** Returns whether the reservation will be checked in at its start without any action. */
+    public boolean startsAutomatically() {
+        return status == Status.CONFIRMED && details.noCheckIn() && !isPending();
+    }
+
     public boolean awaitsApproval() {
         return status == Status.CONFIRMED && party().approveBy().isPresent();
     }

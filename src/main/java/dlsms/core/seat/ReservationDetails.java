@@ -20,14 +20,36 @@ import java.util.function.Consumer;
  * @param series the id of the first of several reservations that were made in one step; needs level 3
  * @param interrupted true if a closure shortened or ended the stay, so that limits on the number of reservations ignore
  *     it; needs level 3
+ * @param extensions how often the user has extended the stay after its start; needs level 3
+ * @param noCheckIn true if the reservation is checked in automatically at its start; needs level 3
+ * @param problem the user's latest report of a problem with this reservation's seat
  */
 public record ReservationDetails(
-        Optional<Origin> origin, Optional<Proof> proof, boolean uncounted, Optional<EmptyReport> report, Party party,
-        Stay stay, Optional<ReservationId> series, boolean interrupted) {
+        Optional<Origin> origin,
+        Optional<Proof> proof,
+        boolean uncounted,
+        Optional<EmptyReport> report,
+        Party party,
+        Stay stay,
+        Optional<ReservationId> series,
+        boolean interrupted,
+        int extensions,
+        boolean noCheckIn,
+        Optional<SeatProblem> problem) {
 
     /** The default details. Nearly all reservations share this instance. */
     public static final ReservationDetails USUAL = new ReservationDetails(
-            Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE, Stay.WHOLE, Optional.empty(), false);
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Party.NONE,
+            Stay.WHOLE,
+            Optional.empty(),
+            false,
+            0,
+            false,
+            Optional.empty());
 
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
     public record Origin(ReservationId id, Instant created) {
@@ -52,6 +74,7 @@ public record ReservationDetails(
             copy.report = Optional.empty();
             copy.stay = Stay.WHOLE;
             copy.interrupted = false;
+            copy.problem = Optional.empty();
         });
     }
 
@@ -83,10 +106,33 @@ public record ReservationDetails(
         return changed(copy -> copy.interrupted = other);
     }
 
+    public ReservationDetails withExtensions(int other) {
+        return changed(copy -> copy.extensions = other);
+    }
+
+    public ReservationDetails withNoCheckIn(boolean other) {
+        return changed(copy -> copy.noCheckIn = other);
+    }
+
+    public ReservationDetails with(SeatProblem other) {
+        return changed(copy -> copy.problem = Optional.of(other));
+    }
+
     private ReservationDetails changed(Consumer<Copy> change) {
         var copy = new Copy();
         change.accept(copy);
-        var result = new ReservationDetails(copy.origin, copy.proof, copy.uncounted, copy.report, copy.party, copy.stay, copy.series, copy.interrupted);
+        var result = new ReservationDetails(
+                copy.origin,
+                copy.proof,
+                copy.uncounted,
+                copy.report,
+                copy.party,
+                copy.stay,
+                copy.series,
+                copy.interrupted,
+                copy.extensions,
+                copy.noCheckIn,
+                copy.problem);
         return result.equals(this) ? this : result;
     }
 
@@ -100,6 +146,9 @@ public record ReservationDetails(
         Stay stay = stay();
         Optional<ReservationId> series = series();
         boolean interrupted = interrupted();
+        int extensions = extensions();
+        boolean noCheckIn = noCheckIn();
+        Optional<SeatProblem> problem = problem();
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -121,5 +170,12 @@ public record ReservationDetails(
         if (interrupted) {
             hash.add("interrupted");
         }
+        if (extensions > 0) {
+            hash.add("extensions").add(extensions);
+        }
+        if (noCheckIn) {
+            hash.add("no check-in");
+        }
+        problem.ifPresent(latest -> hash.add(latest.kind().name()).add(Micros.of(latest.time())));
     }
 }

@@ -14,7 +14,6 @@ import dlsms.core.seat.value.NoticeId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.Outbox;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,23 +59,35 @@ public final class PersonalNotices {
         Outbox.Batch batch = outbox.after(index, ENTRIES_MAX, BYTES_MAX);
         List<PersonalNotice> notices = new ArrayList<>();
         for (OutboxEntry entry : batch.entries()) {
-            Map<Integer, PersonalNotice> ofLoans = LoanNotices.of(entry);
-            for (int i = 0; i < entry.events().size(); i++) {
-                var id = new NoticeId(entry.position().index(), i + 1);
-                SeatEvent event = entry.events().get(i);
-                notice(entry, event, id)
-                        .or(() -> forMessages.flatMap(hearOfOwn -> event.changed()
-                                .flatMap(changed ->
-                                        offerOver(entry, changed, id).or(() -> own(entry, changed, id, hearOfOwn)))))
-                        .ifPresent(notices::add);
-                Optional.ofNullable(ofLoans.get(i))
-                        .filter(notice -> forMessages.isPresent()
-                                || notice.loan().orElseThrow().step().isOnPages())
-                        .ifPresent(notices::add);
-            }
-            notices.addAll(RoomNotices.of(entry, forMessages.orElse(user -> false)));
+            notices.addAll(of(entry, forMessages));
         }
         return new Batch(notices, batch.through(), batch.after() - index);
+    }
+
+    /**
+     * Returns the notices of one log entry.
+     *
+     * @param forMessages selects the users who want messages about their own actions; empty to return only the notices
+     *     shown on the website
+     */
+    public static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> forMessages) {
+        List<PersonalNotice> notices = new ArrayList<>();
+        Map<Integer, PersonalNotice> ofLoans = LoanNotices.of(entry);
+        for (int i = 0; i < entry.events().size(); i++) {
+            var id = new NoticeId(entry.position().index(), i + 1);
+            SeatEvent event = entry.events().get(i);
+            notice(entry, event, id)
+                    .or(() -> forMessages.flatMap(hearOfOwn -> event.changed()
+                            .flatMap(changed ->
+                                    offerOver(entry, changed, id).or(() -> own(entry, changed, id, hearOfOwn)))))
+                    .ifPresent(notices::add);
+            Optional.ofNullable(ofLoans.get(i))
+                    .filter(notice -> forMessages.isPresent()
+                            || notice.loan().orElseThrow().step().isOnPages())
+                    .ifPresent(notices::add);
+        }
+        notices.addAll(RoomNotices.of(entry, forMessages.orElse(user -> false)));
+        return notices;
     }
 
     private static Optional<PersonalNotice> notice(OutboxEntry entry, SeatEvent event, NoticeId id) {
@@ -89,7 +100,7 @@ public final class PersonalNotices {
             case SeatEvent.Changed changed when changed.cause() == Cause.NO_SHOW_COUNTED -> paused(entry, changed, id);
             case SeatEvent.Changed changed
             when changed.cause() == Cause.LENT_SEAT_CLOSED -> lentSeatClosed(entry, (Loan) changed.record(), id);
-case SeatEvent.Changed changed
+            case SeatEvent.Changed changed
             when changed.cause() == Cause.OFFER_OVER || changed.cause() == Cause.OFFER_WITHDRAWN ->
                 waitsOn(entry, changed, id);
             case SeatEvent.Changed changed
@@ -202,9 +213,10 @@ case SeatEvent.Changed changed
     private static boolean liftsSuspension(OutboxEntry entry, SeatEvent.Changed changed) {
         AccountStanding before = ((User) changed.before().orElseThrow()).standing();
         AccountStanding after = ((User) changed.record()).standing();
-        return before.pausedUntil().filter(entry.stamp()::isBefore).isPresent()
-                && after.pausedUntil().isEmpty()
-                && !after.blocked();
+        return !after.blocked()
+                && before.penalties().stream()
+                        .anyMatch(each -> each.suspension(entry.stamp()).isPresent()
+                                && after.penalties(each.place()).pausedUntil().isEmpty());
     }
 
     private static Optional<PersonalNotice.Kind> kind(
@@ -332,23 +344,25 @@ case SeatEvent.Changed changed
     }
 
     private static Optional<PersonalNotice> paused(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
-        User user = (User) changed.record();
-        Optional<Instant> until = user.standing().pausedUntil().filter(moment -> moment.isAfter(entry.stamp()));
-        boolean isNew = changed.before()
-                .filter(before -> before instanceof User known
-                        && known.standing().pausedUntil().equals(until))
-                .isEmpty();
-        return until.filter(any -> isNew)
-                .map(moment -> new PersonalNotice(
+        AccountStanding before = ((User) changed.before().orElseThrow()).standing();
+        var user = (User) changed.record();
+        return user.standing().penalties().stream()
+                .filter(each -> each.suspension(entry.stamp()).isPresent()
+                        && !each.pausedUntil()
+                                .equals(before.penalties(each.place()).pausedUntil()))
+                .findFirst()
+                .map(begun -> new PersonalNotice(
                         id,
                         user.id(),
-                        PersonalNotice.Kind.PAUSED,
+                        begun.isLocal() ? PersonalNotice.Kind.PAUSED_HERE : PersonalNotice.Kind.PAUSED,
                         entry.stamp(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(moment),
+                        begun.pausedUntil(),
                         Optional.empty(),
-                        "",
+                        begun.place().area().isEmpty()
+                                ? begun.place().branch()
+                                : begun.place().area(),
                         Optional.empty(),
                         Optional.empty()));
     }

@@ -2,6 +2,7 @@ package dlsms.feature.account;
 
 import com.google.protobuf.Empty;
 import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.seat.Penalties;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.Role;
@@ -257,7 +258,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .setRole(role(user.role()))
                 .setCreateTime(Convert.timestamp(user.created()))
                 .addAllStaffBranches(user.standing().branches())
-                .addAllNoShowTimes(user.standing().noShows().stream()
+                .addAllNoShowTimes(user.standing().allNoShows().stream()
                         .map(Convert::timestamp)
                         .toList());
         user.standing().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
@@ -265,6 +266,13 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
         user.life().ends().map(Convert::timestamp).ifPresent(message::setEndTime);
         user.standing().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
+        for (Penalties local : user.standing().history().localPenalties()) {
+            local.pausedUntil()
+                    .ifPresent(until -> message.addLocalSuspensionsBuilder()
+                            .setBranch(local.place().branch())
+                            .setArea(local.place().area())
+                            .setEndTime(Convert.timestamp(until)));
+        }
         return message.build();
     }
 

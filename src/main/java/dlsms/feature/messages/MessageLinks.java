@@ -73,7 +73,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
             case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
             case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> link(words, "mine", "/#mine");
             case APPROVAL_REQUESTED -> link(words, "approvals", "/staff#approvals");
-            case PAUSED, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
+            case PAUSED, PAUSED_HERE, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
             case ACCOUNT_ENDS -> link(words, "keep", "/#me");
             case LOAN -> link(words, "loans", "/#loans");
         };

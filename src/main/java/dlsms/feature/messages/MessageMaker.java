@@ -197,9 +197,10 @@ final class MessageMaker {
                         .filter(news -> new LoanNewsCheck(news, state.loans()).isStillTrue())
                         .map(same -> notice);
             case REPORTED_EMPTY -> holds(notice, Reservation::isReportedEmpty);
-            case PAUSED ->
+            case PAUSED, PAUSED_HERE ->
                 state.user(notice.user())
-                        .filter(user -> user.standing().pausedUntil().isPresent())
+                        .filter(user -> user.standing().penalties().stream()
+                                .anyMatch(each -> each.pausedUntil().isPresent()))
                         .map(same -> notice);
             default -> Optional.of(notice);
         };

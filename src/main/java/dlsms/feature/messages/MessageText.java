@@ -40,8 +40,10 @@ public record MessageText(String language, String subject, String advice, List<S
                 .filter(Reservation::isPending)
                 .map(room -> usual.pending(letter.notice().kind(), room.party(), words, values))
                 .orElse(usual);
-        return new MessageText(
-                text.language(), text.subject(), text.advice(), details(letter, words, values, text.subject()));
+        String advice = letter.notice().isReminderWithoutCheckIn()
+                ? words.say("no-check-in", values).orElseThrow()
+                : text.advice();
+        return new MessageText(text.language(), text.subject(), advice, details(letter, words, values, text.subject()));
     }
 
     /** Returns the text for a room that still awaits guests or approval. */
@@ -110,6 +112,7 @@ public record MessageText(String language, String subject, String advice, List<S
                 switch (notice.kind()) {
                     case SEAT_FREE -> "message";
                     case INVITED -> "host";
+                    case PAUSED_HERE -> "place";
                     default -> "reason";
                 },
                 notice.reason());

@@ -33,6 +33,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                     WAIT_ENDED,
                     TAKEN_OFF_WAITLIST,
                     PAUSED,
+                    PAUSED_HERE,
                     PAUSE_LIFTED,
                     NO_SHOW_WITHDRAWN,
                     BLOCKED,

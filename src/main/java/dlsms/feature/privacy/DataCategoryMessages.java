@@ -165,6 +165,7 @@ final class DataCategoryMessages {
     private void addConduct() {
         if (held.has(BookingRule.NO_SHOWS_MAX)
                 || held.anybody(user -> !user.standing().noShows().isEmpty()
+                        || !user.standing().history().localPenalties().isEmpty()
                         || user.standing().pausedUntil().isPresent())) {
             add(
                     "no_shows",

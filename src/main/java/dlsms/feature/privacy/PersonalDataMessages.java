@@ -16,6 +16,7 @@ import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.WaitlistApi;
 import dlsms.integration.projection.PersonalAudit;
 import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.CountedCharge;
 import dlsms.wire.v1.CountedUse;
 import dlsms.wire.v1.GatePassage;
 import dlsms.wire.v1.KeepingPeriods;
@@ -29,6 +30,7 @@ import dlsms.wire.v1.ReportedReservation;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Converts the data stored about a person to an API message, leaving out secrets and other people's data. */
 final class PersonalDataMessages {
@@ -74,11 +76,24 @@ final class PersonalDataMessages {
     private static void addHistory(PersonalData.Builder data, AccountHistory history) {
         history.life().used().map(Convert::timestamp).ifPresent(data::setUseTime);
         data.setEndedByStaff(history.life().endedByStaff());
-        history.pauses()
+        Stream.concat(
+                        history.pauses().stream(),
+                        history.localPenalties().stream().flatMap(each -> each.pauses().stream()))
                 .forEach(pause -> data.addPauses(PastPause.newBuilder()
                         .setStartTime(Convert.timestamp(pause.start()))
                         .setEndTime(Convert.timestamp(pause.end()))));
-        history.pausedFor().stream().map(Convert::timestamp).forEach(data::addPausedForTimes);
+        Stream.concat(
+                        history.pausedFor().stream(),
+                        history.localPenalties().stream().flatMap(each -> each.pausedFor().stream()))
+                .map(Convert::timestamp)
+                .forEach(data::addPausedForTimes);
+        history.charges()
+                .forEach(charge -> data.addCharges(CountedCharge.newBuilder()
+                        .setFirstId(charge.stay().value())
+                        .setSeatId(charge.seat().value())
+                        .setStartTime(Convert.timestamp(charge.slot().start()))
+                        .setEndTime(Convert.timestamp(charge.slot().end()))
+                        .setAsGuest(charge.asGuest())));
         for (PeriodUse use : history.uses()) {
             if (!use.somewhere().equals(PeriodUse.Amount.NONE)) {
                 data.addUses(use(use, Scope.ALL, use.somewhere()));

@@ -2,11 +2,13 @@ package dlsms.feature.reservations;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.account.Accounts;
+import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
@@ -32,6 +34,7 @@ import dlsms.wire.v1.ListReservationsResponse;
 import dlsms.wire.v1.ListSeatReservationsRequest;
 import dlsms.wire.v1.ListSeatReservationsResponse;
 import dlsms.wire.v1.MoveReservationRequest;
+import dlsms.wire.v1.ReportSeatProblemRequest;
 import dlsms.wire.v1.Reservation;
 import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.SeatAction;
@@ -255,6 +258,21 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public void undoReservation(UndoReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
         write(to, incoming -> reservations.undo(incoming.call(""), id, request.getCode()));
+    }
+
+    @Override
+    public void reportSeatProblem(ReportSeatProblemRequest request, StreamObserver<Reservation> to) {
+        var id = new ReservationId(request.getReservationId());
+        Result<SeatProblem.Kind> problem = switch (request.getKind()) {
+            case OCCUPIED -> Result.ok(SeatProblem.Kind.OCCUPIED);
+            case BROKEN -> Result.ok(SeatProblem.Kind.BROKEN);
+            case KIND_UNSPECIFIED, UNRECOGNIZED ->
+                Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "kind", "kind must be OCCUPIED or BROKEN"));
+        };
+        write(
+                to,
+                incoming -> problem.then(
+                        kind -> reservations.reportProblem(incoming.call(""), id, kind, request.getCode())));
     }
 
     @Override

@@ -33,7 +33,8 @@ public final class ReservationMessages {
                 .setStudentId(detail.user().studentId())
                 .setUserName(detail.user().name());
         reservation.checkedIn().map(Convert::timestamp).ifPresent(message::setCheckInTime);
-        if (reservation.status() == dlsms.core.seat.Reservation.Status.CONFIRMED || reservation.isAway()) {
+        if (reservation.status() == dlsms.core.seat.Reservation.Status.CONFIRMED && !reservation.startsAutomatically()
+                || reservation.isAway()) {
             detail.releasedAt().map(Convert::timestamp).ifPresent(message::setCheckInDeadline);
         }
         reservation
@@ -45,7 +46,16 @@ public final class ReservationMessages {
         if (!reservation.party().equals(dlsms.core.seat.Party.NONE)) {
             message.setParty(party(detail));
         }
-        message.setAway(reservation.isAway())
+        reservation
+                .details()
+                .problem()
+                .ifPresent(problem -> message.getSeatProblemBuilder()
+                        .setKind(dlsms.wire.v1.SeatProblem.Kind.valueOf(
+                                problem.kind().name()))
+                        .setCreateTime(Convert.timestamp(problem.time())));
+        message.setExtensions(reservation.details().extensions())
+                .setNoCheckIn(reservation.details().noCheckIn())
+                .setAway(reservation.isAway())
                 .setUncounted(reservation.details().uncounted())
                 .setContinued(reservation.isContinued())
                 .setInterrupted(reservation.details().interrupted())

@@ -7,12 +7,14 @@ import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.state.Timetable;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -33,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Creates, changes and finds reservations. Thread-safe. */
 public final class Reservations {
@@ -165,10 +168,25 @@ public final class Reservations {
      * @param code the code shown on a screen; may be empty
      */
     public CompletableFuture<Result<Reservation>> undo(Call call, ReservationId id, String code) {
+        return withProof(call, id, code, proof -> new SeatCommand.Undo(id, proof));
+    }
+
+    /**
+     * Reports a problem with the seat, and moves the user to an equivalent one if possible.
+     *
+     * @param code the code shown on a screen; may be empty
+     */
+    public CompletableFuture<Result<Reservation>> reportProblem(
+            Call call, ReservationId id, SeatProblem.Kind kind, String code) {
+        return withProof(call, id, code, proof -> new SeatCommand.ReportProblem(id, kind, proof));
+    }
+
+    private CompletableFuture<Result<Reservation>> withProof(
+            Call call, ReservationId id, String code, Function<Optional<Proof>, SeatCommand> command) {
         return get(call, id)
                 .thenCompose(found ->
                         found.then(old -> proofs.of(call, code, state -> Proofs.Target.of(state, old.reservation()))))
-                .thenCompose(result -> result.then(proof -> change(call, new SeatCommand.Undo(id, proof))));
+                .thenCompose(result -> result.then(proof -> change(call, command.apply(proof))));
     }
 
     private CompletableFuture<Result<Reservation>> change(Call call, SeatCommand command) {

@@ -86,6 +86,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .setRefusedCount(trial.refused())
                 .setReservedMinutes(trial.minutes())
                 .setFreedMinutes(trial.freed());
+        trial.untried().forEach(rule -> message.addUntriedRules(rule.field()));
         trial.reasons()
                 .forEach((refusal, count) -> message.addReasons(BookingRulesTrial.Reason.newBuilder()
                         .setReason(refusal.name())

@@ -5,12 +5,15 @@ import dlsms.core.rules.SeatRules;
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Profile;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
@@ -26,6 +29,7 @@ import dlsms.service.PastReservations;
 import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -62,9 +66,15 @@ public final class RuleTrials {
      * @param minutes the total minutes of all {@code reservations}
      * @param freed the total minutes of the reservations that would have been refused
      * @param reasons the number of refusals for each reason
+     * @param untried the proposed rules that the trial could not evaluate
      */
     public record Trial(
-            Instant since, int reservations, long minutes, long freed, SortedMap<Refusal, Integer> reasons) {
+            Instant since,
+            int reservations,
+            long minutes,
+            long freed,
+            SortedMap<Refusal, Integer> reasons,
+            List<BookingRule> untried) {
 
         public int refused() {
             return reasons.values().stream().mapToInt(Integer::intValue).sum();
@@ -126,17 +136,39 @@ public final class RuleTrials {
         moment.places().forEach(state::restore);
         moment.users().forEach(user -> state.restore(fresh(user)));
         var rules = new SeatRules(gateway.machine().policy());
-        List<Scope> scopes = new ArrayList<>();
+        Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_DEFAULT : days));
+        List<BookingRules> tried = new ArrayList<>();
         for (SeatCommand.SetBookingRules proposal : proposals) {
-            var decision = rules.decide(state, Actor.SYSTEM, gateway.now(), proposal);
+            var decision =
+                    rules.decide(state, Actor.SYSTEM, gateway.now(), forTrial(state, proposal, since, tried.size()));
             if (decision.outcome() instanceof Outcome.Rejected rejected) {
                 return Result.failed(new Failure.Rejected(rejected));
             }
             decision.events().forEach(state::apply);
-            scopes.add(state.places().find(proposal.scope()).orElseThrow());
+            tried.add((BookingRules) ((Outcome.Changed) decision.outcome()).record());
         }
-        Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_DEFAULT : days));
-        return Result.ok(run(state, scopes, made(moment, since), since));
+        return Result.ok(run(state, tried, made(moment, since), since));
+    }
+
+    /**
+     * Applies rules for future days to all days of the trial, because those days have few reservations yet.
+     *
+     * @param position the number of earlier proposals, which keeps their periods distinct
+     */
+    private SeatCommand.SetBookingRules forTrial(
+            SeatState state, SeatCommand.SetBookingRules proposal, Instant since, int position) {
+        RuleTerms terms = proposal.terms();
+        LocalDate today = state.rules().day(proposal.scope(), gateway.now());
+        if (terms.days().filter(days -> days.first().isAfter(today)).isEmpty()) {
+            return proposal;
+        }
+        var all = new RuleTerms.Days(
+                state.rules().day(proposal.scope(), since).minusDays(PROPOSALS_MAX - position),
+                today.plusYears(1).plusDays(1));
+        return new SeatCommand.SetBookingRules(
+                proposal.scope(),
+                proposal.values(),
+                new RuleTerms(terms.texts(), Optional.of(all), terms.explanation()));
     }
 
     /** Returns a copy of the user without any reservation history. */
@@ -178,7 +210,7 @@ public final class RuleTrials {
                 .toList();
     }
 
-    private static Trial run(SeatState state, List<Scope> scopes, List<Reservation> made, Instant since) {
+    private static Trial run(SeatState state, List<BookingRules> tried, List<Reservation> made, Instant since) {
         var trial = new RuleTrial(state);
         var reasons = new TreeMap<Refusal, Integer>();
         int number = 0;
@@ -186,7 +218,7 @@ public final class RuleTrials {
         long freed = 0;
         for (Reservation each : made) {
             Optional<Outcome.Rejected> refused = trial.refused(each);
-            if (scopes.stream().anyMatch(scope -> isInScope(state, scope, each))) {
+            if (tried.stream().anyMatch(rules -> isInScope(state, rules, each))) {
                 number += 1;
                 minutes += each.slot().length().toMinutes();
                 if (refused.isPresent()) {
@@ -195,14 +227,28 @@ public final class RuleTrials {
                 }
             }
         }
-        return new Trial(since, number, minutes, freed, reasons);
+        return new Trial(
+                since,
+                number,
+                minutes,
+                freed,
+                reasons,
+                tried.stream()
+                        .flatMap(BookingRules::rules)
+                        .filter(rule -> !RuleTrial.evaluates(rule))
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     /** Returns whether the proposed rules apply to the reservation. */
-    private static boolean isInScope(SeatState state, Scope scope, Reservation reservation) {
+    private static boolean isInScope(SeatState state, BookingRules rules, Reservation reservation) {
+        Scope scope = rules.scope();
+        LocalDate day = state.rules().day(scope, reservation.slot().start());
         Optional<Seat> seat = state.seat(reservation.seat());
         String group = User.groupOf(state.user(reservation.user()));
         return seat.filter(scope::has).isPresent()
+                && rules.terms().days().stream().allMatch(days -> days.has(day))
                 && (scope.group().isEmpty() || scope.group().equals(group));
     }
 }

@@ -46,8 +46,11 @@ public final class ActionLinks {
     public static List<ActionLink> of(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> ofOffer(notice);
-            case CHECK_IN_SOON -> ofReservation(notice, Action.CHECK_IN, Action.GIVE_BACK);
-            case MEETING_SOON -> ofReservation(notice, Action.CHECK_IN);
+            case CHECK_IN_SOON ->
+                notice.isReminderWithoutCheckIn()
+                        ? ofReservation(notice, Action.GIVE_BACK)
+                        : ofReservation(notice, Action.CHECK_IN, Action.GIVE_BACK);
+            case MEETING_SOON -> notice.isReminderWithoutCheckIn() ? List.of() : ofReservation(notice, Action.CHECK_IN);
             case ENDS_SOON -> ofReservation(notice, Action.STAY_LONGER);
             case INVITED, MEETING_MOVED -> ofReservation(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
             default -> List.of();

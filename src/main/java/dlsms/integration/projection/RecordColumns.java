@@ -50,8 +50,16 @@ final class RecordColumns {
             text("user_group", user -> user.standing().group()),
             text("card", user -> user.standing().card()),
             flag("blocked", user -> user.standing().blocked()),
-            number("no_shows", user -> user.standing().noShows().size()),
+            number("no_shows", user -> user.standing().allNoShows().size()),
             optionalTime("paused_until_at", user -> user.standing().pausedUntil()),
+            text(
+                    "paused_in",
+                    user -> user.standing().history().localPenalties().stream()
+                            .filter(local -> local.pausedUntil().isPresent())
+                            .map(local -> local.place().area().isEmpty()
+                                    ? local.place().branch()
+                                    : local.place().area())
+                            .collect(Collectors.joining(", "))),
             optionalTime("ends_at", user -> user.life().ends()),
             text("staff_branches", user -> String.join("\n", user.standing().branches()))));
 
@@ -111,7 +119,15 @@ final class RecordColumns {
             flag("continued", Reservation::isContinued),
             new Column<>(
                     "series_id", reservation -> reservation.details().series().map(ReservationId::value)),
-            flag("interrupted", reservation -> reservation.details().interrupted()));
+            flag("interrupted", reservation -> reservation.details().interrupted()),
+            number("extensions", reservation -> reservation.details().extensions()),
+            flag("no_check_in", reservation -> reservation.details().noCheckIn()),
+            new Column<>(
+                    "seat_problem",
+                    reservation -> reservation
+                            .details()
+                            .problem()
+                            .map(problem -> problem.kind().name())));
 
     static final List<Column<WaitlistEntry>> WAITLIST = List.of(
             number("user_id", entry -> entry.user().value()),

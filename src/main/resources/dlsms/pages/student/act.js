@@ -135,6 +135,21 @@ export const moveTo = (old, seat, times) => proven(async (code) => {
   return isYours(seat.id, until);
 });
 
+/**
+ * Reports that a seat is occupied or broken, which moves the user to an equivalent one if possible.
+ * @param {Reservation} old
+ * @param {'OCCUPIED' | 'BROKEN'} kind
+ */
+export const reportProblem = (old, kind) => proven(async (code) => {
+  const now = await post(`/v1/reservations/${old.id}:reportProblem`, { kind, code });
+  rememberSeat(now.seat_id);
+  if (now.id === old.id) {
+    page.notice = say('problem.none-free');
+    return '';
+  }
+  return say('problem.moved', { seat: seatNames([now]) });
+});
+
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */
 export function change(group, what) {
   const left = [...group]; // a retry with a code skips completed ones

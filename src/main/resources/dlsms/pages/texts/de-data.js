@@ -56,6 +56,8 @@ export const texts = {
   'ticket-ACCEPTED': 'angenommen',
   'ticket-LEFT': 'ausgeschieden',
   wishes: 'Wünsche: {places}',
+  charges: 'Weitere angerechnete Zeiten',
+  'as-guest': 'als Gast',
   uses: 'Angerechnete Nutzung',
   'period-week': 'Woche ab {day}',
   'period-month': 'Monat ab {day}',

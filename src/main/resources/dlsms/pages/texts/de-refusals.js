@@ -88,6 +88,9 @@ export const texts = {
   TOO_LATE_TO_RESERVE: 'Plätze sind hier mindestens {reserve_before_minutes} vorher zu reservieren. '
     + 'Der früheste Beginn ist {possible_from_time}.',
   TOO_LATE_FOR_DAY: 'Für diesen Tag ist es zu spät. Der früheste Beginn ist {possible_from_time}.',
+  EXTENDED_ENOUGH: 'Diese Reservierung lässt sich nicht weiter verlängern. Bitte bei Bedarf neu reservieren.',
+  PAUSED_HERE: 'Hier blieben mehrere Reservierungen ungenutzt. Neue sind hier ab {possible_from_time} wieder möglich.',
+  GUEST_OVER_LIMIT: 'Ein Gast ist gesperrt oder hat eine Obergrenze erreicht. Bitte zuerst die Gäste ändern.',
   GAP_TOO_SHORT: 'Sie haben von {start_time} bis {end_time} einen Platz. Bitte {gap_minutes} Abstand lassen.',
   TOO_LATE_TO_CANCEL: 'Das geht nur bis {cancel_before_minutes} vor dem Beginn. '
     + 'Wenn Sie nicht kommen können, sagen Sie es bitte der Bibliothek.',

@@ -140,6 +140,7 @@ export const texts = {
   'mine.there': 'Eingecheckt {time} · noch {left}',
   'mine.check-in-by': 'Bis {time} einchecken: noch {left}. Danach wird der Platz weitergegeben.',
   'mine.back-by': 'Bis {time} zurück sein: noch {left}. Danach wird der Platz weitergegeben.',
+  'mine.no-check-in': 'Sie müssen nicht einchecken.',
   'mine.begins': 'Beginnt in {left}. Bis {time} einchecken.',
   'mine.check-in': 'Einchecken',
   'mine.back': 'Ich bin zurück',
@@ -207,6 +208,8 @@ export const texts = {
   'me.no-card': 'keiner bekannt',
   'me.group': 'Gruppe',
   'me.blocked': 'Sie können zurzeit keine Plätze reservieren. Bitte fragen Sie die Bibliothek.',
+  'me.paused-here':
+    'Sie haben zu viele Reservierungen versäumt ({place}). Dort können Sie ab {day} wieder reservieren.',
   'me.paused': 'Sie sind zu oft nicht gekommen. Ab {day}, {time} können Sie wieder reservieren.',
   'me.one-missed': 'Zu {count} Reservierung sind Sie zuletzt nicht gekommen.',
   'me.many-missed': 'Zu {count} Reservierungen sind Sie zuletzt nicht gekommen.',

@@ -56,6 +56,8 @@ export const texts = {
   'ticket-ACCEPTED': 'accepted',
   'ticket-LEFT': 'no longer takes part',
   wishes: 'wishes: {places}',
+  charges: 'Other time that counts for limits',
+  'as-guest': 'as a guest',
   uses: 'Use that counts for limits',
   'period-week': 'Week from {day}',
   'period-month': 'Month from {day}',

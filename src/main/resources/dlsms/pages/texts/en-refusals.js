@@ -83,6 +83,9 @@ export const texts = {
   TOO_LATE_TO_RESERVE:
     'Seats must be reserved {reserve_before_minutes} ahead here. The earliest start is {possible_from_time}.',
   TOO_LATE_FOR_DAY: 'It is too late to reserve this day. The earliest start is {possible_from_time}.',
+  EXTENDED_ENOUGH: 'This reservation can’t be extended any further. Please reserve again if you need more time.',
+  PAUSED_HERE: 'You missed several reservations here. You can reserve here again from {possible_from_time}.',
+  GUEST_OVER_LIMIT: 'One of your guests is suspended or has reached a limit. Please change the guests first.',
   GAP_TOO_SHORT: 'You have a seat from {start_time} to {end_time}. Please leave {gap_minutes} in between.',
   TOO_LATE_TO_CANCEL:
     'This is possible only until {cancel_before_minutes} before the start. If you can’t come, please tell the library.',

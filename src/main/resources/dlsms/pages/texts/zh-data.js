@@ -56,6 +56,8 @@ export const texts = {
   'ticket-ACCEPTED': '已接受',
   'ticket-LEFT': '已退出',
   wishes: '志愿：{places}',
+  charges: '计入限额的其他时间',
+  'as-guest': '作为受邀者',
   uses: '计入限额的使用量',
   'period-week': '{day}起的一周',
   'period-month': '{day}起的一个月',

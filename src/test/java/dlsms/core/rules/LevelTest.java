@@ -88,14 +88,17 @@ class LevelTest {
                 Step.Kind.RESERVE_HOURS,
                 Step.Kind.OUTAGE,
                 Step.Kind.UNDO,
+                Step.Kind.REPORT_PROBLEM,
                 Step.Kind.SET_LATEST_RULES);
         assertThat(commands(kind -> kind.weight == 0 && !others.contains(kind)))
                 .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));
     }
 
     @Test
-    void undoAndTheLatestRulesNeedLevelThree() {
-        assertThat(commands(kind -> kind == Step.Kind.UNDO || kind == Step.Kind.SET_LATEST_RULES))
+    void undoProblemReportsAndTheLatestRulesNeedLevelThree() {
+        assertThat(commands(kind -> kind == Step.Kind.UNDO
+                        || kind == Step.Kind.REPORT_PROBLEM
+                        || kind == Step.Kind.SET_LATEST_RULES))
                 .extracting(SeatCommand::since)
                 .containsOnly(Level.THREE);
     }

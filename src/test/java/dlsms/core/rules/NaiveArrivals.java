@@ -140,6 +140,7 @@ final class NaiveArrivals {
                 library.noShows.forgive(each);
                 if (library.isAtLevelThree() && each.status() == Status.NO_SHOW) {
                     library.replace(each.with(Status.CANCELLED));
+                    library.charges.refund(each);
                 }
             }
         }
@@ -168,7 +169,7 @@ final class NaiveArrivals {
                         .hasSeatThen(now, library.book.of(rest), rest, library.reservations)
                         .or(() -> library.rules.tooMany(now, rest, library.reservations))
                         .or(() -> library.rules.tooClose(now, rest, library.reservations, NaiveWay.RESERVES))
-                        .or(() -> library.hours.refused(user, now, rest, library.reservations, NaiveWay.RESERVES))
+                        .or(() -> library.hours.refused(user, now, rest, library.reservations, NaiveWay.RESTORES))
                         .isEmpty();
     }
 
@@ -227,8 +228,9 @@ final class NaiveArrivals {
                 || library.user(missed.user()).orElseThrow().standing().blocked()
                 || hadItAgain
                 || hasAnother
-                || library.parties.hasGuestElsewhere(
-                        Actor.of(library.user(missed.user()).orElseThrow()), now, missed.in(rest))
+                || library.parties
+                        .busyGuest(Actor.of(library.user(missed.user()).orElseThrow()), now, missed.in(rest))
+                        .isPresent()
                 || NaiveClosing.isClosed(library.seat(missed.seat()).orElseThrow(), rest)
                 || !library.isFree(missed.seat(), rest)
                 || library.full(now).isPresent()) {
@@ -242,7 +244,10 @@ final class NaiveArrivals {
                 missed.party(),
                 Stay.WHOLE,
                 missed.details().series(),
-                false);
+                false,
+                missed.details().extensions(),
+                library.book.of(missed.seat(), missed.user(), rest.start()).isOn(BookingRule.NO_CHECK_IN),
+                Optional.empty());
         Reservation made = library.made(new SeatCommand.Reserve(missed.user(), missed.seat(), rest), now);
         if (library.isAtLevelThree()) {
             library.replace(library.continued(missed.with(Status.CANCELLED)));

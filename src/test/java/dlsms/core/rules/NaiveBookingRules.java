@@ -7,7 +7,9 @@ import dlsms.core.seat.Guest;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
@@ -45,7 +47,7 @@ final class NaiveBookingRules {
                 old -> way.isChange() && !old.slot().start().isAfter(now));
         Instant start = stay.map(NaiveLibrary::stayStart).orElse(slot.start());
         boolean isRest = way.isChange() && !slot.start().isAfter(now);
-        return barred(command.user(), now)
+        return barred(command.user(), command.seat(), now)
                 .or(() -> wrongGroup(rules, command.user()))
                 .or(() -> library.times.tooLateToAsk(rules, way, command, now))
                 .or(() -> isRest ? library.times.notASlot(now, command) : library.times.wrongForm(now, command))
@@ -81,14 +83,18 @@ final class NaiveBookingRules {
                 .map(Refusal.TOO_SHORT::rejected);
     }
 
-    Optional<Outcome> barred(UserId user, Instant now) {
+    Optional<Outcome> barred(UserId user, SeatId seat, Instant now) {
         AccountStanding standing = library.user(user).orElseThrow().standing();
         if (standing.blocked()) {
             return Optional.of(Refusal.BLOCKED.rejected());
         }
         return standing.pausedUntil()
                 .filter(now::isBefore)
-                .map(until -> Refusal.PAUSED.rejected().from(until));
+                .<Outcome>map(until -> Refusal.PAUSED.rejected().from(until))
+                .or(() -> standing.penalties(new Scope(library.branchOf(seat), ""))
+                        .pausedUntil()
+                        .filter(now::isBefore)
+                        .map(until -> Refusal.PAUSED_HERE.rejected().from(until)));
     }
 
     private static List<Reservation> open(Instant now, UserId user, List<Reservation> reservations) {
@@ -174,9 +180,11 @@ final class NaiveBookingRules {
                 .map(NaiveLibrary::stayStart)
                 .orElse(slot.start());
         return library.book.counted(BookingRule.GAP_MINUTES, command, others).stream()
-                .filter(each ->
-                        gap > 0 && each.status().blocks() && !each.details().uncounted() && !each.details().interrupted())
-.filter(each -> each.slot().end().plus(Duration.ofDays(1)).isAfter(now))
+                .filter(each -> gap > 0
+                        && each.status().blocks()
+                        && !each.details().uncounted()
+                        && !each.details().interrupted())
+                .filter(each -> each.slot().end().plus(Duration.ofDays(1)).isAfter(now))
                 .filter(each -> old.stream().noneMatch(own -> own.stayId().equals(each.stayId())))
                 .filter(each -> !NaiveLibrary.stayStart(each).equals(start))
                 .filter(each -> each.slot().end().until(slot.start()).toMinutes() < gap

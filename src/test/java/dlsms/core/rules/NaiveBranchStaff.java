@@ -43,6 +43,7 @@ final class NaiveBranchStaff {
             case SeatCommand.Cancel each -> reservation(each.reservation(), asked);
             case SeatCommand.ChangeEnd each -> reservation(each.reservation(), asked);
             case SeatCommand.StepAway each -> reservation(each.reservation(), asked);
+            case SeatCommand.ReportProblem each -> reservation(each.reservation(), asked);
             case SeatCommand.Undo each -> reservation(each.reservation(), asked);
             case SeatCommand.End each -> reservation(each.reservation(), asked);
             case PartyCommand each -> reservation(each.reservation(), asked);

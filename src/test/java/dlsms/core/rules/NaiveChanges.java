@@ -105,22 +105,29 @@ final class NaiveChanges {
         if (rules.isOn(BookingRule.APPROVAL_HOURS) && !isUndecided) {
             return Refusal.APPROVAL_NEEDED.rejected();
         }
+        boolean counts = library.isAtLevelThree()
+                && !actor.staff()
+                && !old.slot().start().isAfter(now);
+        int extensions = old.details().extensions() + (counts ? 1 : 0);
+        if (counts && extensions > rules.value(BookingRule.EXTENSIONS_MAX).orElse(1_000)) {
+            return Refusal.EXTENDED_ENOUGH.rejected(rules.number(BookingRule.EXTENSIONS_MAX));
+        }
         return NaiveTimes.tooEarlyToExtend(rules, extendedFrom(rules, old, end), now)
                 .or(() -> actor.staff() ? Optional.empty() : library.times.wrongForm(now, whole))
                 .or(() -> tooLong(rules, old, added.slot()))
                 .or(() -> library.reserving.taken(actor, added))
-                .or(() -> actor.staff() ? Optional.empty() : library.rules.barred(old.user(), now))
+                .or(() -> actor.staff() ? Optional.empty() : library.rules.barred(old.user(), old.seat(), now))
                 .or(() -> library.rules.wrongGroup(rules, old.user()))
-                .or(() -> library.parties.hasGuestElsewhere(actor, now, old.in(added.slot()))
-                        ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
-                        : Optional.empty())
+                .or(() -> library.parties.busyGuest(
+                        actor, now, old.in(rules.isOn(BookingRule.LIMITS_FOR_GUESTS) ? whole.slot() : added.slot())))
                 .or(() -> actor.staff() ? Optional.empty() : library.rules.hasSeatThen(now, rules, added, others(old)))
                 .or(() -> actor.staff()
                         ? Optional.empty()
                         : library.rules.tooClose(now, whole, others(old), NaiveWay.changing(old)))
                 .or(() -> library.hours.refused(actor, now, whole, others(old), NaiveWay.changing(old)))
                 .orElseGet(() -> {
-                    Reservation extended = library.replace(old.until(end));
+                    Reservation extended =
+                            library.replace(old.until(end).with(old.details().withExtensions(extensions)));
                     library.waitlist.taken(List.of(extended), now);
                     return new Outcome.Changed(extended);
                 });
@@ -183,6 +190,10 @@ final class NaiveChanges {
             var wanted = new SeatCommand.Reserve(old.user(), command.seat(), NaiveClosing.rest(old, now), false, wish);
             return library.reserving
                     .refused(actor, now, wanted, others(old), NaiveWay.changing(old))
+                    .or(() -> library.book.of(wanted).binding(actor).isOn(BookingRule.LIMITS_FOR_GUESTS)
+                            ? library.parties.busyGuest(
+                                    actor, now, continued(library, actor, old, wanted.seat(), wanted.slot(), now))
+                            : Optional.empty())
                     .or(() -> tooLateToMoveIn(actor, now, old, wanted))
                     .or(() -> library.book.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, old, command.seat())
                             ? Optional.empty()
@@ -215,7 +226,10 @@ final class NaiveChanges {
                     party,
                     Stay.WHOLE,
                     old.details().series(),
-                    false);
+                    false,
+                    old.details().extensions(),
+                    library.book.of(wanted).isOn(BookingRule.NO_CHECK_IN),
+                    Optional.empty());
             Reservation made = library.continuing(old, library.made(wanted, now).with(details), now);
             Optional<Proof> proof = library.proofs.proof(actor, now, made, command.proof());
             return library.reserving
@@ -231,8 +245,7 @@ final class NaiveChanges {
                             ? Optional.empty()
                             : library.times.tooLateToAsk(
                                     library.book.of(old).binding(actor), NaiveWay.RESERVES, wanted, now))
-                    .or(() -> Optional.<Outcome>of(Refusal.GUEST_ELSEWHERE.rejected())
-                            .filter(any -> library.parties.hasGuestElsewhere(actor, now, made)))
+                    .or(() -> library.parties.busyGuest(actor, now, made))
                     .or(() -> wasThere ? library.proofs.refused(made, proof) : Optional.empty())
                     .orElseGet(() -> {
                         library.periods.takeBack(library.replace(library.continued(old)));
@@ -241,6 +254,7 @@ final class NaiveChanges {
                                         ? made.checkedInAt(now, proof.or(details::proof))
                                         : made.withCheckInDeadline(Optional.of(NaiveLibrary.releasedAt(old))));
                         library.waitlist.taken(List.of(resumed), now);
+                        library.charges.refund(old);
                         if (!wasThere && library.book.of(old).isOn(BookingRule.LATE_CANCEL_COUNTS)) {
                             library.noShows.forgive(NaiveClosing.since(old, old.created()));
                         }
@@ -262,9 +276,7 @@ final class NaiveChanges {
                 .or(() -> library.times.tooLateToAsk(
                         library.book.of(wanted).binding(actor), NaiveWay.RESERVES, wanted, now))
                 .or(() -> actor.staff() ? Optional.empty() : library.times.wrongForm(now, wanted))
-                .or(() -> library.parties.hasGuestElsewhere(actor, now, continued(library, actor, old, seat, slot, now))
-                        ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
-                        : Optional.empty())
+                .or(() -> library.parties.busyGuest(actor, now, continued(library, actor, old, seat, slot, now)))
                 .orElseGet(() -> {
                     Reservation made = continued(library, actor, old, seat, slot, now);
                     Optional<Instant> confirmBy = old.party()
@@ -298,7 +310,7 @@ final class NaiveChanges {
                 .orElseGet(() -> moved(now, old, there.checkedInAt(now, proof)));
     }
 
-    private Outcome moved(Instant now, Reservation old, Reservation there) {
+    Outcome moved(Instant now, Reservation old, Reservation there) {
         library.periods.moveOn(NaiveStays.left(old, now), there.seat());
         library.waitlist.taken(List.of(library.add(there)), now);
         Slot freed = old.slot();
@@ -341,7 +353,10 @@ final class NaiveChanges {
                 old.party(),
                 library.continuing(old, made, now).details().stay(),
                 old.details().series(),
-                NaiveClosing.staysInterrupted(old, slot, now));
+                NaiveClosing.staysInterrupted(old, slot, now),
+                old.details().extensions(),
+                made.details().noCheckIn(),
+                Optional.empty());
         if (old.status() == Status.CHECKED_IN) {
             return made.with(details).checkedInAt(now);
         }

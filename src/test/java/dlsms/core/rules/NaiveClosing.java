@@ -10,6 +10,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
@@ -19,6 +20,7 @@ import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -212,22 +214,68 @@ final class NaiveClosing {
         return new Slot(start.isBefore(now) ? now : start, reservation.slot().end());
     }
 
+    Outcome relocate(Actor actor, Instant now, SeatCommand.ReportProblem command) {
+        return library.own(actor, now, command.reservation(), found -> {
+            if (!found.status().isOpen()) {
+                return Refusal.CANNOT_MOVE.rejected(found.status());
+            }
+            Outcome arrival = found.status() == Reservation.Status.CHECKED_IN && !found.isAway()
+                    ? new Outcome.CheckedIn(found)
+                    : library.reserving.checkIn(actor, now, found, command.proof());
+            if (!(arrival instanceof Outcome.CheckedIn(Reservation present))) {
+                return arrival;
+            }
+            Reservation old =
+                    library.replace(present.with(present.details().with(new SeatProblem(command.kind(), now))));
+            Seat own = library.seat(old.seat()).orElseThrow();
+            return alike(own).stream()
+                    .filter(seat -> library.full(now).isEmpty()
+                            && library.reserving
+                                    .taken(actor, new SeatCommand.Reserve(old.user(), seat.id(), rest(old, now)))
+                                    .isEmpty())
+                    .filter(seat -> library.reservations.stream()
+                            .noneMatch(each -> each.seat().equals(seat.id())
+                                    && each.status().blocks()
+                                    && each.details().problem().isPresent()
+                                    && each.slot().end().plusSeconds(3_600).isAfter(now)))
+                    .min(Comparator.comparing((Seat seat) -> !alike(seat).contains(own))
+                            .thenComparing(seat -> onPlan(own, seat))
+                            .thenComparing(seat -> distance(own, seat)))
+                    .map(seat -> library.changes.moved(now, old, NaiveChanges.continued(library, old, seat.id(), now)))
+                    .orElse(new Outcome.Changed(old));
+        });
+    }
+
+    private static double onPlan(Seat one, Seat other) {
+        return one.details()
+                .position()
+                .flatMap(from -> other.details().position().map(to -> Math.hypot(from.x() - to.x(), from.y() - to.y())))
+                .orElse(Double.MAX_VALUE);
+    }
+
     private Optional<Seat> nearest(Seat closed, Slot slot) {
+        return alike(closed).stream()
+                .filter(seat -> !isClosed(seat, slot)
+                        && library.isFree(seat.id(), slot)
+                        && !library.waitlist.isHeld(seat.id(), slot))
+                .min(Comparator.comparing(seat -> distance(seat, closed)));
+    }
+
+    private List<Seat> alike(Seat closed) {
         List<Seat> free = new ArrayList<>();
         for (Seat seat : library.seats) {
             boolean alike = seat.branch().equals(closed.branch())
                     && seat.area().equals(closed.area())
                     && !seat.equals(closed)
-                    && !isClosed(seat, slot)
                     && seat.details().features().containsAll(closed.details().features())
                     && seat.details().people() >= closed.details().people()
                     && (seat.power() || !closed.power())
                     && (seat.monitor() || !closed.monitor());
-            if (alike && library.isFree(seat.id(), slot) && !library.waitlist.isHeld(seat.id(), slot)) {
+            if (alike) {
                 free.add(seat);
             }
         }
-        return free.stream().min((one, other) -> Integer.compare(distance(one, closed), distance(other, closed)));
+        return free;
     }
 
     private static int distance(Seat one, Seat other) {

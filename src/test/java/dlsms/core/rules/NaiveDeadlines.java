@@ -67,6 +67,21 @@ final class NaiveDeadlines {
                 .map(since -> library.replace(reservation.checkedInAt(since, Optional.of(Proof.GATE))));
     }
 
+    boolean needsNoCheckIn(Reservation reservation) {
+        return reservation.status() == Status.CONFIRMED
+                && !NaiveParties.isPending(reservation)
+                && (reservation.details().noCheckIn()
+                        || library.book.of(reservation).isOn(BookingRule.NO_CHECK_IN));
+    }
+
+    Optional<Reservation> started(Reservation reservation, Instant now) {
+        return Optional.of(reservation)
+                .filter(each ->
+                        needsNoCheckIn(each) && !now.isBefore(each.slot().start()))
+                .map(each -> library.replace(
+                        each.with(each.details().withNoCheckIn(true)).checkedInAt(min(now, begin(each)))));
+    }
+
     Reservation extended(Reservation reservation, Instant now) {
         if (!library.isAtLevelThree()) {
             return reservation;

@@ -54,7 +54,8 @@ final class NaiveLibrary {
     final NaiveOffers offers = new NaiveOffers(this);
     final NaiveReserving reserving = new NaiveReserving(this);
     final NaiveStays stays = new NaiveStays(this);
-    private final NaiveChanges changes = new NaiveChanges(this);
+    final NaiveCharges charges = new NaiveCharges(this);
+    final NaiveChanges changes = new NaiveChanges(this);
     private final NaiveClosing closing = new NaiveClosing(this);
     private final NaiveAccounts accounts = new NaiveAccounts(this);
     private final NaiveImports imports = new NaiveImports(this);
@@ -90,7 +91,9 @@ final class NaiveLibrary {
     Outcome does(Actor asks, Instant now, SeatCommand command) {
         madeBefore = reservations.size();
         changing = Optional.empty();
-        return spans.after(now, () -> decide(branchStaff.withRights(asks, command), now, command));
+        return spans.after(
+                now,
+                () -> charges.after(now, command, () -> decide(branchStaff.withRights(asks, command), now, command)));
     }
 
     private Outcome decide(Actor actor, Instant now, SeatCommand command) {
@@ -107,6 +110,7 @@ final class NaiveLibrary {
                         .orElseGet(() -> reserving.reserve(actor, now, reserve));
             case SeatCommand.CheckIn checkIn -> reserving.checkIn(actor, now, checkIn);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
+            case SeatCommand.ReportProblem report -> closing.relocate(actor, now, report);
             case SeatCommand.Undo undo -> changes.undo(actor, now, undo);
             case SeatCommand.Move move -> changes.move(actor, now, move);
             case SeatCommand.ReserveSeveral several -> changes.reserveSeveral(actor, now, several);
@@ -250,7 +254,7 @@ final class NaiveLibrary {
                 now,
                 Optional.empty(),
                 rules.checkInDeadline(command, now),
-                ReservationDetails.USUAL);
+                ReservationDetails.USUAL.withNoCheckIn(book.of(command).isOn(BookingRule.NO_CHECK_IN)));
     }
 
     /** Returns the reservation with its part in a stay, which only level 3 records. */
@@ -320,14 +324,16 @@ final class NaiveLibrary {
         if (!reservation.status().isOpen()) {
             return false;
         }
-        boolean isCheckedInNow = deadlines.entered(reservation).isPresent()
+        boolean isCheckedInNow = (deadlines.entered(reservation).isPresent() || deadlines.needsNoCheckIn(reservation))
                 && !now.isBefore(reservation.slot().start());
         return now.isBefore(isCheckedInNow ? reservation.slot().end() : dueAt(deadlines.extended(reservation, now)));
     }
 
     Reservation endedIfDue(Reservation before, Instant now) {
-        Reservation reservation =
-                deadlines.checkedIn(before, now, now).orElseGet(() -> replace(deadlines.extended(before, now)));
+        Reservation reservation = deadlines
+                .checkedIn(before, now, now)
+                .or(() -> deadlines.started(before, now))
+                .orElseGet(() -> replace(deadlines.extended(before, now)));
         if (now.isBefore(dueAt(reservation))) {
             return reservation;
         }
@@ -348,6 +354,7 @@ final class NaiveLibrary {
         Reservation unused = replace(reservation.with(isExcused ? Status.CANCELLED : Status.NO_SHOW));
         if (!isExcused && (isBelowLevelTwo() || releasedAt(reservation).isAfter(reservation.created()))) {
             noShows.missed(unused, now);
+            charges.missed(unused, unused.slot());
         }
         waitlist.tellAWaiter(unused, now);
         return unused;
@@ -367,7 +374,9 @@ final class NaiveLibrary {
     }
 
     private Instant dueAt(Reservation reservation) {
-        if (deadlines.entered(reservation).isPresent()) {
+        if (deadlines.entered(reservation).isPresent()
+                || deadlines.needsNoCheckIn(reservation)
+                        && reservation.details().noCheckIn()) {
             return reservation.slot().start();
         }
         return switch (reservation.status()) {

@@ -5,6 +5,7 @@ import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Penalties;
 import dlsms.core.seat.PeriodUse;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
@@ -111,7 +112,19 @@ final class NaiveNames {
                 history.pauses(),
                 history.pausedFor().stream().allMatch(isOld) ? List.of() : history.pausedFor(),
                 history.passage().filter(passage -> !passage.time().isBefore(before)),
-                history.life());
+                history.life(),
+                history.localPenalties().stream()
+                        .map(each -> new Penalties(
+                                each.place(),
+                                each.noShows().stream().filter(isOld.negate()).toList(),
+                                each.pausedUntil().filter(isOld.negate()),
+                                each.pauses(),
+                                each.pausedFor().stream().allMatch(isOld) ? List.of() : each.pausedFor()))
+                        .filter(each -> !each.equals(Penalties.none(each.place())))
+                        .toList(),
+                history.charges().stream()
+                        .filter(each -> !before.isAfter(each.countsUntil()))
+                        .toList());
         List<Instant> noShows =
                 user.standing().noShows().stream().filter(isOld.negate()).toList();
         library.replace(user.with(

@@ -3,12 +3,15 @@ package dlsms.core.rules;
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Penalties;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +32,13 @@ final class NaiveNoShows {
             return;
         }
         User user = library.user(reservation.user()).orElseThrow();
-        AccountStanding before = user.standing();
+        Scope place = Stream.of(BookingRule.PAUSE_ONLY_HERE, BookingRule.NO_SHOWS_MAX)
+                .filter(any -> rules.isOn(BookingRule.PAUSE_ONLY_HERE))
+                .flatMap(rule -> rules.setFor(rule).stream())
+                .map(scope -> new Scope(scope.branch(), ""))
+                .max(Comparator.naturalOrder())
+                .orElse(Scope.ALL);
+        AccountStanding before = at(user, place);
         if (before.noShows().contains(reservation.slot().start())
                 || before.pausedUntil().equals(Optional.of(now.plus(pause(rules, 0))))
                 || before.history().pauses().stream()
@@ -41,8 +50,25 @@ final class NaiveNoShows {
         missed.removeIf(each -> !each.plus(Duration.ofDays(days)).isAfter(now));
         missed.add(reservation.slot().start());
         boolean tooOften = missed.size() >= rules.number(BookingRule.NO_SHOWS_MAX);
-        library.replace(
-                user.with(tooOften ? paused(before, missed, rules, now) : before.with(missed, before.pausedUntil())));
+        store(user, place, tooOften ? paused(before, missed, rules, now) : before.with(missed, before.pausedUntil()));
+    }
+
+    /** Returns an account whose general penalties are those that the user has in the place. */
+    private static AccountStanding at(User user, Scope place) {
+        Penalties there = user.standing().penalties(place);
+        return AccountStanding.NEW
+                .with(there.noShows(), there.pausedUntil())
+                .with(AccountHistory.NONE.withPauses(there.pauses(), there.pausedFor()));
+    }
+
+    private void store(User user, Scope place, AccountStanding there) {
+        library.replace(user.with(user.standing()
+                .with(new Penalties(
+                        place,
+                        there.noShows(),
+                        there.pausedUntil(),
+                        there.history().pauses(),
+                        there.history().pausedFor()))));
     }
 
     private AccountStanding paused(AccountStanding before, List<Instant> missed, NaiveRules rules, Instant now) {
@@ -69,10 +95,13 @@ final class NaiveNoShows {
     void forgive(Reservation reservation) {
         Instant start = reservation.slot().start();
         User user = library.user(reservation.user()).orElseThrow();
-        AccountStanding standing = user.standing();
+        var branch = new Scope(library.branchOf(reservation.seat()), "");
+        Penalties local = user.standing().penalties(branch);
+        Scope place = local.noShows().contains(start) || local.pausedFor().contains(start) ? branch : Scope.ALL;
+        AccountStanding standing = at(user, place);
         AccountHistory history = standing.history();
         if (history.pausedFor().contains(start)) {
-            Instant until = standing.pausedUntil().orElseThrow();
+            Instant until = standing.pausedUntil().orElse(Instant.MIN);
             List<Slot> others = history.pauses().stream()
                     .filter(each -> !each.end().equals(until))
                     .toList();
@@ -82,6 +111,6 @@ final class NaiveNoShows {
         }
         List<Instant> left =
                 standing.noShows().stream().filter(each -> !each.equals(start)).toList();
-        library.replace(user.with(standing.with(left, standing.pausedUntil())));
+        store(user, place, standing.with(left, standing.pausedUntil()));
     }
 }

@@ -156,7 +156,7 @@ final class NaiveOffers {
         NaiveWay way = instead.map(NaiveWay::changing).orElse(NaiveWay.RESERVES);
         return actor.staff()
                 || library.rules
-                        .barred(wanted.user(), now)
+                        .barred(wanted.user(), wanted.seat(), now)
                         .or(() -> library.rules.hasSeatThen(now, library.book.of(wanted), wanted, others))
                         .or(() -> library.rules.tooMany(now, wanted, others))
                         .or(() -> library.rules.tooClose(now, wanted, others, way))

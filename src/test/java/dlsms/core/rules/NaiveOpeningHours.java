@@ -6,6 +6,7 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Charge;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PlaceRecord;
@@ -169,7 +170,8 @@ final class NaiveOpeningHours {
                 .toList();
         return way.isUncounted(library.book.of(command))
                 ? Optional.empty()
-                : tooMuchOfADay(command, counted, now).or(() -> library.periods.refused(command, others, now));
+                : tooMuchOfADay(command, counted, now, way)
+                        .or(() -> library.periods.refused(command, others, now, way));
     }
 
     Optional<Instant> closes(SeatId seat, Slot slot) {
@@ -286,7 +288,8 @@ final class NaiveOpeningHours {
                 .orElseThrow();
     }
 
-    private Optional<Outcome> tooMuchOfADay(SeatCommand.Reserve command, List<Reservation> others, Instant now) {
+    private Optional<Outcome> tooMuchOfADay(
+            SeatCommand.Reserve command, List<Reservation> others, Instant now, NaiveWay way) {
         SeatId seat = command.seat();
         NaiveRules rules = library.book.of(command);
         if (!rules.isOn(BookingRule.DAY_MINUTES_MAX) && !rules.isOn(BookingRule.DAY_RESERVATIONS_MAX)) {
@@ -303,7 +306,11 @@ final class NaiveOpeningHours {
                     Predicate<Instant> isThen =
                             piece -> local(seat, piece).toLocalDate().equals(day);
                     long pieces = Stream.concat(
-                                    Stream.of(command.slot()),
+                                    Stream.concat(
+                                            Stream.of(command.slot()),
+                                            library.charges
+                                                    .of(command, BookingRule.DAY_MINUTES_MAX, way)
+                                                    .map(Charge::slot)),
                                     ofMinutes.stream().map(Reservation::slot))
                             .flatMap(NaiveOpeningHours::pieces)
                             .filter(isThen)
@@ -321,6 +328,9 @@ final class NaiveOpeningHours {
                             .distinct()
                             .count();
                     Instant next = begins(seat, day.plusDays(1));
+                    number += library.charges.stays(library.charges
+                            .of(command, BookingRule.DAY_RESERVATIONS_MAX, way)
+                            .filter(each -> each.slot().overlaps(new Slot(begins(seat, day), next))));
                     if (5 * pieces > minutesMax) {
                         return Stream.<Outcome>of(
                                 Refusal.DAY_TOO_LONG.rejected(minutesMax).from(next));

@@ -233,19 +233,43 @@ final class NaiveParties {
     }
 
     /** @param room the reservation at the seat and in the time that the host asks for */
-    boolean hasGuestElsewhere(Actor actor, Instant now, Reservation room) {
+    Optional<Outcome> busyGuest(Actor actor, Instant now, Reservation room) {
         return room.party().guests().stream()
-                .anyMatch(each -> each.hasConfirmed()
-                        && busy(actor, now, each.user(), room).isPresent());
+                .filter(Guest::hasConfirmed)
+                .flatMap(each -> busy(actor, now, each.user(), room).stream())
+                .findFirst()
+                .map(why ->
+                        List.of(Refusal.GUEST_BUSY, Refusal.HAS_SEAT_THEN).contains(((Outcome.Rejected) why).refusal())
+                                ? Refusal.GUEST_ELSEWHERE.rejected()
+                                : Refusal.GUEST_OVER_LIMIT.rejected());
     }
 
     private Optional<Outcome> busy(Actor actor, Instant now, UserId guest, Reservation room) {
-        NaiveRules rules = library.book.of(room.seat(), guest, room.slot().start());
-        return elsewhere(guest, room)
+        NaiveRules rules =
+                library.book.of(room.seat(), guest, room.slot().start()).binding(actor);
+        Optional<Reservation> changing = library.changing;
+        library.changing = Optional.of(changing.filter(old -> old.stayId().equals(room.stayId()))
+                .orElse(room)
+                .in(room.slot()));
+        boolean isFree = library.changing.get().details().uncounted() && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);
+        Optional<Outcome> refused = elsewhere(guest, room)
                 .<Outcome>map(other -> Refusal.GUEST_BUSY.rejected(other.slot()))
                 .or(() -> library.isAtLevelThree() && !actor.staff()
                         ? library.rules.guestHasSeatThen(now, guest, room, rules)
+                        : Optional.empty())
+                .or(() -> rules.isOn(BookingRule.LIMITS_FOR_GUESTS)
+                        ? library.rules
+                                .barred(guest, room.seat(), now)
+                                .or(() -> isFree
+                                        ? Optional.empty()
+                                        : library.hours.overQuota(
+                                                now,
+                                                new SeatCommand.Reserve(guest, room.seat(), room.slot()),
+                                                library.reservations,
+                                                NaiveWay.JOINS))
                         : Optional.empty());
+        library.changing = changing;
+        return refused;
     }
 
     /** Finds a conflicting room reservation: first one that the guest has accepted, then one that the guest hosts. */

@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Charge;
 import dlsms.core.seat.LimitPeriod;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PeriodUse;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Each user's usage per week, month and term in the {@link NaiveLibrary} model. */
@@ -91,7 +93,7 @@ final class NaivePeriods {
      *
      * @param others the other reservations of all users
      */
-    Optional<Outcome> refused(SeatCommand.Reserve command, List<Reservation> others, Instant now) {
+    Optional<Outcome> refused(SeatCommand.Reserve command, List<Reservation> others, Instant now, NaiveWay way) {
         NaiveRules rules = library.book.of(command);
         LocalDate day = day(command.seat(), command.slot());
         for (Limit limit : LIMITS.stream().filter(each -> each.isSet(rules)).toList()) {
@@ -109,18 +111,29 @@ final class NaivePeriods {
             Instant from = library.hours.begins(command.seat(), next);
             int minutesMax = rules.value(limit.minutes()).orElse(1_000_000);
             int numberMax = rules.value(limit.number()).orElse(1_000_000);
-            long wanted = command.slot().length().toMinutes();
+            Predicate<Charge> isThen = each -> !day(command.seat(), each.slot()).isBefore(first)
+                    && day(command.seat(), each.slot()).isBefore(next);
+            long wanted = command.slot().length().toMinutes()
+                    + library.charges
+                            .of(command, limit.minutes(), way)
+                            .filter(isThen)
+                            .mapToLong(each -> each.slot().length().toMinutes())
+                            .sum();
+            long charged = library.charges.stays(
+                    library.charges.of(command, limit.number(), way).filter(isThen));
             if (had(limit.minutes(), command, then, used).minutes() + wanted > minutesMax) {
                 return Optional.of(limit.tooLong().rejected(minutesMax).from(from));
             }
             long resumed = library
                     .changing
-                    .filter(old -> isCounted(old) && !old.details().interrupted())
+                    .filter(old -> way != NaiveWay.JOINS
+                            && isCounted(old)
+                            && !old.details().interrupted())
                     .map(old -> day(old.seat(), old.slot()))
                     .filter(start -> !start.isBefore(first) && start.isBefore(next))
                     .stream()
                     .count();
-            if (had(limit.number(), command, then, used).reservations() - resumed >= numberMax
+            if (had(limit.number(), command, then, used).reservations() + charged - resumed >= numberMax
                     && !isInterrupted(command, now)) {
                 return Optional.of(limit.hasEnough().rejected(numberMax).from(from));
             }
@@ -194,6 +207,7 @@ final class NaivePeriods {
      * @param next the seat to which the user has moved, if any
      */
     void over(Reservation used, Optional<SeatId> next) {
+        library.charges.attended(used);
         NaiveRules rules = library.book.of(used);
         for (Limit limit : LIMITS) {
             if (limit.isSet(rules) && !used.details().uncounted()) {
@@ -260,7 +274,14 @@ final class NaivePeriods {
         } else if (alike.size() > limit.remembered()) {
             uses.remove(alike.getFirst());
         }
-        var after = new AccountHistory(uses, history.pauses(), history.pausedFor(), history.passage(), history.life());
+        var after = new AccountHistory(
+                uses,
+                history.pauses(),
+                history.pausedFor(),
+                history.passage(),
+                history.life(),
+                history.localPenalties(),
+                history.charges());
         library.replace(user.with(user.standing().with(after)));
     }
 }

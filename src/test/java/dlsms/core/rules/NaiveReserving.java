@@ -128,13 +128,15 @@ final class NaiveReserving {
                 actor, now, command.reservation(), true, found -> checkIn(actor, now, found, command.proof()));
     }
 
-    private Outcome checkIn(Actor actor, Instant now, Reservation standing, Optional<Proof> shown) {
+    Outcome checkIn(Actor actor, Instant now, Reservation standing, Optional<Proof> shown) {
         if (standing.isAway()) {
             return library.proofs
                     .returnRefused(actor, now, standing, shown)
                     .orElseGet(() -> new Outcome.CheckedIn(library.proofs.cameBack(standing)));
         }
-        if (library.isAtLevelThree() && standing.status() == Status.CHECKED_IN && NaiveArrivals.isByGate(standing)) {
+        if (library.isAtLevelThree()
+                && standing.status() == Status.CHECKED_IN
+                && (NaiveArrivals.isByGate(standing) || standing.details().noCheckIn())) {
             return new Outcome.CheckedIn(standing);
         }
         if (standing.status() == Status.CHECKED_IN
@@ -176,9 +178,15 @@ final class NaiveReserving {
                         && !NaiveParties.isPending(standing)
                         && !standing.slot().start().isAfter(now)
                         && actor.user().equals(standing.user())
-                        && library.book.of(standing).isOn(BookingRule.LATE_CANCEL_COUNTS)
                         && !library.proofs.wereScreensOff(standing, now)) {
-                    library.noShows.missed(NaiveClosing.since(standing, standing.created()), now);
+                    if (library.book.of(standing).isOn(BookingRule.LATE_CANCEL_COUNTS)) {
+                        library.noShows.missed(NaiveClosing.since(standing, standing.created()), now);
+                    }
+                    library.charges.missed(
+                            standing,
+                            new Slot(
+                                    standing.slot().start(),
+                                    NaiveDeadlines.min(now, standing.slot().end())));
                 }
                 return new Outcome.Cancelled(cancelled);
             });

@@ -7,6 +7,9 @@ import dlsms.core.seat.Reservation;
 enum NaiveWay {
     RESERVES,
     SITS_DOWN,
+    RESTORES,
+    /** The user confirms an invitation. */
+    JOINS,
     /** The user waits for a period, so their other reservations and meetings don't count. */
     WAITS,
     /** The user moves or extends a reservation. */

@@ -40,6 +40,7 @@ final class NewerSteps {
             Kind.END,
             Kind.UNDO,
             Kind.ARRIVE,
+            Kind.REPORT_PROBLEM,
             Kind.REPORT_EMPTY,
             Kind.CHANGE_PARTY,
             Kind.ANSWER_INVITATION);
@@ -155,10 +156,18 @@ final class NewerSteps {
                         Kind.RESERVE_HOURS);
             case DEADLINES -> mostly(Kind.CANCEL, Kind.CHANGE_END, Kind.MOVE, Kind.MOVE_IN_TIME);
             case EXTRA_TIME -> mostly(Kind.CHANGE_END, Kind.JOIN, Kind.NOTIFY);
-            case LIMITS -> mostly(Kind.RESERVE, Kind.SIT_DOWN, Kind.CHECK_IN, Kind.END, Kind.MOVE, Kind.CHANGE_END);
+            case LIMITS ->
+                mostly(
+                        Kind.RESERVE,
+                        Kind.SIT_DOWN,
+                        Kind.CHECK_IN,
+                        Kind.END,
+                        Kind.MOVE,
+                        Kind.CHANGE_END,
+                        Kind.REPORT_PROBLEM);
             case BREAKS ->
                 mostly(Kind.STEP_AWAY, Kind.CHECK_IN, Kind.PASS_GATE, Kind.TICK, Kind.OUTAGE, Kind.CHANGE_SEAT);
-            case NO_SHOWS -> mostly(Kind.ARRIVE, Kind.PASS_GATE, Kind.JOIN, Kind.OUTAGE);
+            case NO_SHOWS -> mostly(Kind.ARRIVE, Kind.PASS_GATE, Kind.JOIN, Kind.OUTAGE, Kind.RESERVE);
             case ROOMS ->
                 mostly(
                         Kind.ANSWER_INVITATION,

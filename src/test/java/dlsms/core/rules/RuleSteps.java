@@ -111,6 +111,14 @@ final class RuleSteps {
         drawn.set(BookingRule.WEEK_START, 1, 2, 3, 7);
         drawn.set(BookingRule.LATE_CANCEL_COUNTS, 0, 1, 1);
         drawn.set(BookingRule.LEAVING_COUNTS, 0, 1, 1);
+        drawn.set(BookingRule.NO_CHECK_IN, 0, 0, 0, 1);
+        drawn.set(BookingRule.EXTENSIONS_MAX, 0, 1, 2);
+        drawn.set(BookingRule.PAUSE_ONLY_HERE, 0, 1, 1);
+        drawn.set(BookingRule.NO_SHOWS_USE_QUOTA, 0, 1, 1);
+        drawn.set(BookingRule.LIMITS_FOR_GUESTS, 0, 1, 1);
+        drawn.values.putIfAbsent(
+                random.nextBoolean() ? BookingRule.DAY_RESERVATIONS_MAX : BookingRule.WEEK_MINUTES_MAX,
+                random.nextBoolean() ? 3 : 300);
         drawn.values.putIfAbsent(BookingRule.NO_SHOWS_MAX, 4);
         return new SeatCommand.SetBookingRules(older.scope(), drawn.values, older.terms());
     }

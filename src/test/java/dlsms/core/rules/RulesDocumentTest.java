@@ -86,7 +86,12 @@ class RulesDocumentTest {
             table.append("| ").append(label(requirement)).append(requirement.isRuleForUsers() ? "" : " (also staff)");
             table.append(" | ").append(rules).append(rules.isEmpty() ? "|" : " |");
             for (BookingPath path : BookingPath.values()) {
-                table.append(requirement.on(path) == Requirement.Cell.N ? " |" : " yes |");
+                table.append(
+                        switch (requirement.on(path)) {
+                            case N -> " |";
+                            case G -> " guests |";
+                            case F, Y, L -> " yes |";
+                        });
             }
             table.append('\n');
         }
@@ -106,6 +111,9 @@ class RulesDocumentTest {
                     case NO_SHOWS_MAX, NO_SHOW_DAYS, PAUSE_DAYS, FURTHER_PAUSE_DAYS, LATE_RETURN_COUNTS ->
                         Requirement.STANDING;
                     case LATE_CANCEL_COUNTS, LEAVING_COUNTS -> Requirement.STANDING;
+                    case PAUSE_ONLY_HERE -> Requirement.STANDING;
+                    case EXTENSIONS_MAX -> Requirement.NOTICE;
+                    case NO_SHOWS_USE_QUOTA, LIMITS_FOR_GUESTS -> Requirement.DAILY_QUOTA;
                     case GAP_MINUTES -> Requirement.GAP;
                     case GROUPS_ONLY, GROUPS_EXCLUDED -> Requirement.GROUP;
                     case RESERVE_BEFORE_MINUTES, RESERVE_BEFORE_DAYS, RESERVATION_NEEDED, EXTEND_WITHIN_MINUTES ->
@@ -123,8 +131,17 @@ class RulesDocumentTest {
                     case PEOPLE_MIN, CONFIRMATIONS_MIN -> Requirement.PEOPLE;
                     case CHECK_IN_EARLY_MINUTES, CHECK_IN_LATE_MINUTES, CANCEL_BEFORE_MINUTES, CONFIRM_MINUTES -> null;
                     case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> null;
-                    case OFFER_MINUTES, PRESENCE, NETWORKS, PRESENCE_ON_RETURN -> null;
+                    case NO_CHECK_IN, OFFER_MINUTES, PRESENCE, NETWORKS, PRESENCE_ON_RETURN -> null;
                 });
+    }
+
+    /** Students don't see the library's network addresses. */
+    @Test
+    void myRulesMentionsEveryRule() throws IOException {
+        String page = Files.readString(Path.of("src/main/resources/dlsms/pages/student/account/rules.js"));
+        assertThat(Stream.of(BookingRule.values())
+                        .filter(rule -> !page.contains("rules." + rule.field()) && !page.contains(rule.field() + ": ")))
+                .containsExactly(BookingRule.NETWORKS);
     }
 
     @Test

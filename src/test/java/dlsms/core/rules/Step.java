@@ -12,6 +12,7 @@ import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
@@ -104,6 +105,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         SET_LATEST_RULES(0),
         OUTAGE(0),
         UNDO(0),
+        REPORT_PROBLEM(0),
         MAKE_ROOM(0),
         RESERVE_HOURS(0),
         RESERVE_ROOM(0),
@@ -221,6 +223,11 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
             case STEP_AWAY -> new SeatCommand.StepAway(newest);
             case UNDO -> new SeatCommand.Undo(newest, Optional.of(Proof.CODE).filter(any -> from % 2 == 0));
             case END -> new SeatCommand.End(newest);
+            case REPORT_PROBLEM ->
+                new SeatCommand.ReportProblem(
+                        newest,
+                        SeatProblem.Kind.values()[user & 1],
+                        Optional.of(Proof.CODE).filter(any -> from % 2 == 0));
             default -> kind.weight == 0 ? NewerCommands.of(this, now, newest) : ofStaff(now);
         };
     }

@@ -5,6 +5,7 @@ import dlsms.core.seat.Guest;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -67,6 +68,10 @@ record Student(Library library, UserId id) {
 
     Outcome checksOut(Reservation reservation) {
         return does(new SeatCommand.End(reservation.id()));
+    }
+
+    Outcome reports(Reservation reservation) {
+        return does(new SeatCommand.ReportProblem(reservation.id(), SeatProblem.Kind.OCCUPIED, Optional.empty()));
     }
 
     Outcome undoes(Reservation reservation) {

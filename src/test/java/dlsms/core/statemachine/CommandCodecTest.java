@@ -94,6 +94,7 @@ class CommandCodecTest {
             case SeatCommand.CheckIn checkIn -> checkIn.proof().isPresent();
             case SeatCommand.SitDown sitDown -> sitDown.proof().isPresent();
             case SeatCommand.Move move -> move.proof().isPresent();
+            case SeatCommand.ReportProblem report -> report.proof().isPresent();
             case SeatCommand.Undo undo -> undo.proof().isPresent();
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
             default -> command instanceof PresenceCommand.Arrive || command instanceof PresenceCommand.PassGate;

@@ -77,6 +77,7 @@ public final class SampleLetters {
     static PersonalNotice notice(PersonalNotice.Kind kind, int number, String reason) {
         boolean isAboutSeat = switch (kind) {
             case PAUSED,
+                    PAUSED_HERE,
                     PAUSE_LIFTED,
                     BLOCKED,
                     UNBLOCKED,

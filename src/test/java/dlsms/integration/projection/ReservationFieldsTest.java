@@ -7,6 +7,7 @@ import dlsms.core.seat.Guest;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.Stay;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
@@ -35,30 +36,32 @@ class ReservationFieldsTest {
             ReservationDetails.USUAL);
 
     /** One example for each field, keyed by the field's name in the API and in PostgreSQL. */
-    private static final Map<String, ReservationDetails> EXAMPLES = Map.of(
-            "first_id",
-            ReservationDetails.movedFrom(USUAL),
-            "proof",
-            ReservationDetails.USUAL.withProof(Optional.of(Proof.GATE)),
-            "continued",
-            ReservationDetails.USUAL.with(new Stay(
-                    Optional.of(NOW), Optional.of(NOW.plusSeconds(1)), Optional.of(NOW.plusSeconds(60)), true)),
-            "series_id",
-            ReservationDetails.USUAL.withSeries(Optional.of(new ReservationId(1))),
-            "interrupted",
-            ReservationDetails.USUAL.withInterrupted(true),
-            "uncounted",
-            ReservationDetails.USUAL.withUncounted(true),
-            "reported_at",
-            ReservationDetails.USUAL.with(new ReservationDetails.EmptyReport(NOW, true)),
-            "party",
-            ReservationDetails.USUAL.with(new Party(
-                    3,
-                    List.of(Guest.invited(new UserId(2), true).answering(false)),
-                    2,
-                    Optional.of(NOW),
-                    Optional.of(NOW.plusSeconds(60)),
-                    false)));
+    private static final Map<String, ReservationDetails> EXAMPLES = Map.ofEntries(
+            Map.entry("first_id", ReservationDetails.movedFrom(USUAL)),
+            Map.entry("proof", ReservationDetails.USUAL.withProof(Optional.of(Proof.GATE))),
+            Map.entry(
+                    "continued",
+                    ReservationDetails.USUAL.with(new Stay(
+                            Optional.of(NOW),
+                            Optional.of(NOW.plusSeconds(1)),
+                            Optional.of(NOW.plusSeconds(60)),
+                            true))),
+            Map.entry("series_id", ReservationDetails.USUAL.withSeries(Optional.of(new ReservationId(1)))),
+            Map.entry("interrupted", ReservationDetails.USUAL.withInterrupted(true)),
+            Map.entry("uncounted", ReservationDetails.USUAL.withUncounted(true)),
+            Map.entry("reported_at", ReservationDetails.USUAL.with(new ReservationDetails.EmptyReport(NOW, true))),
+            Map.entry(
+                    "party",
+                    ReservationDetails.USUAL.with(new Party(
+                            3,
+                            List.of(Guest.invited(new UserId(2), true).answering(false)),
+                            2,
+                            Optional.of(NOW),
+                            Optional.of(NOW.plusSeconds(60)),
+                            false))),
+            Map.entry("extensions", ReservationDetails.USUAL.withExtensions(2)),
+            Map.entry("no_check_in", ReservationDetails.USUAL.withNoCheckIn(true)),
+            Map.entry("seat_problem", ReservationDetails.USUAL.with(new SeatProblem(SeatProblem.Kind.BROKEN, NOW))));
 
     /** Fields with a different name in the API. It exposes only whether an empty-seat report is open. */
     private static final Map<String, String> OTHER_NAMES_IN_API = Map.of("reported_at", "reported_empty");

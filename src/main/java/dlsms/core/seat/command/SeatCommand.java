@@ -11,6 +11,7 @@ import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.PushSubscription;
 import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Proof;
@@ -187,6 +188,19 @@ public sealed interface SeatCommand {
 
     /** Checks the user out and frees the seat. */
     record End(ReservationId reservation) implements SinceOne, OfReservation {}
+
+    /**
+     * Reports that the reserved seat can't be used. It checks the user in, and moves them to an equivalent seat if one is
+     * free.
+     */
+    record ReportProblem(ReservationId reservation, SeatProblem.Kind kind, Optional<Proof> proof)
+            implements SeatCommand, OfReservation {
+
+        @Override
+        public Level since() {
+            return Level.THREE;
+        }
+    }
 
     /**
      * Undoes the user's own cancellation or check-out: a new reservation continues the stay until its planned end.

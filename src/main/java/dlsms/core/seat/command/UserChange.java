@@ -141,7 +141,7 @@ public record UserChange(
                                 : before.code(),
                         before.signedOut(),
                         branches.orElse(before.branches()),
-                        forgive ? before.history().withPauses(List.of(), List.of()) : before.history(),
+                        forgive ? before.history().forgiven() : before.history(),
                         unlink ? List.of() : before.identities(),
                         before.subscriptions()));
     }

@@ -138,7 +138,10 @@ public final class LiveReservation {
 
     /** Returns the reservation's next deadline, in microseconds. */
     long due(long graceMicros) {
-        if (isUserInside) {
+        if (isUserInside
+                || details.noCheckIn()
+                        && status == Reservation.Status.CONFIRMED
+                        && party().deadline().isEmpty()) {
             return start;
         }
         if (status == Reservation.Status.CHECKED_IN) {

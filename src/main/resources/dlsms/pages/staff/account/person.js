@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { personalData, saveData } from '../../personal-file.js';
-import { day, time } from '../../times.js';
+import { day, libraryNow, time } from '../../times.js';
 import { count, languages, say } from '../../words.js';
 import { bookFor } from '../reservations/booking.js';
 import { attempt, close, desk, glance, look, open, seatNameOf } from '../desk.js';
@@ -61,12 +61,17 @@ export function openPerson(user) {
 }
 
 /** @param {User} user */
+const localSuspensions = (user) => user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()) ?? [];
+
+/** @param {User} user */
 function standingOf(user) {
   const missed = user.no_show_times?.length ?? 0;
   return html`
     ${user.blocked ? html`<p class="alert">${say('staff.is-blocked')}</p>` : nothing}
     ${user.paused_until_time ? html`<p class="alert">${say('staff.is-paused',
       { day: day(time(user.paused_until_time)) })}</p>` : nothing}
+    ${localSuspensions(user).map((each) => html`<p class="alert">${say('staff.is-paused-here',
+      { place: each.area || (each.branch ?? ''), day: day(time(each.end_time)) })}</p>`)}
     ${missed ? html`<p class="small">${count('staff.missed-once', 'staff.missed-often', missed)}</p>` : nothing}`;
 }
 
@@ -116,7 +121,8 @@ function edit(user) {
     <fieldset><legend>${say('staff.staff-of')}</legend>${branches.map((each, at) =>
       box(each.name, `branch-${at}`, user.staff_branches?.includes(each.id)))}</fieldset>
     ${box(say('staff.block'), 'blocked', user.blocked)}
-    ${user.no_show_times?.length || user.paused_until_time ? box(say('staff.forgive'), 'forgive') : nothing}
+    ${user.no_show_times?.length || user.paused_until_time || localSuspensions(user).length
+      ? box(say('staff.forgive'), 'forgive') : nothing}
     ${user.linked_services?.length ? box(say('staff.unlink'), 'unlink') : nothing}
     ${reason(say('staff.for-the-log'))}`, {
     text: say('staff.save'),

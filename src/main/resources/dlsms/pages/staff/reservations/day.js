@@ -222,7 +222,7 @@ function block(each, others, seat) {
   const [kind, mark, standing] = each.away
     ? /** @type {const} */ (['out', '◷ ', 'staff.is-away']) : kinds[/** @type {keyof kinds} */ (each.status)];
   const by = each.check_in_deadline ? clock(time(each.check_in_deadline)) : '';
-  const said = say(standing, { time: by });
+  const said = say(each.status === 'CONFIRMED' && !by ? 'staff.needs-no-check-in' : standing, { time: by });
   const times = `${clock(new Date(from))} – ${clock(new Date(end))}`;
   const where = say('staff.seat-named', { seat: seatName(seat) });
   return html`

@@ -79,6 +79,9 @@ export function standing(each) {
   if (awaitsApproval(each)) {
     return say('staff.awaits-approval', { time: dayAndTime(each.party?.approval_deadline) });
   }
+  if (each.status === 'CONFIRMED' && !each.check_in_deadline) {
+    return say('staff.needs-no-check-in');
+  }
   const by = each.check_in_deadline ? clock(time(each.check_in_deadline)) : '';
   const text = each.reported_empty && isOpen(each) ? 'staff.is-reported'
     : each.away ? 'staff.is-away' : /** @type {const} */ ({

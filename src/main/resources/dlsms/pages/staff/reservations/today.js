@@ -122,7 +122,7 @@ export const today = {
       <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
     <div class="work">
-      <div class="todo" @focusin=${keepFocus}>${due()}${away()}${waiting()}</div>
+      <div class="todo" @focusin=${keepFocus}>${problems()}${due()}${away()}${waiting()}</div>
       <div class="day-sheet"><div role="status">${state.day ? closedNotice(state.day) : nothing}</div>
         ${state.day ? dayGrid(state.day, state.reservations) : html`<div class="grid empty"></div>`}</div>
     </div>`,
@@ -221,8 +221,21 @@ const byDeadline = (one, other) => time(one.check_in_deadline ?? one.start_time)
 function due() {
   const until = libraryNow().getTime() + soon;
   const those = state.current
-    .filter((each) => each.status === 'CONFIRMED' && time(each.start_time).getTime() <= until).sort(byDeadline);
+    .filter((each) => each.status === 'CONFIRMED' && each.check_in_deadline && time(each.start_time).getTime() <= until)
+    .sort(byDeadline);
   return list('staff.due', 'staff.here-by', 'staff.none-due', those.map((each) => person(each, 'staff.check-in')));
+}
+
+/** Lists the day's reports of occupied and broken seats, newest first. Renders nothing if there are none. */
+function problems() {
+  const at = (/** @type {Reservation} */ each) => time(each.seat_problem?.create_time);
+  const those = state.reservations.filter((each) => each.seat_problem)
+    .sort((one, other) => at(other).getTime() - at(one).getTime());
+  return those.length ? list('staff.problems', 'staff.reported-at', 'staff.none-due', those.map((each) => html`<li>
+    <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
+    <small>${seatOf(each.seat_id)} <time>${clock(at(each))}</time></small>
+    <span class="problem">${say(`staff.problem-${/** @type {'BROKEN'} */ (each.seat_problem?.kind)}`)}${
+      each.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''}</span></li>`)) : nothing;
 }
 
 function away() {

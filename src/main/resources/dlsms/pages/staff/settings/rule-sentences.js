@@ -13,19 +13,20 @@ import { draft, edited, fromElsewhere, scopeName } from './rule-draft.js';
 
 const topics = /** @type {const} */ ({
   length: ['minutes_min', 'minutes_max', 'slots', 'start_step_minutes', 'length_step_minutes', 'extend_within_minutes',
+    'extensions_max',
     'extra_minutes', 'day_minutes_max', 'day_reservations_max', 'week_minutes_max', 'week_reservations_max',
     'month_minutes_max', 'month_reservations_max', 'term_minutes_max', 'term_reservations_max', 'term_starts',
-    'week_start', 'sitting_down_is_free', 'gap_minutes'],
+    'week_start', 'sitting_down_is_free', 'no_shows_use_quota', 'gap_minutes'],
   ahead: ['ahead_days_max', 'ahead_from', 'ahead_hours_max', 'reserve_before_minutes', 'reserve_before_days',
     'cancel_before_minutes', 'only_for_now', 'reservation_needed', 'open_reservations_max', 'seats_at_a_time_max'],
   'being-here': ['check_in_early_minutes', 'check_in_late_minutes', 'away_minutes', 'meal_away_minutes', 'meal_from',
-    'meal_until', 'mealtimes'],
+    'meal_until', 'mealtimes', 'no_check_in'],
   presence: ['presence', 'networks', 'presence_on_return'],
   missing: ['no_shows_max', 'no_show_days', 'pause_days', 'further_pause_days', 'late_return_counts',
-    'late_cancel_counts', 'leaving_counts'],
+    'late_cancel_counts', 'leaving_counts', 'pause_only_here'],
   waits: ['hold_minutes', 'offer_minutes'],
   who: ['groups_only', 'groups_excluded'],
-  rooms: ['people_min', 'confirmations_min', 'confirm_minutes', 'approval_hours'],
+  rooms: ['people_min', 'confirmations_min', 'confirm_minutes', 'approval_hours', 'limits_for_guests'],
 });
 
 /** @typedef {(typeof topics)[keyof typeof topics][number]} Name */
@@ -45,7 +46,8 @@ const usual = ['minutes_min', 'minutes_max', 'start_step_minutes', 'day_minutes_
 
 export const ofDay = ['ahead_from', 'meal_from', 'meal_until'];
 const flags = ['only_for_now', 'reservation_needed', 'sitting_down_is_free', 'late_return_counts',
-  'presence_on_return', 'late_cancel_counts', 'leaving_counts'];
+  'presence_on_return', 'late_cancel_counts', 'leaving_counts', 'no_check_in', 'pause_only_here', 'no_shows_use_quota',
+  'limits_for_guests'];
 
 /**
  * Maps each list-valued rule to an example value.

@@ -258,6 +258,9 @@ const reasons = /** @type {Record<string, Text>} */ ({
   RESERVATION_NEEDED: 'staff.because-sat', MONTH_TOO_LONG: 'staff.because-month',
   MONTH_HAS_ENOUGH: 'staff.because-month', TERM_TOO_LONG: 'staff.because-term', TERM_HAS_ENOUGH: 'staff.because-term',
   ONLY_FOR_GROUPS: 'staff.because-group', NOT_FOR_GROUP: 'staff.because-group',
+  PAUSED_HERE: 'staff.because-paused', TOO_LATE_FOR_DAY: 'staff.because-late', GAP_TOO_SHORT: 'staff.because-gap',
+  EXTENDED_ENOUGH: 'staff.because-extended', TOO_FEW_PEOPLE: 'staff.because-few', TOO_FEW_GUESTS: 'staff.because-few',
+  TOO_LATE_TO_CHECK_IN: 'staff.because-arrival',
 });
 
 function effect() {
@@ -276,5 +279,7 @@ function effect() {
       : say('staff.effect-none', { all })}</p>
     ${trial.refused_count ? html`<p>${count('staff.freed-one', 'staff.freed-many', hours)}</p>
       <ul>${trial.reasons?.map((each) => html`<li>
-        ${say(reasons[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`)}</ul>` : nothing}`;
+        ${say(reasons[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`)}</ul>` : nothing}
+    ${trial.untried_rules?.length ? html`<details><summary class="small">${say('staff.effect-untried')}</summary>
+      ${trial.untried_rules.map((each) => html`<p class="small">${ruleText(each)}</p>`)}</details>` : nothing}`;
 }

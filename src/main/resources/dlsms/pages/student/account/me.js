@@ -9,6 +9,7 @@ import { count, language, languages, say, speak } from '../../words.js';
 import { messages, writeIn } from '../messages/messages.js';
 import { attempt, page, show, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
+import { laterRules } from './later-rules.js';
 import { ruleLists } from './rules.js';
 
 const signOut = () => attempt(async () => {
@@ -100,12 +101,16 @@ export function meTab() {
         ${user.blocked ? html`<p class="alert">${say('me.blocked')}</p>` : nothing}
         ${pause && pause > libraryNow() ? html`<p class="alert">
           ${say('me.paused', { day: day(pause), time: clock(pause) })}</p>` : nothing}
+        ${user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()).map((each) => html`
+          <p class="alert">
+            ${say('me.paused-here', { place: each.area || (each.branch ?? ''), day: day(time(each.end_time)) })}</p>`)}
         ${misses ? html`<p>${count('me.one-missed', 'me.many-missed', misses)}</p>` : nothing}
       </section>
       <section class="card">
         <h2>${say('me.rules')}</h2>
         <p class="small">${[branch?.name, area?.name ?? page.area].filter(Boolean).join(' · ')}</p>
         ${ruleLists(page.rules, user.group ?? '')}
+        ${laterRules(user.group ?? '')}
         ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}
       </section>
       ${messages()}

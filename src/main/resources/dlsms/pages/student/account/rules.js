@@ -17,7 +17,8 @@ const widest = {
   minutes_max: 1_440, start_step_minutes: 1, ahead_days_max: 366, ahead_hours_max: 8_784, seats_at_a_time_max: 1_000,
   open_reservations_max: 1_000, day_minutes_max: 1_500, day_reservations_max: 1_000, week_minutes_max: 10_080,
   week_reservations_max: 1_000, month_minutes_max: 44_640, month_reservations_max: 1_000, term_minutes_max: 527_040,
-  term_reservations_max: 10_000, no_shows_max: 100, length_step_minutes: 1, people_min: 1,
+  term_reservations_max: 10_000, extensions_max: 100,
+  no_shows_max: 100, length_step_minutes: 1, people_min: 1,
 };
 
 /** With this value of `check_in_late_minutes`, no seat is ever released. */
@@ -66,6 +67,8 @@ const ofLength = (rules) => ({
   minutes_min: lasting('rule.shortest', rules.minutes_min),
   length_step_minutes: lasting('rule.length-step', rules.length_step_minutes),
   extend_within_minutes: lasting('rule.extend-within', rules.extend_within_minutes),
+  extensions_max: rules.extensions_max === 0 ? say('rule.no-extension')
+    : counted('rule.one-extension', 'rule.many-extensions', rules.extensions_max),
   reservation_needed: rules.reservation_needed && say('rule.reservation-needed'),
 });
 
@@ -93,6 +96,7 @@ function ofLimits(rules) {
     term_minutes_max: lasting('rule.term-minutes', rules.term_minutes_max),
     term_reservations_max: counted('rule.term-one', 'rule.term-many', rules.term_reservations_max),
   };
+  const hasQuota = Object.values(ofPeriods).some(Boolean);
   // a leap year, to allow 02-29
   const terms = items(rules.term_starts || '01-01').map((each) => written(`2000-${each}`));
   return {
@@ -105,7 +109,9 @@ function ofLimits(rules) {
     term_starts: (rules.term_minutes_max || rules.term_reservations_max)
       && say('rule.term-starts', { days: terms.join(', ') }),
     sitting_down_is_free:
-      rules.sitting_down_is_free && Object.values(ofPeriods).some(Boolean) && say('rule.sitting-is-free'),
+      rules.sitting_down_is_free && hasQuota && say('rule.sitting-is-free'),
+    no_shows_use_quota: rules.no_shows_use_quota && hasQuota && say('rule.missed-counts'),
+    limits_for_guests: rules.limits_for_guests && hasQuota && say('rule.guests-count'),
   };
 }
 
@@ -116,10 +122,11 @@ function ofPresence(rules) {
   const meal = rules.meal_away_minutes;
   const hasBreaks = rules.away_minutes || meal;
   return {
-    check_in_early_minutes:
-      rules.check_in_early_minutes && say('rule.early', { minutes: rules.check_in_early_minutes }),
-    check_in_late_minutes:
-      rules.check_in_late_minutes !== neverLate && say('rule.late', { minutes: rules.check_in_late_minutes || 15 }),
+    no_check_in: rules.no_check_in && say('rule.no-check-in'),
+    check_in_early_minutes: !rules.no_check_in
+      && rules.check_in_early_minutes && say('rule.early', { minutes: rules.check_in_early_minutes }),
+    check_in_late_minutes: !rules.no_check_in
+      && rules.check_in_late_minutes !== neverLate && say('rule.late', { minutes: rules.check_in_late_minutes || 15 }),
     presence: proof && say(proof),
     away_minutes: lasting('rule.away', rules.away_minutes),
     meal_away_minutes: meal && (rules.mealtimes
@@ -138,7 +145,14 @@ const ofNoShows = (rules) => (rules.no_shows_max ? {
   late_return_counts: rules.late_return_counts && say('rule.late-return'),
   late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
   leaving_counts: rules.leaving_counts && say('rule.leaving'),
+  pause_only_here: rules.pause_only_here && say('rule.only-here'),
 } : {});
+
+/** @param {BookingRules} rules @returns {Sentences} */
+const ofWaitlist = (rules) => ({
+  hold_minutes: lasting('rule.held', rules.hold_minutes),
+  offer_minutes: !rules.hold_minutes && lasting('rule.offered', rules.offer_minutes),
+});
 
 /**
  * Describes when a rule applies and why.
@@ -154,20 +168,36 @@ function origin(source) {
 }
 
 /**
- * Renders the rules as lists, grouped by dates and reason so that each is stated only once.
+ * Returns the rules' sentences, each with the name of its rule.
  * @param {BookingRules} all
  * @param {string} group the user's group
+ * @param {boolean} [evenWidest] whether to include values that restrict nothing
  */
-export function ruleLists(all, group) {
+function sentencesOf(all, group, evenWidest) {
   /** @type {BookingRules} */
   const rules = Object.fromEntries(Object.entries(all)
-    .filter(([name, value]) => value !== widest[/** @type {keyof typeof widest} */ (name)]));
-  const sentences = [ofPeople, ofLength, ofStart, ofLimits, ofPresence, ofNoShows]
-    .flatMap((part) => Object.entries(part(rules, group)));
+    .filter(([name, value]) => evenWidest || value !== widest[/** @type {keyof typeof widest} */ (name)]));
+  return [ofPeople, ofLength, ofStart, ofLimits, ofPresence, ofNoShows, ofWaitlist]
+    .flatMap((part) => Object.entries(part(rules, group))).filter(([, each]) => each);
+}
+
+/**
+ * Renders the rules as lists, grouped by dates and reason so that each is stated only once.
+ * @param {BookingRules} rules
+ * @param {string} group the user's group
+ * @param {string} [from] the first day of a later period; only the rules that begin then are shown
+ */
+export function ruleLists(rules, group, from) {
+  const sourceOf = (/** @type {string} */ name) => rules.sources?.find((each) => each.rule === name);
+  const begin = rules.sources?.filter((each) => from && each.first_day === from) ?? [];
+  // A sentence can mention several rules, so a period's sentences are those that change without its rules.
+  const others = Object.fromEntries(Object.entries(rules).filter(([name]) => sourceOf(name)?.first_day !== from));
+  const unchanged = from ? sentencesOf(others, group, true).map(([, each]) => each) : [];
+  const sentences = sentencesOf(rules, group, Boolean(from)).filter(([, each]) => !unchanged.includes(each));
   /** @type {Map<string, unknown[]>} */
   const lists = new Map();
-  for (const [name, sentence] of sentences.filter(([, each]) => each)) {
-    const note = origin(rules.sources?.find((each) => each.rule === name));
+  for (const [name, sentence] of sentences) {
+    const note = origin(from ? begin.find((each) => each.rule === name) ?? begin[0] : sourceOf(name));
     lists.set(note, [...(lists.get(note) ?? []), sentence]);
   }
   return [...lists].map(([note, list]) => html`

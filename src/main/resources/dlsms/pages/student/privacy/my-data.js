@@ -167,6 +167,9 @@ const seatLists = (data) => [
   listOf('waitlist', data.waitlist_entries, (each) => [
     joined(branchName(each.branch), each.seat_id ? tell('seat', { seat: seatName(each.seat_id) }) : each.area),
     tell('since', { time: at(each.create_time) })]),
+  listOf('charges', data.charges, (each) => [
+    `${at(each.start_time)} – ${clock(time(each.end_time))}`,
+    joined(tell('seat', { seat: seatName(each.seat_id) }), tell(each.as_guest ? 'as-guest' : 'status-NO_SHOW'))]),
   listOf('uses', data.uses, (each) => [
     tell(`period-${/** @type {'week'} */ (each.period)}`, { day: dated(each.first_day, 'UTC') }),
     joined(span(each.minutes ?? 0), tell('counted', { count: each.reservations ?? 0 }), each.area)]),

@@ -5,7 +5,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
 import { clock, left, libraryNow, period, shortDay, span, time, when } from '../../times.js';
 import { say } from '../../words.js';
-import { change, changeEnd, giveBack } from '../act.js';
+import { change, changeEnd, giveBack, reportProblem } from '../act.js';
 import { rulesAt, watchSeat } from '../data.js';
 import { go, isPending, page, seatNames, show, whereIs } from '../page.js';
 import { partyOf } from './party.js';
@@ -118,6 +118,7 @@ function choices(group) {
   const finish = { text: say('mine.end'), isLast: true, act: () => giveBack(group) };
   const single = group.length === 1 ? [] : group.map((each) =>
     ({ text: say('several.give-back', { seat: seatNames([each]) }), act: () => giveBack([each]) }));
+  const isAutomatic = reservation.no_check_in && !hasBegun;
   if (reservation.status !== 'CHECKED_IN') {
     const series = madeWith(reservation).filter((each) => each.status !== 'CHECKED_IN');
     const edit = group.length > 1 ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
@@ -125,7 +126,7 @@ function choices(group) {
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => giveBack(series) };
     const isMissed = hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation);
     return [
-      ...(canCheckIn && !isPending(reservation) ? [checkIn] : []), ...(hasBegun ? [] : [edit]),
+      ...(canCheckIn && !isAutomatic && !isPending(reservation) ? [checkIn] : []), ...(hasBegun ? [] : [edit]),
       { ...extend, isLast: true }, { ...finish, text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel') },
       ...(series.length > group.length ? [cancelAll] : []), ...single,
     ];
@@ -137,9 +138,30 @@ function choices(group) {
   return [...(stay ? [extend] : []), ...(away ? [leave] : []), finish, ...(stay ? [] : [extend]), ...single];
 }
 
+/**
+ * Returns the actions that report a problem with the seat. They are available whenever a check-in is.
+ * @param {Reservation[]} group
+ * @returns {Choice[]}
+ */
+function problems(group) {
+  const [reservation] = group;
+  if (!timesOf(reservation).canCheckIn || isPending(reservation)) {
+    return [];
+  }
+  return group.length > 1 ? group.map((each) => ({
+    text: say('problem.occupied-one', { seat: seatNames([each]) }), act: () => reportProblem(each, 'OCCUPIED'),
+  })) : [
+    { text: say('problem.occupied'), act: () => reportProblem(reservation, 'OCCUPIED') },
+    { text: say('problem.broken'), act: () => reportProblem(reservation, 'BROKEN') },
+  ];
+}
+
 /** @param {Reservation} reservation */
 function deadline(reservation) {
   const { start, end, hasBegun, canCheckIn } = timesOf(reservation);
+  if (reservation.status === 'CONFIRMED' && !reservation.check_in_deadline) {
+    return say('mine.no-check-in');
+  }
   const by = time(reservation.check_in_deadline);
   if (reservation.away) {
     return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', { time: clock(by), left: left(by) });
@@ -170,7 +192,7 @@ export function card(reservation) {
   const { start, end, hasBegun } = timesOf(reservation);
   const seat = seatNames(group);
   const kind = group.length > 1 ? 'several' : isRoom(page.live?.seats.get(reservation.seat_id)) ? 'room' : 'mine';
-  const [next, ...others] = choices(group);
+  const [next, ...others] = [...choices(group), ...problems(group)];
   const isOpen = open.id === reservation.id && !page.asOf;
   const isLocated = page.desk || (page.tab === 'seats' && reservation.area === page.area)
     || (group.length > 1 && !hasBegun); // such a group has this button among its options

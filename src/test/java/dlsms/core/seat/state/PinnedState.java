@@ -124,7 +124,9 @@ public final class PinnedState {
                 List.of(slot(1)),
                 List.of(time(2)),
                 Optional.of(new Passage("Main", time(3), 4, true)),
-                new AccountLife(some(5), some(6), true));
+                new AccountLife(some(5), some(6), true),
+                List.of(),
+                List.of());
         var standing = new AccountStanding(
                 new Profile(List.of("PhD", "c1", "ann@uni.example", "de", "offers:mail"), some(7)),
                 List.of(AccountFlag.BLOCKED),
@@ -165,7 +167,10 @@ public final class PinnedState {
                 new Party(4, guests, 2, some(3), some(4), true),
                 Stay.WHOLE,
                 Optional.empty(),
-                false);
+                false,
+                0,
+                false,
+                Optional.empty());
         return new Reservation(
                 new ReservationId(3),
                 ANN,
