@@ -235,15 +235,23 @@ public final class PersonalNotices {
             case GUEST_CONFIRMED ->
                 Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED).filter(any -> RoomNotices.completes(changed));
             case RESERVED -> Optional.of(PersonalNotice.Kind.RESERVED).filter(any -> byOthers);
+            case PARTY_CHANGED ->
+                Optional.of(PersonalNotice.Kind.CHANGED).filter(any -> byOthers && changesPending(changed));
             case CANCELLED -> Optional.of(PersonalNotice.Kind.CANCELLED).filter(any -> byOthers);
             case EXTENDED, SHORTENED, ENDED ->
-                Optional.of(PersonalNotice.Kind.CHANGED).filter(any -> byOthers);
+                Optional.of(reservation.status().blocks() ? PersonalNotice.Kind.CHANGED : PersonalNotice.Kind.CANCELLED)
+                        .filter(any -> byOthers);
             // A move produces two events. Use the new reservation's event, which has the new seat.
             case MOVED ->
                 Optional.of(PersonalNotice.Kind.MOVED)
                         .filter(any -> byOthers && changed.before().isEmpty());
             default -> Optional.empty();
         };
+    }
+
+    private static boolean changesPending(SeatEvent.Changed changed) {
+        return ((Reservation) changed.before().orElseThrow()).isPending()
+                != ((Reservation) changed.record()).isPending();
     }
 
     /** Returns the notice for an expired offer. Offers withdrawn by staff produce different notices. */
@@ -281,6 +289,12 @@ public final class PersonalNotices {
             case RESERVED -> Optional.of(PersonalNotice.Kind.OWN_RESERVED);
             case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.OWN_CANCELLED);
+            case PARTY_CHANGED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED).filter(any -> changesPending(changed));
+            // A check-out before the start cancels the reservation.
+            case ENDED ->
+                Optional.of(PersonalNotice.Kind.OWN_CANCELLED)
+                        .filter(any ->
+                                !((Reservation) changed.record()).status().blocks());
             // The new reservation replaces the old reservation's calendar event.
             case MOVED, UNDONE ->
                 Optional.of(PersonalNotice.Kind.OWN_RESERVED)

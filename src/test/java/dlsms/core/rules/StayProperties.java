@@ -110,7 +110,10 @@ class StayProperties {
         if (attends(user, stay)
                 && stay.slot().end().isAfter(library.now())
                 && library.state.user(user).filter(each -> !each.isErased()).isPresent()) {
-            assertThat(calendarEntry(message))
+            // Staff can check in a pending room at the desk, which needs no message.
+            Reservation known =
+                    stay.checkedIn().isPresent() && message.isPending() ? message.with(stay.status()) : message;
+            assertThat(calendarEntry(known))
                     .as("user %s was told %s, but it is %s", user, message, stay)
                     .isEqualTo(calendarEntry(stay));
         }

@@ -169,6 +169,12 @@ class AccountsOverHttpTest extends OnOneNode {
         assertThat(trial.get("refused_count").getAsInt()).isEqualTo(1);
         assertThat(trial.get("freed_minutes").getAsString()).isEqualTo("120");
         assertThat(trial.get("reasons").toString()).contains("LONGER_THAN_ALLOWED");
+        JsonObject dated = json(node.send(post(
+                node.byStaff("/v1/bookingRules:try"),
+                "{\"booking_rules\":{\"first_day\":\"2099-01-10\",\"last_day\":\"2099-01-20\","
+                        + "\"groups_only\":\"nobody\",\"away_minutes\":20}}")));
+        assertThat(dated.get("refused_count").getAsInt()).isEqualTo(1);
+        assertThat(dated.get("untried_rules").toString()).isEqualTo("[\"away_minutes\"]");
         assertThat(json(node.send(post(
                                 node.byStaff("/v1/bookingRules:try"),
                                 "{\"booking_rules\":{\"branch\":\"Science Library\",\"minutes_max\":60}}")))

@@ -105,7 +105,7 @@ public final class SampleLetters {
         Optional<Instant> until = switch (kind) {
             case SEAT_FREE -> Optional.of(NOW.plus(Duration.ofMinutes(10)));
             case CHECK_IN_SOON -> Optional.of(TIME.start().plus(Duration.ofMinutes(15)));
-            case PAUSED, ACCOUNT_ENDS -> Optional.of(NOW.plus(Duration.ofDays(3)));
+            case PAUSED, PAUSED_HERE, ACCOUNT_ENDS -> Optional.of(NOW.plus(Duration.ofDays(3)));
             default -> Optional.empty();
         };
         return new PersonalNotice(
@@ -117,7 +117,7 @@ public final class SampleLetters {
                 Optional.of(new SeatId(5)).filter(any -> isAboutSeat),
                 until,
                 Optional.of(NOW).filter(any -> kind == PersonalNotice.Kind.SEAT_FREE),
-                reason,
+                kind == PersonalNotice.Kind.PAUSED_HERE ? "Rooms" : reason,
                 kind == PersonalNotice.Kind.LENT_SEAT_CLOSED
                         ? Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10))))
                         : Optional.of(TIME).filter(any -> kind == PersonalNotice.Kind.CLOSED_THEN),

@@ -91,6 +91,19 @@ class StaffDeskTest {
     }
 
     @Test
+    void reportedSeatIsListedAndUnknownProblemsAreRefused() {
+        int id = reserve(7, 9);
+        String path = "/v1/reservations/" + id + ":reportProblem";
+        assertThat(StaffPagesTest.ask(node, post(node.byStaff(path), "{}")).statusCode())
+                .isEqualTo(400);
+        JsonObject moved = WebNode.json(StaffPagesTest.ask(node, post(node.byStaff(path), "{\"kind\":\"BROKEN\"}")));
+        assertThat(moved.get("first_id").getAsInt()).isEqualTo(id);
+        browser.await(".todo .problem", "Broken");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-problem.png"));
+        StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations/" + moved.get("id") + ":cancel"), "{}"));
+    }
+
+    @Test
     void staffCheckInADueReservationWithOneClick() {
         int id = reserve(1, 1);
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-due.png"));

@@ -80,6 +80,44 @@ class StudentChangesTest {
     }
 
     @Test
+    void studentWhoseSeatIsOccupiedGetsTheNearestOne() {
+        alice.signIn("/");
+        alice.showArea(HALL);
+        browser.press(".sheet .main");
+        browser.await(".mine h2", "Seat A1");
+        alice.othersTake(A1 + 1, Duration.ofHours(1));
+        browser.press(".mine .options");
+        browser.await(".choices", "My seat is broken");
+        alice.check("problem-options");
+        browser.pressText("Someone is in my seat");
+        browser.await(".mine", "Checked in");
+        assertThat(alice.reservations())
+                .singleElement()
+                .satisfies(moved -> assertThat(moved.get("seat_id").getAsInt()).isEqualTo(A1 + 3));
+        alice.check("problem-moved");
+    }
+
+    @Test
+    void myRulesShowsLaterPeriodsAndACardSaysThatNoCheckInIsNeeded() {
+        alice.staff("/v1/bookingRules:set", "{\"no_check_in\":true,\"minutes_max\":240,\"no_shows_max\":3}");
+        alice.staff(
+                "/v1/bookingRules:set",
+                "{\"first_day\":\"%s\",\"last_day\":\"%s\",\"minutes_max\":120,\"pause_days\":14,\"explanation\":\"Exams\"}"
+                        .formatted(soon, soon.plusDays(9)));
+        alice.staff(
+                "/v1/reservations",
+                "{\"user\":\"1\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                        .formatted(A1, at(soon, 9), at(soon, 11)));
+        alice.signIn("/#me");
+        browser.await("h3 + .rules", "2 hours");
+        browser.await("h3 + .rules", "14 days");
+        browser.await("h3 + .rules", "Exams");
+        alice.check("later-rules");
+        browser.press(".to-mine");
+        browser.await(".mine", "You don’t need to check in.");
+    }
+
+    @Test
     void checkOutAndSeatChangeCanBeUndoneUntilTheSeatIsOffered() {
         alice.signIn("/");
         alice.showArea(HALL);
