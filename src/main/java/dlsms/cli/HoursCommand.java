@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
 final class HoursCommand {
 
     private static final String CANCEL =
-            "shorten or cancel the reservations that fall into closed times; without this option, they prevent the change";
+            "shorten or cancel the reservations that fall into closed times; without this option, they prevent"
+                    + " the change";
     private static final List<String> HEADER = List.of("BRANCH", "AREA", "TIME ZONE", "WEEK", "SPECIAL DAYS");
     private static final List<String> DAYS_HEADER = List.of("DATE", "OPEN", "REASON");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);

@@ -53,6 +53,7 @@ class DemandsTest {
         SAMPLES.put("start_time", from);
         SAMPLES.put("end_time", until);
         SAMPLES.put("user_ids", "[9]");
+        SAMPLES.put("ReportSeatProblem.kind", "\"BROKEN\"");
         Stream.of("place_id", "loan_id", "allocation_id").forEach(field -> SAMPLES.put(field, "1"));
         SAMPLES.putAll(Map.of("place_ids", "[1]", "out_of_order", "true", "AddLoanPlaces.kind", "\"SEAT\""));
         SAMPLES.putAll(Map.of("first_day", "\"2027-04-01\"", "last_day", "\"2027-09-30\""));

@@ -134,6 +134,12 @@ public final class NodeClient implements AutoCloseable {
                 .withDeadlineAfter(deadline);
     }
 
+    dlsms.wire.v1.ReservationServiceGrpc.ReservationServiceBlockingStub stays(String requestId) {
+        return dlsms.wire.v1.ReservationServiceGrpc.newBlockingStub(channel)
+                .withInterceptors(repeatable(requestId))
+                .withDeadlineAfter(deadline);
+    }
+
     public AuditServiceBlockingStub audit() {
         return AuditServiceGrpc.newBlockingStub(channel).withDeadlineAfter(deadline);
     }

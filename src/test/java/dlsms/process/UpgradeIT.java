@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -57,8 +58,11 @@ class UpgradeIT {
             FilledCluster.fill(cluster);
             try {
                 lend(cluster, version.level, "released");
+                Optional<StaysInProgress> stays =
+                        Optional.of(cluster).filter(any -> version.level >= 2).map(StaysInProgress::begin);
                 upgradeAndGoBack(cluster, released, version.level);
                 upgradePermanently(cluster, released, version);
+                stays.ifPresent(StaysInProgress::assertContinued);
                 assertProjectionContinued(cluster, postgres);
             } catch (RuntimeException | AssertionError e) {
                 System.err.println(cluster.tailOfLogs());

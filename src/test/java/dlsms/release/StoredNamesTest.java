@@ -24,6 +24,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.command.SeatCommand;
@@ -86,6 +87,7 @@ class StoredNamesTest {
             entry("reservation-status", Reservation.Status.class),
             entry("role", Role.class),
             entry("seat-feature", SeatFeature.class),
+            entry("seat-problem", SeatProblem.Kind.class),
             entry("seat-quantity", SeatQuantity.class),
             entry("seat-text", SeatText.class),
             entry("shape-kind", PlanShape.Kind.class),

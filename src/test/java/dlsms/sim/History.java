@@ -63,6 +63,7 @@ final class History {
     private final SortedMap<String, Integer> timesPossible = new TreeMap<>();
     private final SortedMap<ReservationId, Reservation> acknowledged = new TreeMap<>();
     private final SortedMap<ReservationId, SeatCommand.Reserve> held = new TreeMap<>();
+    private final SortedMap<ReservationId, Integer> latestOfStay = new TreeMap<>();
     private long floor;
     private long reads;
 
@@ -139,6 +140,20 @@ final class History {
         if (first == null && !(outcome instanceof Outcome.Rejected)) {
             accepted.add(decoded.command());
         }
+        if (outcome instanceof Outcome.Reserved(Reservation made)
+                && made.details().origin().isPresent()) {
+            // A user who is at a limit takes an offer by moving a reservation there.
+            latestOfStay.merge(made.stayId(), made.number(), Math::max);
+            acknowledged.values().stream()
+                    .filter(this::isReplaced)
+                    .map(Reservation::id)
+                    .toList()
+                    .forEach(this::cancelling);
+        }
+    }
+
+    private boolean isReplaced(Reservation reservation) {
+        return reservation.number() < latestOfStay.getOrDefault(reservation.stayId(), 0);
     }
 
     /** Checks a node's state after it has reached a new applied index. */
@@ -231,6 +246,9 @@ final class History {
 
     /** Records that a reservation was acknowledged to a client. */
     void reserved(SeatCommand.Reserve asked, Reservation reservation) {
+        if (isReplaced(reservation)) {
+            return;
+        }
         boolean free = held.values().stream()
                 .noneMatch(other -> other.seat().equals(asked.seat()) && overlap(other.slot(), asked.slot()));
         watch.holds(SEAT_HELD_ONCE, free, () -> asked + " is somebody else's already: " + reservation);

@@ -57,6 +57,7 @@ final class LibraryInvariants {
                                 each.seat().equals(offer.seat()) && each.slot().overlaps(offer.slot())));
         watch.holds(HELD_FOR_ONE, !held, () -> "held for somebody, and reserved: " + open);
         students.stream()
+                .filter(user -> open(state, user).count() + offers(state, user) < OPEN_MAX)
                 .flatMap(user -> state.waitlistOf(user).stream())
                 .filter(entry -> entry.notified().isEmpty())
                 .flatMap(entry -> entry.span().stream())
@@ -68,6 +69,12 @@ final class LibraryInvariants {
                                 .allMatch(seat ->
                                         state.schedule(seat.id()).orElseThrow().isTaken(span)),
                         () -> "somebody waits for " + span + ", when a seat is free"));
+    }
+
+    private static long offers(SeatState state, UserId user) {
+        return state.waitlistOf(user).stream()
+                .filter(entry -> entry.offer().isPresent())
+                .count();
     }
 
     private static Stream<Reservation> open(SeatState state, UserId user) {

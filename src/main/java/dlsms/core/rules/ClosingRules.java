@@ -90,8 +90,10 @@ final class ClosingRules {
                 .map(Refusal.SEAT_LENT::rejected);
     }
 
-    /** Returns an event for each loan during a new closure, so that its holder is notified. The loan is unchanged. These
-     * events must directly follow the seat's own event. */
+    /**
+     * Returns an event for each loan during a new closure, so that its holder is notified. The loan is unchanged. These
+     * events must directly follow the seat's own event.
+     */
     static List<SeatEvent> loansClosed(RuleContext context, Seat before, Seat after) {
         LoanBook book = context.state().loans();
         return after

@@ -139,7 +139,7 @@ final class Displacement {
         return events;
     }
 
-    /** Returns the longest usable part, the earliest of equals. A seated user can keep only the part before the closure. */
+    /** Returns the longest usable part, the earliest of equals. A seated user can keep only the first part. */
     private Optional<Slot> remainder(Affected each) {
         Instant from = context.fromNow(each.reservation().slot().start());
         return each.open().stream()

@@ -54,7 +54,7 @@ final class SeatProblemRules {
                 .orElseGet(() -> Decision.of(new Outcome.Changed(from)));
     }
 
-    /** Returns the squared distance on the floor plan. Seats without a position follow in the order of their numbers. */
+    /** Returns the squared distance on the floor plan. Seats without a position come last. */
     private static long distance(Seat one, Seat other) {
         return one.details()
                 .position()

@@ -16,7 +16,8 @@ import java.util.Optional;
  * A user's request for a seat.
  *
  * @param instead the reservation that the request changes or replaces; for a guest, the host's reservation
- * @param made the user's reservations that are not in the state yet, because the same command made them; for a guest, the rooms that the same command has confirmed
+ * @param made the user's reservations that are not in the state yet, because the same command made them; for a
+ *     guest, the rooms that the same command has confirmed
  */
 record SeatRequest(
         BookingPath path,

@@ -30,7 +30,7 @@ final class Stays {
                 new Stay(start, Optional.empty(), Optional.empty(), false));
     }
 
-    /** Returns whether a stay that continues in {@code slot} remains interrupted. With another start it counts again. */
+    /** Returns whether a stay that continues in {@code slot} remains interrupted. A new start ends that. */
     static boolean staysInterrupted(RuleContext context, Reservation old, Slot slot) {
         Instant start = old.slot().start();
         return old.details().interrupted()

@@ -123,7 +123,7 @@ public enum Refusal {
     /** The day can no longer be reserved. Reports the earliest possible start. */
     TOO_LATE_FOR_DAY(Kind.PRECONDITION, "Seats must be reserved at least %s days ahead", "reserve_before_days"),
     /** Another reservation of the user is too close. Reports its time. */
-    GAP_TOO_SHORT(Kind.PRECONDITION, "A user's reservations must be %s minutes apart", "gap_minutes"),
+    GAP_TOO_SHORT(Kind.PRECONDITION, "A user's reservations must be %3$s minutes apart", "gap_minutes"),
     /** The stay has been extended as often as the rules allow. */
     EXTENDED_ENOUGH(Kind.PRECONDITION, "A reservation can be extended at most %s times", "extensions_max"),
     /** The user is suspended in this branch or area. Reports when the suspension ends. */

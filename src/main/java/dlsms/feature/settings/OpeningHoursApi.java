@@ -6,7 +6,6 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Scope;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
-import dlsms.service.grpc.PreviewMessages;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.ChangePreview;
 import dlsms.wire.v1.FindHolidaysRequest;

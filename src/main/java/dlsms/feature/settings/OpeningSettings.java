@@ -10,7 +10,6 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.TextRule;
 import dlsms.service.Call;
-import dlsms.service.ChangePreview;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -71,8 +70,8 @@ public final class OpeningSettings {
     /**
      * Sets a place's time zone, weekly hours and special days.
      *
-     * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any such
-     *     reservation causes a refusal
+     * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any
+     *     such reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> set(
             Call call, Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special, boolean cancelReservations) {
@@ -109,8 +108,8 @@ public final class OpeningSettings {
      * Sets special days, whose hours differ from the weekly hours. Other special days are kept.
      *
      * @param usualAgain the days that revert to the weekly hours
-     * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any such
-     *     reservation causes a refusal
+     * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any
+     *     such reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> setSpecial(
             Call call,

@@ -147,7 +147,9 @@ export const reportProblem = (old, kind) => proven(async (code) => {
     page.notice = say('problem.none-free');
     return '';
   }
-  return say('problem.moved', { seat: seatNames([now]) });
+  const text = say('problem.moved', { seat: seatNames([now]) });
+  page.undo = { text, freed: [old], act: () => moveTo(now, { id: old.seat_id }) };
+  return text;
 });
 
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */

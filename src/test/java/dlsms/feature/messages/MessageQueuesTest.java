@@ -122,7 +122,7 @@ class MessageQueuesTest {
         assertThat(queues.set(CALL, "typo", "http://127.0.0.1/", List.of("pause_lift"))
                         .join()
                         .toString())
-                .contains("'pause_lift' is not one of [SEAT_RESTORED,");
+                .contains("'pause_lift' is not one of [", "PAUSE_LIFTED");
     }
 
     @Test

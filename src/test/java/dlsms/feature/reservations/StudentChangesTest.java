@@ -90,6 +90,8 @@ class StudentChangesTest {
         browser.await(".choices", "My seat is broken");
         alice.check("problem-options");
         browser.pressText("Someone is in my seat");
+        browser.await(".undo", "Please take seat A4 instead.");
+        browser.await("main", "22 free");
         browser.await(".mine", "Checked in");
         assertThat(alice.reservations())
                 .singleElement()
@@ -102,14 +104,15 @@ class StudentChangesTest {
         alice.staff("/v1/bookingRules:set", "{\"no_check_in\":true,\"minutes_max\":240,\"no_shows_max\":3}");
         alice.staff(
                 "/v1/bookingRules:set",
-                "{\"first_day\":\"%s\",\"last_day\":\"%s\",\"minutes_max\":120,\"pause_days\":14,\"explanation\":\"Exams\"}"
+                ("{\"first_day\":\"%s\",\"last_day\":\"%s\",\"minutes_max\":120,"
+                                + "\"pause_days\":14,\"explanation\":\"Exams\"}")
                         .formatted(soon, soon.plusDays(9)));
         alice.staff(
                 "/v1/reservations",
                 "{\"user\":\"1\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                         .formatted(A1, at(soon, 9), at(soon, 11)));
         alice.signIn("/#me");
-        browser.await("h3 + .rules", "2 hours");
+        browser.await("h3 + .rules", "up to 2 h");
         browser.await("h3 + .rules", "14 days");
         browser.await("h3 + .rules", "Exams");
         alice.check("later-rules");

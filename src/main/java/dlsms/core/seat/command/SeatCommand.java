@@ -190,8 +190,8 @@ public sealed interface SeatCommand {
     record End(ReservationId reservation) implements SinceOne, OfReservation {}
 
     /**
-     * Reports that the reserved seat can't be used. It checks the user in, and moves them to an equivalent seat if one is
-     * free.
+     * Reports that the reserved seat can't be used. It checks the user in, and moves them to an equivalent seat if one
+     * is free.
      */
     record ReportProblem(ReservationId reservation, SeatProblem.Kind kind, Optional<Proof> proof)
             implements SeatCommand, OfReservation {

@@ -125,7 +125,7 @@ export function dayGrid(day, reservations) {
       ${desk.areas.map(({ id }) => html`
         <section class="area ${isFolded(id) ? 'folded' : ''}">${heading(id, day, reservations)}
           ${isFolded(id) ? nothing : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
-            <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? [], day))}</ul>`}</section>`)}
+            <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`}</section>`)}
       <p class="unseen" role="status">${moved ? say('staff.moving', {
         name: moved.reservation.user_name ?? '', seat: seatName(desk.live?.seats.get(moved.seat)),
         time: clock(new Date(moved.until)) }) : ''}</p>

@@ -6,7 +6,7 @@ import { clock, date, libraryNow, moment, shortDay, time, timeOfDay } from '../.
 import { count, languages, say } from '../../words.js';
 import { affectedCount, effects } from '../change-preview.js';
 import {
-  areaName, attempt, choose, close, desk, open, path, refreshAreas, refreshBranches, seatName,
+  areaName, attempt, choose, close, desk, look, open, path, refreshAreas, refreshBranches, seatName,
 } from '../desk.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
@@ -149,19 +149,21 @@ function previewed(those, body) {
   /** @type {import('../change-preview.js').Preview[]} */
   let previews = [];
   let moves = true;
+  let asked = 0;
   const affected = () => affectedCount(previews);
   const fate = () => (affected() ? { move_reservations: moves, cancel_reservations: !moves } : {});
   const refresh = async () => {
     const request = { verb: 'POST', body: { ...body(), move_reservations: moves } };
+    const mine = ++asked;
     const next = [];
     for (const seat of those) {
       next.push(await ask(`/v1/seats/${seat.id}:preview`, request));
     }
-    previews = next;
+    previews = mine === asked ? next : previews;
   };
   const choice = (/** @type {boolean} */ value, /** @type {string} */ text) => html`
     <label class="box"><input type="radio" name="fate" value=${value ? 'move' : 'cancel'} .checked=${moves === value}
-      @change=${() => { moves = value; return attempt(refresh); }}> ${text}</label>`;
+      @change=${() => { moves = value; return look(refresh); }}> ${text}</label>`;
   const view = () => (affected() ? html`
     <fieldset><legend>${count('staff.hits-one', 'staff.hits-many', affected())}</legend>
       ${effects(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
@@ -181,7 +183,7 @@ export const closeSeats = (those, done) => attempt(async () => {
     day: date(now), from: timeOfDay(now), lastDay: date(later), until: timeOfDay(later), isForGood: false };
   const set = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
     times[name] = /** @type {HTMLInputElement} */ (event.target).value;
-    return attempt(preview.refresh);
+    return update();
   };
   const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
     <label class="field">${label} <input name=${name} required .value=${times[name]} @change=${set(name)}
@@ -192,13 +194,17 @@ export const closeSeats = (those, done) => attempt(async () => {
     reason: why,
   } });
   const preview = previewed(those, what);
+  // A period is incomplete or reversed while it is being typed.
+  const update = () => (times.isForGood || (Object.values(times).every((each) => each !== '')
+    && `${times.day} ${times.from}` < `${times.lastDay} ${times.until}` && times.day > '2000')
+    ? look(preview.refresh) : undefined);
   await preview.refresh();
   open(() => form(`${say('staff.close-seats')} · ${titleOf(those)}`, html`
     ${times.isForGood ? nothing : html`
       <div class="pair">${input('day', say('staff.from'))}${input('from', say('staff.time'))}</div>
       <div class="pair">${input('lastDay', say('staff.until'))}${input('until', say('staff.time'))}</div>`}
     <label class="box"><input type="checkbox" .checked=${times.isForGood}
-      @change=${() => { times.isForGood = !times.isForGood; return attempt(preview.refresh); }}>
+      @change=${() => { times.isForGood = !times.isForGood; return update(); }}>
       ${say('staff.until-opened')}</label>
     ${reason()}
     ${preview.view()}

@@ -1,4 +1,4 @@
-package dlsms.service;
+package dlsms.feature.settings;
 
 import dlsms.core.rules.Decision;
 import dlsms.core.rules.SeatRules;
@@ -12,6 +12,11 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,8 @@
-package dlsms.service.grpc;
+package dlsms.feature.settings;
 
 import dlsms.core.seat.Reservation;
-import dlsms.service.ChangePreview.Affected;
+import dlsms.feature.settings.ChangePreview.Affected;
+import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.AffectedReservation;
 import dlsms.wire.v1.AffectedReservation.Effect;
 import dlsms.wire.v1.ChangePreview;
@@ -13,7 +14,7 @@ public final class PreviewMessages {
 
     private PreviewMessages() {}
 
-    public static ChangePreview message(dlsms.service.ChangePreview preview) {
+    public static ChangePreview message(dlsms.feature.settings.ChangePreview preview) {
         return ChangePreview.newBuilder()
                 .setShortenedCount(count(preview, Effect.SHORTENED))
                 .setMovedCount(count(preview, Effect.MOVED))
@@ -26,7 +27,7 @@ public final class PreviewMessages {
                 .build();
     }
 
-    private static int count(dlsms.service.ChangePreview preview, Effect effect) {
+    private static int count(dlsms.feature.settings.ChangePreview preview, Effect effect) {
         return (int) preview.reservations().stream()
                 .filter(each -> effect(each) == effect)
                 .count();
