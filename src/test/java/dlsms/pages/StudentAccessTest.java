@@ -112,7 +112,7 @@ class StudentAccessTest {
         browser.press(".mine .options");
         browser.find(".choices");
         check(name + "-mine");
-        browser.press(".choices li:last-child button");
+        browser.press(".choices li:nth-last-child(3) button"); // "Cancel", above the two reports
         browser.find(".undo");
         check(name + "-undo");
     }

@@ -25,7 +25,7 @@ final class Ledger {
     static final int USERS = 10;
 
     private final Map<Integer, Reservation> reservations = new ConcurrentHashMap<>();
-    private final Map<String, Integer> waits = new ConcurrentHashMap<>();
+    private final Map<String, WaitlistEntry> waits = new ConcurrentHashMap<>();
     private final ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();
 
     /** Records a new reservation. A duplicate id is a violation: two callers got the same reservation. */
@@ -46,7 +46,7 @@ final class Ledger {
 
     /** Records a waitlist entry, keyed by its desired time, which is unique. */
     void waits(WaitlistEntry entry) {
-        if (waits.put(entry.getDesiredTime(), entry.getId()) != null) {
+        if (waits.put(entry.getDesiredTime(), entry) != null) {
             violation("a place in the waitlist was given out twice: " + entry);
         }
     }
@@ -69,10 +69,10 @@ final class Ledger {
         var missing = new HashMap<>(reservations);
         missing.entrySet().removeIf(each -> each.getValue().equals(heldById.get(each.getKey())));
         assertThat(missing).as("acknowledged, but not held so").isEmpty();
-        assertWaitsHeldBy(node);
+        assertWaitsHeldBy(node, held);
     }
 
-    private void assertWaitsHeldBy(NodeClient node) {
+    private void assertWaitsHeldBy(NodeClient node, List<ReservationDetail> held) {
         var entries = IntStream.rangeClosed(1, USERS)
                 .mapToObj(user ->
                         GetUserWaitlistRequest.newBuilder().setUserId(user).build())
@@ -81,7 +81,17 @@ final class Ledger {
         assertThat(entries).extracting(WaitlistEntry::getDesiredTime).doesNotHaveDuplicates();
         var heldByTime =
                 entries.stream().collect(Collectors.toMap(WaitlistEntry::getDesiredTime, WaitlistEntry::getId));
-        assertThat(heldByTime).containsAllEntriesOf(waits);
+        assertThat(waits.values())
+                .as("acknowledged waitlist entries")
+                .allMatch(entry -> heldByTime.getOrDefault(entry.getDesiredTime(), 0) == entry.getId()
+                        || held.stream().anyMatch(reservation -> fulfils(reservation, entry)));
+    }
+
+    /** An entry ends when its user gets a seat for the desired time. */
+    private static boolean fulfils(ReservationDetail reservation, WaitlistEntry entry) {
+        return reservation.getUserId() == entry.getUserId()
+                && reservation.getStartTime().compareTo(entry.getDesiredTime()) <= 0
+                && reservation.getEndTime().compareTo(entry.getDesiredTime()) > 0;
     }
 
     private static List<ReservationDetail> allReservations(NodeClient node) {

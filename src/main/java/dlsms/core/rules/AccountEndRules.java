@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Rules for the end of accounts. {@link AccountReview} says when each step is due. */
+/** Rules for account expiry. {@link AccountReview} determines when each step is due. */
 final class AccountEndRules {
 
     private AccountEndRules() {}
@@ -49,7 +49,7 @@ final class AccountEndRules {
         return PlaceRules.change(context, Cause.UNUSED_MONTHS_SET, setting.change(), Scope.ALL);
     }
 
-    /** Accounts that have left the table meanwhile are skipped. */
+    /** Applies a change to each account, skipping those that have been removed meanwhile. */
     private static Decision each(RuleContext context, List<UserId> users, Function<User, Stream<SeatEvent>> change) {
         if (users.size() > AccountCommand.ACCOUNTS_MAX) {
             return Decision.of(Refusal.limitReached("accountsPerEntryMax", AccountCommand.ACCOUNTS_MAX));
@@ -91,7 +91,7 @@ final class AccountEndRules {
         return SeatEvent.Changed.updated(Cause.ACCOUNT_ENDS, user, user.with(ending));
     }
 
-    /** The user has no offer, so leaving the waitlist concerns nobody else. */
+    /** Removes the account. The user has no offer, so removing their waitlist entries affects nobody else. */
     private static Stream<SeatEvent> removed(RuleContext context, User user, Optional<SeatEvent.Changed> erasure) {
         var events = new ArrayList<SeatEvent>();
         context.state()

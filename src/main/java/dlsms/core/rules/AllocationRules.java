@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Rules for what staff do with an allocation. */
+/** Rules for the staff's commands on an allocation. */
 final class AllocationRules {
 
-    /** The entries of up to ten people are kept until two agree. */
+    /** The maximum number of people whose entry of the public number is kept until two of them agree. */
     private static final int ENTRIES_MAX = 10;
 
     private final Policy policy;
@@ -106,7 +106,7 @@ final class AllocationRules {
     private static Optional<Outcome.Rejected> refusesEntry(LoanDraft draft, Allocation allocation, boolean substitute) {
         AllocationTerms terms = allocation.terms();
         Instant exists = (substitute ? terms.substitute() : terms.number()).time();
-        // One member of staff could make keys for programs, and would then be two.
+        // API keys are refused, because one staff member could create one and then count as two people.
         if (draft.context()
                 .state()
                 .user(draft.context().actor().user())

@@ -23,7 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Rules for what applicants do. */
+/** Rules for the applicants' commands on an allocation. */
 final class ApplicationRules {
 
     private ApplicationRules() {}
@@ -89,7 +89,9 @@ final class ApplicationRules {
         return draft.done(draft.add(Cause.APPLIED, application));
     }
 
-    /** After the time to apply the ticket stays in the list, and everybody sees that it has left. */
+    /**
+     * Withdraws an application. After the application period, its ticket stays in the public list, marked as withdrawn.
+     */
     static Decision withdraw(LoanDraft draft, Allocation allocation) {
         Optional<Application> found = own(draft, allocation);
         if (found.isEmpty()) {
@@ -112,7 +114,7 @@ final class ApplicationRules {
     }
 
     static Decision accept(LoanDraft draft, Allocation allocation, AllocationCommand.Accept command) {
-        // Staff who kept somebody at a place could steer a better one to a later ticket.
+        // Only applicants can choose to keep a place. Otherwise staff could steer a better place to a later ticket.
         Actor actor = draft.context().actor();
         if (!actor.mayActFor(command.user()) || command.keep() && !actor.user().equals(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());

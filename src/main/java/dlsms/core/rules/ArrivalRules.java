@@ -30,15 +30,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides what follows if somebody has scanned a screen or passed a gate. The time of that counts, although the command
- * may come much later. A seat that was released in between is given again only if nobody else has it or an offer of it.
+ * Applies screen scans and gate passages as of the time at which they happened, even if the command arrives much later.
+ * A seat that was released meanwhile is restored only if it is neither reserved nor offered to another user.
  */
 final class ArrivalRules {
 
-    /** A passage that is older than this when it arrives comes from a gate that had no connection. */
+    /** A passage that arrives with a longer delay is assumed to come from a gate that was offline. */
     private static final Duration LATE = Duration.ofMinutes(1);
 
-    /** A break that such a passage begins lasts at least this long from now, because the return may follow it. */
+    /** The minimum remaining break after a delayed exit, because the delayed return may be reported next. */
     private static final Duration CATCHING_UP = Duration.ofMinutes(5);
 
     /** The time to return through a gate where leaving counts as a no-show and there are no breaks. */
@@ -82,7 +82,7 @@ final class ArrivalRules {
                 : new Decision(new Outcome.ReservedSeveral(List.copyOf(there.values())), events);
     }
 
-    /** Returns the rooms there that the user may check in as a guest. */
+    /** Returns the rooms in the scanned area that the user may check in as a guest. */
     private static Stream<Reservation> meetings(RuleContext context, PresenceCommand.Arrive scan) {
         return context.isFrom(Level.THREE)
                 ? context.state()
@@ -92,7 +92,7 @@ final class ArrivalRules {
                 : Stream.empty();
     }
 
-    /** Names what is in the way of the user's next reservation there. */
+    /** Returns why the user's next reservation in the area can't be checked in. */
     private static Outcome.Rejected whyNot(RuleContext context, List<Reservation> known) {
         return known.stream()
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(context.now()))
@@ -106,7 +106,7 @@ final class ArrivalRules {
                 .orElseGet(Refusal.NOTHING_DUE::rejected);
     }
 
-    /** The outcome is {@link Outcome.Done} for a passage that is outdated. */
+    /** Records a gate passage. An outdated passage is ignored, with the outcome {@link Outcome.Done}. */
     Decision pass(RuleContext context, PresenceCommand.PassGate command) {
         Passage passage = command.passage();
         Optional<User> user = context.state().user(command.user());
@@ -205,7 +205,7 @@ final class ArrivalRules {
                 : Optional.empty();
     }
 
-    /** Whether the user could have checked in at the time of the arrival, and some of the reservation is left. */
+    /** Returns whether the arrival was within the check-in window, and the reservation has not ended. */
     private boolean isInTime(RuleContext context, Arrival arrival, Reservation reservation) {
         return !arrival.time().isBefore(reservation.created())
                 && !arrival.time().isBefore(BookingRuleChecks.checkInFrom(context, reservation))
@@ -241,8 +241,8 @@ final class ArrivalRules {
     }
 
     /**
-     * Whether the user was there before the seat was released. Somebody who entered the building early couldn't check
-     * in by themselves while the gate had no connection.
+     * Returns whether the user was present before the seat was released. An early entry counts, because the user
+     * couldn't check in while the gate was offline.
      */
     private boolean wasThereBefore(Arrival arrival, Reservation missed) {
         Instant released = policy.releasedAt(missed.confirmed()).orElseThrow();
@@ -251,7 +251,11 @@ final class ArrivalRules {
                 && !arrival.time().plus(stay).isBefore(missed.slot().start());
     }
 
-    /** @param made the seats that the same command has given again */
+    /**
+     * Returns the reservation that restores a released seat, if that is possible.
+     *
+     * @param made the reservations that the same command has already restored
+     */
     private Optional<Reservation> givenAgain(
             RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
         Slot rest = context.rest(missed.slot());
@@ -282,7 +286,7 @@ final class ArrivalRules {
                 : Optional.empty();
     }
 
-    /** Whether the user has got the seat again before, or has reserved another one for that time since. */
+    /** Returns whether the seat was already restored, or the user has since reserved another seat for that time. */
     private static boolean hasAnother(RuleContext context, Arrival arrival, Reservation missed, Slot rest) {
         ReservationDetails.Origin origin = ReservationDetails.Origin.of(missed);
         return arrival.known().stream()

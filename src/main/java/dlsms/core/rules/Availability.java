@@ -68,7 +68,7 @@ final class Availability {
         if (state.liveReservations() >= policy.liveReservationsMax() - made) {
             return Optional.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()));
         }
-        // Numbers are never given twice, so one day they may run out.
+        // Reservation numbers are never reused, so they can run out.
         if (state.lastIds().reservation() >= Integer.MAX_VALUE - made) {
             return Optional.of(Refusal.limitReached("reservationNumbersMax", Integer.MAX_VALUE));
         }

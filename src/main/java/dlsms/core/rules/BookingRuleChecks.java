@@ -28,12 +28,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Sets the rules for booking, and holds people to them. Staff are not bound: the audit log says that they did it. */
+/** Sets booking rules and checks requests against them. Staff are exempt; the audit log records their actions. */
 public final class BookingRuleChecks {
 
     private BookingRuleChecks() {}
 
-    /** All that is set for a place, in one step. */
+    /** Replaces all rules of one scope and period. */
     static Decision set(RuleContext context, SeatCommand.SetBookingRules command) {
         return context.at(command.scope(), scope -> set(context, command, scope));
     }
@@ -48,10 +48,7 @@ public final class BookingRuleChecks {
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
     }
 
-    /**
-     * Why somebody can have no seat of a place for exactly this time: the rules of all its parts forbid it. Staff of a
-     * branch are not bound there.
-     */
+    /** Returns a refusal if the rules forbid this slot in every part of a place. Staff of the branch are exempt. */
     public static Optional<Outcome.Rejected> refused(
             SeatState state, Scope place, Optional<User> user, Slot slot, Instant now) {
         List<String> own = user.map(each -> each.standing().branches()).orElse(List.of());
@@ -68,7 +65,7 @@ public final class BookingRuleChecks {
         return all.stream().allMatch(Optional::isPresent) ? all.getFirst() : Optional.empty();
     }
 
-    /** Why nobody whom the rules bind can ever have a seat of the place for exactly this time. */
+    /** Returns a refusal if the rules never allow this slot in the place. */
     static Optional<Outcome.Rejected> refused(
             BookingRules rules, SeatState state, Scope place, Slot slot, Instant now) {
         Calendar calendar = state.calendars().at(place.of(""));
@@ -77,7 +74,11 @@ public final class BookingRuleChecks {
                 .or(() -> wrongTime(rules, state, calendar, slot, now));
     }
 
-    /** @param rules those in effect for a user, which name the user's group */
+    /**
+     * Refuses a user whose group is not admitted.
+     *
+     * @param rules the user's effective rules, whose scope names the user's group
+     */
     static Optional<Outcome.Rejected> wrongGroup(BookingRules rules) {
         String group = rules.scope().group();
         String only = rules.text(BookingRule.GROUPS_ONLY).orElse("");
@@ -92,7 +93,7 @@ public final class BookingRuleChecks {
 
     /**
      * Checks the length and the start. The rest of a stay may be shorter than the minimum. The maximum applies to the
-     * whole stay, which has already met it unless the new seat has another one.
+     * whole stay, and is checked again only if the new seat has a different maximum.
      */
     static Optional<Outcome.Rejected> wrongTime(RuledRequest asked) {
         RuleContext context = asked.context();
@@ -169,7 +170,7 @@ public final class BookingRuleChecks {
         }
         List<Slot> open = open(asked.now(), asked.countedWith(BookingRule.OPEN_RESERVATIONS_MAX))
                 .toList();
-        // The user may reserve again as soon as enough of them have ended.
+        // The user can reserve again as soon as enough open reservations have ended.
         return open.size() >= max
                 ? Optional.of(Refusal.TOO_MANY_OPEN
                         .rejected(max)
@@ -200,7 +201,7 @@ public final class BookingRuleChecks {
                 .map(other -> Refusal.GAP_TOO_SHORT.rejected(other.slot(), minutes));
     }
 
-    /** Those that are not over, by their end. */
+    /** Returns the slots of the open reservations, ordered by their end. */
     private static Stream<Slot> open(Instant now, List<LiveReservation> reservations) {
         return reservations.stream()
                 .map(LiveReservation::reservation)
@@ -209,7 +210,7 @@ public final class BookingRuleChecks {
                 .sorted(Comparator.comparing(Slot::end));
     }
 
-    /** Until when somebody must have come; empty: the usual time after the start. */
+    /** Returns the check-in deadline, or empty if the default grace period applies. */
     static Optional<Instant> checkInDeadline(RuleContext context, Seat seat, UserId user, Slot slot) {
         int minutes = context.rules(seat, user)
                 .value(BookingRule.CHECK_IN_LATE_MINUTES)
@@ -219,7 +220,7 @@ public final class BookingRuleChecks {
                 : Optional.empty();
     }
 
-    /** From when on somebody can check in. */
+    /** Returns the earliest time for a check-in. */
     static Instant checkInFrom(RuleContext context, Reservation reservation) {
         int early = context.rules(reservation)
                 .value(BookingRule.CHECK_IN_EARLY_MINUTES)

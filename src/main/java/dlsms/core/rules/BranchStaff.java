@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Staff of single branches: for what happens there they have the rights of staff, else those of students. */
+/** Gives branch staff the rights of staff for commands that concern their branches, and those of students otherwise. */
 final class BranchStaff {
 
     private final Function<ReservationId, Optional<Reservation>> past;
@@ -34,7 +34,7 @@ final class BranchStaff {
         this.past = past;
     }
 
-    /** The actor with the rights that they have for this command. */
+    /** Returns the actor with the rights that apply to this command. */
     Actor withRights(SeatState state, Actor actor, SeatCommand command) {
         List<String> own =
                 state.user(actor.user()).map(user -> user.standing().branches()).orElse(List.of());
@@ -97,7 +97,7 @@ final class BranchStaff {
         };
     }
 
-    // The first release let a branch have no name, and for the rules no name means all of them.
+    // Resolves a branch name. Release 0.1 allowed an empty name, which the rules would read as all branches.
     private static Optional<String> named(SeatState state, String typed) {
         return state.places().namedBranch(typed);
     }

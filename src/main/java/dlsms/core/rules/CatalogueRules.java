@@ -16,7 +16,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import java.util.Optional;
 
-/** What there is: the cluster, its users and seats. And the operator's probe, which changes none of it. */
+/** Rules for initializing the cluster, adding users and seats, setting passwords, and the operator's no-op command. */
 final class CatalogueRules {
 
     private static final String NO_OPERATION = "noop";
@@ -27,14 +27,14 @@ final class CatalogueRules {
         this.policy = policy;
     }
 
-    /** Once: what came first stays, and who comes second is told that it is done. */
+    /** Initializes the cluster. A repeated command succeeds without changing anything. */
     Decision found(RuleContext context, SeatCommand.InitializeCluster command) {
         return context.state().cluster().isPresent()
                 ? Decision.of(new Outcome.Done())
                 : Decision.of(new Outcome.Done(), new SeatEvent.ClusterInitialized(command.cluster()));
     }
 
-    /** Anybody may register as a student, only staff may register staff. */
+    /** Registers a user. Anybody may register a student, but only staff may register staff. */
     Decision register(RuleContext context, SeatCommand.Register command) {
         return registrationRefused(context, command).map(Decision::of).orElseGet(() -> {
             var id = new UserId(context.state().lastIds().user() + 1);
@@ -79,7 +79,9 @@ final class CatalogueRules {
         return Decision.of(new Outcome.SeatAdded(seat), SeatEvent.Changed.added(Cause.SEAT_ADDED, seat));
     }
 
-    /** One's own, or anybody's for staff. Whether somebody knows the old one was looked at before. */
+    /**
+     * Sets the actor's own password, or any password if the actor is staff. The caller has verified the old password.
+     */
     Decision setPassword(RuleContext context, SeatCommand.SetPassword command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
@@ -88,7 +90,7 @@ final class CatalogueRules {
                 context,
                 command.user(),
                 Cause.PASSWORD_SET,
-                // Somebody who knew the old password may be signed in.
+                // End all sessions, because somebody else who knew the old password may be signed in.
                 user -> context.signedOut(user.withPassword(command.passwordHash())));
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Changing a reservation that is not over: its end, its seat, its time. */
+/** Rules for changing the end, the seat or the time of an open reservation. */
 final class ChangeRules {
 
     private final Policy policy;
@@ -30,7 +30,7 @@ final class ChangeRules {
         this.reservations = reservations;
     }
 
-    /** Time that is added must be free; what was reserved before stays the user's whatever comes of it. */
+    /** Extends or shortens a reservation. A refused extension leaves the reservation unchanged. */
     Decision changeEnd(RuleContext context, SeatCommand.ChangeEnd command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_EXTEND, status -> !status.isOpen());
         return reservations.change(context, command.reservation(), wrong, found -> {
@@ -58,7 +58,7 @@ final class ChangeRules {
                 });
     }
 
-    /** The shortest length holds only before check-in: afterwards one may leave at any time. */
+    /** Shortens a reservation. The minimum length applies only before check-in, because users can leave at any time. */
     private static Decision shorten(RuleContext context, Reservation reservation, Instant end) {
         if (!end.isAfter(reservation.slot().start())) {
             return Decision.of(Refusal.END_NOT_AFTER_START.rejected());
@@ -88,7 +88,7 @@ final class ChangeRules {
                 reservation.in(new Slot(end, reservation.slot().end())));
     }
 
-    /** The old seat is free at once; the new one is reserved for the rest of the time, as if there were no old one. */
+    /** Frees the old seat and reserves the new one for the remaining time. Limits ignore the old reservation. */
     Decision move(RuleContext context, SeatCommand.Move command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_MOVE, status -> !status.isOpen());
         return reservations.change(context, command.reservation(), wrong, found -> {
@@ -110,7 +110,7 @@ final class ChangeRules {
                 : moved;
     }
 
-    /** It is allowed where the user could cancel and reserve anew, but nobody can come between the two. */
+    /** Reschedules a reservation atomically, if the user could cancel it and reserve the new time. */
     private Decision moveInTime(RuleContext context, Reservation from, SeatId to, Slot time) {
         if (from.status() != Status.CONFIRMED || !from.slot().start().isAfter(context.now())) {
             return Decision.of(Refusal.ALREADY_BEGUN.rejected());
@@ -128,7 +128,7 @@ final class ChangeRules {
         SeatId to = command.seat();
         var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot()));
         Optional<Outcome.Rejected> refused = ReservationRules.refused(context, to, request)
-                // Else people would move to a place without the rule, and cancel there.
+                // Otherwise users could avoid the cancellation deadline by moving to a place that has none.
                 .or(() -> DeadlineRules.tooLateToCancel(context, from)
                         .filter(any ->
                                 !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to)));
@@ -159,12 +159,12 @@ final class ChangeRules {
         return new Decision(new Outcome.Changed(there), List.copyOf(events));
     }
 
-    /** What remains of a reservation whose user has moved, or is gone. */
+    /** Returns the reservation ended now if it was in use, and otherwise cancelled. */
     static Reservation left(RuleContext context, Reservation from) {
         return from.status() == Status.CHECKED_IN ? from.endedAt(context.now()) : from.with(Status.CANCELLED);
     }
 
-    /** The new reservation of somebody who has moved, checked in if the old one was. */
+    /** Returns the reservation at the new seat. It is checked in if the old one was. */
     Reservation there(RuleContext context, Reservation from, Reservation made) {
         Reservation there = from.status() == Status.CHECKED_IN
                 ? made.checkedInAt(context.now())

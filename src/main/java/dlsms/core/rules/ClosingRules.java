@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Changes seats. {@link Displacement} decides what happens to their reservations. */
 final class ClosingRules {
 
-    /** The current and future closures of one seat. */
+    /** The maximum number of current and future closures of one seat. */
     static final int CLOSURES_MAX = 50;
 
     private final Policy policy;
@@ -83,7 +83,10 @@ final class ClosingRules {
                 : isLent(context, before, after);
     }
 
-    /** A lent seat must first be marked as out of order among the places for loans, which tells its holder. */
+    /**
+     * Refuses to close a lent seat indefinitely. Staff must mark its loan place as out of order, which notifies the
+     * holder.
+     */
     private static Optional<Outcome.Rejected> isLent(RuleContext context, Seat before, Seat after) {
         return before.lentIn(new Slot(context.now(), Instant.MAX))
                 .filter(any -> after.maintenance() && !before.maintenance())
@@ -111,7 +114,7 @@ final class ClosingRules {
                 .toList();
     }
 
-    /** Offers a seat that is open again to those who wait, until its next reservation. */
+    /** Offers a reopened seat to the waitlist, until its next reservation. */
     private List<SeatEvent> opened(RuleContext context, Seat before, Seat after) {
         Instant now = context.now();
         var moment = new Slot(now, now.plus(1, ChronoUnit.MICROS));
@@ -128,7 +131,7 @@ final class ClosingRules {
         return OfferRules.opened(context, after, new Slot(now, end.isBefore(longest) ? end : longest));
     }
 
-    /** Takes back offers of a seat that is closed now. Those people wait on in their old place. */
+    /** Withdraws the offers of a seat that has been closed. Their users keep their positions on the waitlist. */
     static List<SeatEvent> waitOn(RuleContext context, Seat changed) {
         boolean hasOtherHours = context.isFrom(Level.THREE)
                 && context.state()
@@ -148,7 +151,11 @@ final class ClosingRules {
                 .isBefore(entry.span().isPresent() ? rest.end() : rest.start().plusNanos(1));
     }
 
-    /** @param isLost whether somebody can't have the rest of what they were offered */
+    /**
+     * Withdraws offers of a seat.
+     *
+     * @param isLost whether the remaining time of an entry's offer is no longer available
+     */
     static List<SeatEvent> waitOn(RuleContext context, SeatId seat, BiPredicate<WaitlistEntry, Slot> isLost) {
         return context.state().offersOf(seat).stream()
                 .filter(entry -> {
@@ -160,7 +167,7 @@ final class ClosingRules {
                 .toList();
     }
 
-    /** Seats of the same area that offer as much, those with near numbers first. */
+    /** Returns the area's other seats with at least the same features, ordered by how close their numbers are. */
     static List<Seat> alike(SeatState state, Seat closed) {
         return state.seats().stream()
                 .filter(seat -> seat.branch().equals(closed.branch())

@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The first and the last moments at which people can reserve, extend and cancel. */
+/** Checks the earliest and latest times for reserving, extending and cancelling. */
 final class DeadlineRules {
 
-    /** A phone's clock may be ahead, and its "now" with it. */
+    /** A start within this margin counts as now, because a phone's clock may be ahead. */
     private static final Duration STILL_NOW = Duration.ofMinutes(1);
 
-    /** A later undo must meet the deadline for reserving, because it is a new decision rather than a correction. */
+    /** An undo after this time counts as a new decision, and must meet the deadline for reserving. */
     private static final Duration CORRECTION_TIME = Duration.ofMinutes(15);
 
     private DeadlineRules() {}
@@ -92,7 +92,10 @@ final class DeadlineRules {
                 : Optional.empty();
     }
 
-    /** A reservation that was made after the last moment, or is still pending, can always be cancelled. */
+    /**
+     * Checks the cancellation deadline. It doesn't apply to a reservation that is pending or was made after the
+     * deadline.
+     */
     static Optional<Outcome.Rejected> tooLateToCancel(RuleContext context, Reservation reservation) {
         return context.binding(reservation)
                 .positive(BookingRule.CANCEL_BEFORE_MINUTES)

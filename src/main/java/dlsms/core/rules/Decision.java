@@ -30,9 +30,9 @@ public record Decision(Outcome outcome, List<SeatEvent> events) {
     }
 
     /**
-     * Staff have set something for a place.
+     * Returns the decision that stores the settings of a place.
      *
-     * @param isEmpty it says nothing any more, so nothing is kept
+     * @param isEmpty true if no settings remain, so that the record is removed
      */
     static Decision set(Cause cause, Optional<? extends PlaceRecord> before, PlaceRecord after, boolean isEmpty) {
         var outcome = new Outcome.Changed(after);

@@ -23,7 +23,7 @@ final class DoneSoFar {
     private final List<WaitlistEntry> offered = new ArrayList<>();
     private final SortedMap<UserId, User> users = new TreeMap<>();
 
-    /** They are not told once more, and nothing is held for them any longer. */
+    /** Records that the entry's turn is over, so that it is not notified again and no seat is held for it. */
     void hadTurn(WaitlistEntry entry) {
         hadTheirTurn.add(entry.id());
     }
@@ -44,7 +44,7 @@ final class DoneSoFar {
         return hadTheirTurn.contains(entry.id());
     }
 
-    /** Whether the seat is held for somebody in a part of the slot. */
+    /** Returns whether the seat is held for a waiting user during any part of the slot. */
     boolean isHeld(SeatState state, SeatId seat, Slot slot) {
         return offered.stream()
                         .flatMap(entry -> entry.offer().stream())

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Erasing what is known of a person. Their number stays, and so does what was reserved under it. */
+/** Erases a user's personal data. The user's number and the past reservations under that number remain. */
 final class EraseRules {
 
     private final Policy policy;
@@ -52,7 +52,7 @@ final class EraseRules {
         var done = new DoneSoFar();
         List<SeatEvent> events = new ArrayList<>();
         waiting.forEach(entry -> {
-            done.hadTurn(entry); // they are told of nothing any more
+            done.hadTurn(entry); // prevents offers to the erased user
             events.add(SeatEvent.Changed.removed(Cause.WAITLIST_LEFT, entry));
         });
         waiting.forEach(entry -> events.addAll(OfferRules.declined(context, entry, done)));
@@ -64,7 +64,7 @@ final class EraseRules {
         return events;
     }
 
-    /** Takes the user off the lists of guests. The hosts keep their rooms, even if too few guests are left. */
+    /** Removes the user from all guest lists. The hosts keep their rooms, even if too few guests remain. */
     private List<SeatEvent> uninvited(RuleContext context, UserId user) {
         return context.state().parties().invitationsOf(user).stream()
                 .limit(policy.duePerTickMax())
@@ -75,7 +75,7 @@ final class EraseRules {
                 .toList();
     }
 
-    /** Returns the event that erases an account. It must not say who it was either. */
+    /** Returns the event that erases an account. The event itself contains no personal data. */
     static SeatEvent.Changed erased(User user, Instant now) {
         User nobody = User.nobody(user.id(), user.created(), now);
         return SeatEvent.Changed.updated(Cause.USER_ERASED, nobody, nobody);

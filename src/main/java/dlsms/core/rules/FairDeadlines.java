@@ -27,7 +27,7 @@ final class FairDeadlines {
         this.policy = policy;
     }
 
-    /** Returns the reservation with its deadlines postponed where necessary.  */
+    /** Returns the reservation with its deadlines postponed where necessary. */
     Reservation extended(RuleContext context, Reservation reservation) {
         if (!context.isFrom(Level.THREE)) {
             return reservation;

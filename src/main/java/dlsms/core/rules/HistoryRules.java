@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** How long what is over is kept, and what is dropped then. */
+/** Rules for setting the retention period and deleting expired reservations. */
 final class HistoryRules {
 
     private final Policy policy;
@@ -36,7 +36,10 @@ final class HistoryRules {
         return days == before ? Decision.of(outcome) : Decision.of(outcome, new SeatEvent.RetentionSet(before, days));
     }
 
-    /** The oldest numbers, up to {@link Policy#droppedPerEntryMax} and up to the first that is still kept. */
+    /**
+     * Deletes the oldest reservations, up to {@link Policy#droppedPerEntryMax}. Stops at the first one that must be
+     * kept.
+     */
     Decision drop(RuleContext context) {
         Retention retention = context.state().retention();
         List<Reservation> dropped = new ArrayList<>();

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tells people on the waitlist when staff close what they wait for, or no longer allow it. They keep their place,
- * because it may open again. People who wait for seats that are gone for good are taken off the list.
+ * Notifies waiting users when staff close or forbid what they wait for. They keep their position, because the change
+ * may be reversed. Entries for retired seats are removed.
  */
 final class HopelessWaits {
 
@@ -39,7 +39,7 @@ final class HopelessWaits {
         this.context = context;
     }
 
-    /** Looks at the state before the events are applied. Below level 2 nobody was told. */
+    /** Records which entries can be satisfied before the events are applied. Does nothing below level 2. */
     static HopelessWaits before(RuleContext context, List<SeatEvent> events) {
         var waits = new HopelessWaits(context);
         if (context.isFrom(Level.TWO)
@@ -77,7 +77,7 @@ final class HopelessWaits {
                 .isPresent();
     }
 
-    // Staff who number seats or draw a plan change thousands.
+    // Returns whether the change can affect availability. This skips bulk changes of labels and floor plans.
     private static boolean mayClose(Seat before, Seat after) {
         return !Scope.of(before).equals(Scope.of(after))
                 || !before.details().closings().equals(after.details().closings())
@@ -85,7 +85,7 @@ final class HopelessWaits {
                 || before.details().retired() != after.details().retired();
     }
 
-    /** What follows from the events, which have been applied. */
+    /** Returns the events for entries that can no longer be satisfied. Call it after the events have been applied. */
     List<SeatEvent> after() {
         if (couldWait.isEmpty()) {
             return List.of();
@@ -107,34 +107,34 @@ final class HopelessWaits {
         return events;
     }
 
-    /** Answers questions about one state. It reads the seats once for each place, however many people wait for it. */
+    /** Caches the answers for one state, so that each place's seats are read once, however many users wait for it. */
     private static final class Look {
 
         private final RuleContext context;
-        private final Map<String, Collection<List<Seat>>> areas = new TreeMap<>(); // by the place that is waited for
-        private final Map<String, Boolean> possible = new TreeMap<>(); // by the place, the time and the kind of user
+        private final Map<String, Collection<List<Seat>>> areas = new TreeMap<>(); // keyed by the entry's place
+        private final Map<String, Boolean> possible = new TreeMap<>(); // keyed by place, time and kind of user
 
         Look(RuleContext context) {
             this.context = context;
         }
 
-        /** Whether any such seat is still in use. */
+        /** Returns whether any seat that matches the entry is not retired. */
         boolean isThere(WaitlistEntry entry) {
             return !areasOf(entry).isEmpty();
         }
 
-        /** Whether such a seat is open then, and the rules ever let the user have it for that time. */
+        /** Returns whether a matching seat is open at the requested time, and the rules allow the user that time. */
         boolean isPossible(WaitlistEntry entry) {
             Optional<Slot> wanted = entry.span()
                     .or(() -> entry.desired().map(moment -> new Slot(moment, moment.plus(1, ChronoUnit.MICROS))))
-                    .filter(slot -> slot.end().isAfter(context.now())); // else time has ended it, not staff
+                    .filter(slot -> slot.end().isAfter(context.now())); // a past time is not the staff's doing
             if (wanted.isEmpty()) {
                 return true;
             }
             User user = context.state().user(entry.user()).orElseThrow();
             String key = placeOf(entry) + "\n" + wanted + user.role() + User.groupOf(Optional.of(user));
             Slot rest = context.rest(wanted.get());
-            // Hours and rules are the same for all seats of an area, so one seat stands for them.
+            // Hours and rules are the same for all seats of an area, so checking one seat is enough.
             return possible.computeIfAbsent(
                     key,
                     same -> areasOf(entry).stream()
@@ -160,7 +160,10 @@ final class HopelessWaits {
             return entry.seat() + "\n" + entry.branch() + "\n" + entry.area();
         }
 
-        /** Maintenance doesn't count, because it may end at any time. */
+        /**
+         * Returns whether a closure or a loan overlaps the slot. Maintenance is ignored, because it may end at any
+         * time.
+         */
         private static boolean isBlocked(Seat seat, Slot slot) {
             return seat.details().blocked().anyMatch(slot::overlaps);
         }

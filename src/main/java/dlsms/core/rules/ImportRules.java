@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Whole lists of users and seats: what is new is added, what is there is changed. All of it or nothing. */
+/** Imports lists of users and seats atomically, adding new records and updating existing ones. */
 final class ImportRules {
 
     private final Policy policy;
@@ -30,7 +30,7 @@ final class ImportRules {
         return each(context, command.seats(), list::take).orElseGet(list::decision);
     }
 
-    /** Empty: every row was taken. */
+    /** Applies the rows in order. Returns the first refusal, or empty if all rows were accepted. */
     private static <R> Optional<Decision> each(
             RuleContext context, List<R> rows, Function<R, Optional<Outcome.Rejected>> take) {
         int number = 0;

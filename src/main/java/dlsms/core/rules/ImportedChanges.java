@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What comes of a list that is imported, row after row. */
+/** Collects the events of an import, row by row. */
 final class ImportedChanges {
 
     private final List<SeatEvent> events = new ArrayList<>();
@@ -20,7 +20,7 @@ final class ImportedChanges {
         added += 1;
     }
 
-    /** A row may say what is so already. */
+    /** Records an update, unless the row changes nothing. */
     void change(Cause cause, StateRecord before, StateRecord after) {
         if (!after.equals(before)) {
             events.add(SeatEvent.Changed.updated(cause, before, after));
@@ -33,12 +33,16 @@ final class ImportedChanges {
         events.addAll(following);
     }
 
-    /** How many are new so far. */
+    /** Returns the number of records added so far. */
     int added() {
         return added;
     }
 
-    /** @param others that follow from these */
+    /**
+     * Returns the import's decision.
+     *
+     * @param others further events that follow from the import
+     */
     Decision decision(List<SeatEvent> others) {
         return new Decision(
                 new Outcome.Imported(added, changed),

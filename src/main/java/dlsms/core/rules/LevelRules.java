@@ -5,12 +5,12 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 
-/** The cluster's {@link Level}. */
+/** The rule for raising the cluster's {@link Level}. */
 final class LevelRules {
 
     private LevelRules() {}
 
-    /** Never down. Nothing happens where an operator's word came between the leader's look and this entry. */
+    /** Raises the level; it never decreases. Does nothing if an operator held the level after the leader's check. */
     static Decision raise(RuleContext context, SeatCommand.RaiseLevel command) {
         Level before = context.state().level();
         boolean stands = command.level().compareTo(before) > 0

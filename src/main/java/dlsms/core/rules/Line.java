@@ -15,7 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Moves the tickets of one allocation: offers places, lets tickets leave, and computes the places again. */
+/** Manages the queue of one allocation: offers places, removes tickets, and reassigns the places. */
 final class Line {
 
     private final LoanDraft draft;
@@ -32,7 +32,7 @@ final class Line {
         return draft.allocation(number);
     }
 
-    /** Finds the application that has led to a loan, if it still has that loan. */
+    /** Finds the application that led to a loan, if it still holds that loan. */
     Optional<Application> of(Loan loan) {
         return applications
                 .of(loan.user())
@@ -40,7 +40,7 @@ final class Line {
                 .filter(each -> each.award().loan() == loan.number());
     }
 
-    /** The ticket takes no further part, and its loan ends. */
+    /** Removes the ticket from the allocation and ends its loan. */
     Application leave(Application application, Application.Why why, String reason) {
         endLoan(application);
         var leaving = new Application.Leaving(why, allocation().draw().rounds(), draft.now(), reason);
@@ -55,7 +55,7 @@ final class Line {
         }
     }
 
-    /** The ticket no longer moves to a better wish. */
+    /** Fixes the ticket at its current place, so that it no longer moves to a preferred one. */
     Application keep(Application application) {
         return application.award().kept()
                 ? application
@@ -65,7 +65,7 @@ final class Line {
                         application.kept(allocation().draw().rounds()));
     }
 
-    /** Takes a place out or puts it back. A ticket that loses its place is in line again at its old rank. */
+    /** Removes or restores a place. A ticket that loses its place returns to the queue at its old rank. */
     void change(Allocation.PlaceChange.Kind kind, int place) {
         Allocation before = allocation();
         String reason = draft.context().actor().reason();
@@ -81,21 +81,23 @@ final class Line {
         round();
     }
 
-    /** Places that people have declined wait for the last answer or the deadline, so that nobody moves many times. */
+    /**
+     * Reassigns declined places once all offers are answered. Waiting until then keeps people from moving repeatedly.
+     */
     void roundIfAllHaveAnswered() {
         if (applications.in(Status.OFFERED).map(draft::current).noneMatch(each -> each.status() == Status.OFFERED)) {
             round();
         }
     }
 
-    /** Computes the places again. A round in which nobody moves isn't counted, because it changes nothing. */
+    /** Reassigns the places. A round in which nobody moves is not counted. */
     void round() {
         Allocation allocation = allocation();
         if (!allocation.isDrawn() || !allocation.makesOffers(draft.now())) {
             return;
         }
         if (!draft.now().isBefore(allocation.period().start())) {
-            in(Status.ACCEPTED).forEach(this::keep); // they may have moved in
+            in(Status.ACCEPTED).forEach(this::keep); // their holders may have moved in
         }
         List<Application> inLine = applications
                 .inOrder(allocation.draw().drawn().orElseThrow().number())
@@ -144,7 +146,7 @@ final class Line {
         }
     }
 
-    /** Returns the tickets with a place that have one of these statuses now. An entry has at most one round. */
+    /** Returns the placed tickets that currently have one of these statuses. A log entry runs at most one round. */
     private List<Application> in(Status... statuses) {
         List<Status> wanted = List.of(statuses);
         return applications

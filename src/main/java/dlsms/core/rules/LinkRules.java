@@ -18,8 +18,8 @@ import dlsms.core.seat.value.UserId;
 import java.util.Optional;
 
 /**
- * Decides which account a person gets whom the university has confirmed. Universities give student IDs again, and an ID
- * may by chance be that of an account that the library has made. So an ID alone opens no account that may belong to
+ * Decides which account belongs to a person who has signed in at the university. Universities reuse student IDs, and an
+ * ID may coincide with that of a local account. Therefore an ID alone never opens an account that may belong to
  * somebody else.
  */
 final class LinkRules {
@@ -61,7 +61,7 @@ final class LinkRules {
         return hasCode || isProven ? Optional.empty() : Optional.of(Refusal.LINK_NEEDS_PASSWORD.rejected());
     }
 
-    /** Whether the role gives every right that the account has. */
+    /** Returns whether the reported role includes every right that the account has. */
     private static boolean hasRightsOf(User user, Optional<Role> told) {
         return told.equals(Optional.of(Role.STAFF))
                 || user.standing().branches().isEmpty()
@@ -75,17 +75,19 @@ final class LinkRules {
                 .isPresent();
     }
 
-    /** Removes the password: a person who needs a code doesn't know it, so somebody else may be signed in. */
+    /**
+     * Removes the password and ends all sessions. A person who needs a code doesn't know the password, but others may.
+     */
     private static User withoutPassword(RuleContext context, User user) {
         return user.passwordHash().isEmpty() ? user : context.signedOut(user.withPassword(""));
     }
 
-    /** A one-time code is of no use any more. */
+    /** Links the identity, and removes the one-time code, which is no longer needed. */
     private static User linked(User user, ExternalIdentity identity) {
         return user.with(user.standing().with(Optional.empty()).with(identity));
     }
 
-    /** Applies what the university says of the user. The name stays, because the library may have set it. */
+    /** Applies the attributes that the university reports. The name is kept, because the library may have set it. */
     private static User told(SeatState state, User user, SeatCommand.LinkPerson command) {
         Optional<String> studentId = Optional.of(TypedText.clean(command.studentId()))
                 .filter(next -> !TypedText.same(next, user.studentId()) && !state.isTaken(next, user.id()));
@@ -96,9 +98,9 @@ final class LinkRules {
     }
 
     /**
-     * Whether the university decides about the role. An account with a password gets its role from the library, because
-     * somebody else may know the password. The last administrator keeps the role, so that somebody can give rights
-     * back.
+     * Returns whether the university may set this role. An account with a password gets its role from the library,
+     * because somebody else may know the password. The last administrator keeps the role, so that rights can always be
+     * restored.
      */
     private static boolean mayHave(SeatState state, User user, Role next) {
         return user.passwordHash().isEmpty() && (next == Role.STAFF || !state.isLastAdministrator(user));

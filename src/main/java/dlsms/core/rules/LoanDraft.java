@@ -25,12 +25,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Collects the changes that one log entry makes to loans and allocations, and shows the records as they are after
- * them. The times in which seats are lent follow from these records at the end.
+ * Collects one log entry's changes to loans and allocations, and returns records with these changes applied. The seats'
+ * lent periods are derived from the final records.
  */
 final class LoanDraft {
 
-    /** A seat remembers up to 50 past times of loans for the reports. */
+    /** The maximum number of past loan periods that a seat keeps for reports. */
     private static final int PAST_TIMES_MAX = 50;
 
     private final RuleContext context;
@@ -40,7 +40,7 @@ final class LoanDraft {
     private final SortedMap<Integer, Allocation> allocations = new TreeMap<>();
     private final SortedMap<Integer, Application> applications = new TreeMap<>();
     private final SortedSet<Integer> touchedPlaces = new TreeSet<>();
-    private final SortedMap<Integer, Boolean> outOfOrder = new TreeMap<>(); // has the places that break or are repaired
+    private final SortedMap<Integer, Boolean> outOfOrder = new TreeMap<>(); // places that broke or were repaired
 
     LoanDraft(RuleContext context) {
         this.context = context;
@@ -106,12 +106,12 @@ final class LoanDraft {
         return record;
     }
 
-    /** Notes that an allocation has begun or stopped to hold the place. */
+    /** Records that an allocation has gained or lost the place. */
     void touch(int place) {
         touchedPlaces.add(place);
     }
 
-    /** Returns the times in which loans and allocations have the place. */
+    /** Returns the periods in which loans and allocations hold the place. */
     Stream<Slot> promised(int place) {
         Stream<Loan> lent = Stream.concat(
                 book.loansAt(place).filter(loan -> !loans.containsKey(loan.number())),
@@ -124,7 +124,7 @@ final class LoanDraft {
                 drawn.filter(each -> each.holds(place, now())).map(Allocation::period));
     }
 
-    /** Returns why the place can't be given for the rest of that time. The reservations of a seat don't count. */
+    /** Returns why the place can't be lent for the rest of the slot. Seat reservations are ignored. */
     Optional<Outcome.Rejected> refuses(LoanPlace place, Slot slot) {
         if (place.outOfOrder() || seat(place).filter(Seat::maintenance).isPresent()) {
             return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.shown()));
@@ -134,7 +134,7 @@ final class LoanDraft {
                 : Optional.empty();
     }
 
-    /** As {@link #refuses}, but reservations count too. */
+    /** Like {@link #refuses}, but also refuses a seat that is reserved. */
     Optional<Outcome.Rejected> refusesOrReserved(LoanPlace place, Slot slot) {
         return refuses(place, slot)
                 .or(() -> seat(place)
@@ -149,17 +149,17 @@ final class LoanDraft {
         return place.seat().flatMap(context.state()::seat);
     }
 
-    /** Returns the decision of a command that takes no reservation's time. */
+    /** Returns the decision of a command that can't affect reservations. */
     Decision done(LoanRecord record) {
         return new Decision(new Outcome.Changed(record), events());
     }
 
-    /** Returns the events of changes that take no reservation's time. */
+    /** Returns the events of changes that can't affect reservations. */
     List<SeatEvent> events() {
         return withSeats(changedSeats());
     }
 
-    /** Returns the decision of a command that may take the time of reservations. */
+    /** Returns the decision of a command that may shorten or cancel reservations. */
     Decision done(LoanRecord record, boolean cancelReservations, Policy policy) {
         List<SeatEvent.Changed> seats = changedSeats();
         var affected = new Displacement(context);
@@ -204,7 +204,9 @@ final class LoanDraft {
                 : SeatEvent.Changed.updated(Cause.SEAT_LENT, seat, after);
     }
 
-    /** The past stays as the seat has it, and the future follows from the records. */
+    /**
+     * Returns the seat's lent periods: its stored past ones, and the future ones derived from loans and allocations.
+     */
     private List<Slot> lent(Seat seat, int place) {
         var future = new Slot(now(), Instant.MAX);
         List<Slot> joined = new ArrayList<>();

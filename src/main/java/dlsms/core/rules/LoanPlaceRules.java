@@ -46,7 +46,7 @@ final class LoanPlaceRules {
                 : add(context, wanted(context, branch.get(), command, seats));
     }
 
-    /** Returns the places without numbers. An area keeps the spelling that it has among seats or other places. */
+    /** Returns the requested places, not yet numbered. An existing area keeps its spelling. */
     private static List<LoanPlace> wanted(
             RuleContext context, String branch, LoanCommand.AddLoanPlaces command, List<Seat> seats) {
         String area = context.state().loans().places().stream()
@@ -128,7 +128,8 @@ final class LoanPlaceRules {
         Kind kind = outOfOrder ? Kind.OUT_OF_ORDER : Kind.PUT_BACK;
         concerned.forEach(allocation -> new Line(draft, allocation.number()).change(kind, place.number()));
         if (outOfOrder) {
-            // The allocations have ended their own loans. Those of a cancelled one are left, and direct ones.
+            // Running allocations have ended their own loans. This ends direct loans and those of cancelled
+            // allocations.
             String reason = draft.context().actor().reason();
             draft.book()
                     .loansAt(place.number())
@@ -138,7 +139,9 @@ final class LoanPlaceRules {
         return draft.done(place, outOfOrder, policy);
     }
 
-    /** A repaired place returns to the allocations that it left by breaking. Nobody was promised it meanwhile. */
+    /**
+     * Returns whether a repaired place rejoins the allocation that lost it. It must not have been promised to others.
+     */
     private static boolean takesBack(LoanDraft draft, Allocation allocation, LoanPlace place) {
         return allocation.isRunning(draft.now())
                 && allocation.whyOut(place.number()).equals(Optional.of(Kind.OUT_OF_ORDER));

@@ -95,7 +95,7 @@ final class LoanRules {
                         make(draft, place.number(), command.user(), 0, term), command.cancelReservations(), policy));
     }
 
-    /** Returns the days as moments, in the time zone of the branch. */
+    /** Converts a range of days to a slot in the branch's time zone. */
     static Slot slot(RuleContext context, String branch, RuleTerms.Days days) {
         Calendar calendar = calendar(context, branch);
         return new Slot(calendar.begin(days.first()), calendar.begin(days.last().plusDays(1)));
@@ -118,7 +118,7 @@ final class LoanRules {
                 new Loan(number, place, user, allocation, term, LoanKey.NONE, isShort(draft, term.slot())));
     }
 
-    /** Nobody needs a notice of the end if it was near from the start. */
+    /** Returns whether the loan is so short that its holder needs no reminder of the end. */
     private static boolean isShort(LoanDraft draft, Slot slot) {
         return draft.context().rest(slot).length().compareTo(LoanLimits.ENDS_SOON) <= 0;
     }
@@ -156,7 +156,7 @@ final class LoanRules {
         draft.change(Cause.KEY_PASSED_ON, old, old.with(old.key().in(LoanKey.State.RETURNED, draft.now())));
     }
 
-    /** Somebody with a key or an extension no longer moves to a better wish. */
+    /** Fixes the holder's ticket at its place. After getting a key or an extension, a holder no longer moves. */
     private static void settle(LoanDraft draft, Loan loan) {
         var line = new Line(draft, loan.allocation());
         line.of(loan).ifPresent(line::keep);
@@ -219,7 +219,10 @@ final class LoanRules {
                 });
     }
 
-    /** An earlier extension by staff would keep the holder from moving to a better wish. */
+    /**
+     * Returns why the loan can't be extended. An early extension by staff would keep the holder from moving to a
+     * preferred place.
+     */
     private static Optional<Outcome.Rejected> refusesExtension(LoanDraft draft, Loan loan) {
         boolean isStaff = draft.context().actor().staff();
         if (!isStaff
@@ -260,7 +263,7 @@ final class LoanRules {
         return draft.done(draft.loan(loan.number()));
     }
 
-    /** Ends a loan that isn't over. If an allocation has given it, the next in line gets the place. */
+    /** Ends a current loan. If it came from an allocation, the next applicant gets the place. */
     static void giveBack(LoanDraft draft, Loan loan, Application.Why why, String reason) {
         if (!loan.isOver(draft.now())) {
             end(draft, loan);
@@ -279,7 +282,10 @@ final class LoanRules {
         }
     }
 
-    /** Ends the loans and applications of an erased user. The tickets stay in the lists, so that everybody sees it. */
+    /**
+     * Ends the loans and applications of an erased user. The tickets stay in the public lists, so draws remain
+     * verifiable.
+     */
     static List<SeatEvent> erased(RuleContext context, UserId user) {
         var draft = new LoanDraft(context);
         draft.book()

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Takes the steps that time asks for in loans and allocations. Thousands of people are told in several ticks. */
+/** Performs the scheduled steps of loans and allocations. Notifying thousands of people takes several ticks. */
 final class LoanTicks {
 
     private final LoanDraft draft;
@@ -48,7 +48,7 @@ final class LoanTicks {
         return ticks.draft.events();
     }
 
-    // The events about old records must not repeat whose they were.
+    // Performs one step. Events that delete old records must not name their owners.
     private void take(LoanChore chore) {
         int number = chore.number();
         Applications all = draft.book().applications(number);
@@ -79,9 +79,9 @@ final class LoanTicks {
         draft.change(cause, nameless, nameless);
     }
 
-    /** The weights follow the groups of this moment, so that they don't depend on the time of applying. */
+    /** Closes the application period. Weights use the groups at this moment, so the time of applying doesn't matter. */
     private void freeze(Allocation allocation, Applications all) {
-        // Events in the order of the codes would tell readers of the audit log whose ticket is whose.
+        // Events ordered by ticket code would reveal the tickets' owners in the audit log.
         if (!allocation.terms().applicants().weights().isEmpty()) {
             var byGroup = new TreeMap<String, Integer>();
             all.in(Status.APPLIED)
@@ -97,7 +97,7 @@ final class LoanTicks {
                 allocation.with(allocation.draw().frozen(freeze)));
     }
 
-    /** @param byGroup remembers the weights, because comparing the names of groups is slow */
+    /** @param byGroup a cache of the weights, because comparing group names is slow */
     private void weigh(Application application, Map<String, Integer> byGroup, AllocationTerms.Applicants applicants) {
         String group = User.groupOf(draft.context().state().user(application.user()));
         int weight = byGroup.computeIfAbsent(group, applicants::weightOf);
@@ -126,7 +126,7 @@ final class LoanTicks {
         line.round();
     }
 
-    /** The allocation is archived first, so that no reader sees a part of its list. */
+    /** Archives the allocation before removing its applications, so that no reader sees a partial list. */
     private void archive(Allocation allocation, Applications all) {
         if (!allocation.archived()) {
             draft.change(Cause.ALLOCATION_ARCHIVED, allocation, allocation.asArchived());

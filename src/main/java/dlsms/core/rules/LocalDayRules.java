@@ -18,17 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Holds people to what depends on the days of the place where a seat stands: opening hours, how many days ahead they
- * may reserve, how much on one day. Staff are not bound.
- */
+/** Checks the rules that depend on local days: opening hours, days in advance, daily quotas and mealtimes. */
 final class LocalDayRules {
 
     private static final long DAY_MICROS = Micros.ofMinutes(24 * 60);
 
     private LocalDayRules() {}
 
-    /** Whether somebody is there whose time counts towards a limit: no cancelling gives it back to them. */
+    /** Returns whether the user is checked in under a quota, so that cancelling doesn't refund the elapsed time. */
     static boolean countsUse(RuleContext context, Reservation reservation) {
         return reservation.status() == Reservation.Status.CHECKED_IN && limitsUse(context.rules(reservation));
     }
@@ -52,7 +49,10 @@ final class LocalDayRules {
                 : Optional.empty();
     }
 
-    /** Nobody has a seat on a day that isn't open yet by beginning on the day before. Below level 2 they could. */
+    /**
+     * Checks the days in advance. From level 2 on the slot's last day counts, so starting on the day before doesn't
+     * help.
+     */
     static Optional<Outcome.Rejected> tooEarlyToAsk(RuledRequest asked) {
         Instant last = asked.context().isFrom(Level.TWO)
                 ? asked.slot().end().minusNanos(1_000)
@@ -60,7 +60,7 @@ final class LocalDayRules {
         return tooEarlyToAsk(asked.context(), asked.rules(), asked.calendar(), last);
     }
 
-    /** @param moment of the day that must be open */
+    /** @param moment a time on the day that must already be open for reservations */
     static Optional<Outcome.Rejected> tooEarlyToAsk(
             RuleContext context, BookingRules rules, Calendar calendar, Instant moment) {
         if (!rules.has(BookingRule.AHEAD_DAYS_MAX)) {
@@ -145,12 +145,14 @@ final class LocalDayRules {
         return wanted;
     }
 
-    /** What ended more than a day ago may have left the state, so it never counts. */
+    /** Returns whether daily quotas count the reservation. One that ended over a day ago may no longer be in memory. */
     static boolean counts(LiveReservation other, Instant now) {
         return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;
     }
 
-    /** How long the user may be away if they leave at that moment; empty: nobody may. */
+    /**
+     * Returns the maximum length of a break that starts at the given moment, or empty if breaks are not allowed then.
+     */
     static Optional<Duration> awayTime(RuleContext context, Reservation reservation, Instant moment) {
         BookingRules rules = context.rules(reservation);
         return rules.value(BookingRule.MEAL_AWAY_MINUTES)
@@ -159,7 +161,7 @@ final class LocalDayRules {
                 .map(Duration::ofMinutes);
     }
 
-    /** When one may leave, where that is at meals only; absent: no longer today. */
+    /** Returns the start of today's next mealtime break, or empty if there is none. */
     static Optional<Instant> mealBegins(RuleContext context, Reservation reservation) {
         Calendar calendar = context.calendar(context.seatOf(reservation));
         return context.rules(reservation).value(BookingRule.MEAL_AWAY_MINUTES).stream()

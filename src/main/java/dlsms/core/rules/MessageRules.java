@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Which messages have to be sent. */
+/** Rules for the queue of outgoing messages, for webhooks and for announcements. */
 final class MessageRules {
 
     private MessageRules() {}
@@ -58,7 +58,10 @@ final class MessageRules {
         return List.copyOf(changed.values());
     }
 
-    /** A step that affected only one person is replaced, so that the daily work at the desk displaces nothing else. */
+    /**
+     * Returns the next announcement. It replaces one that affected a single person, so routine work doesn't evict
+     * others.
+     */
     private static Announcement following(Announcement last, Announcement.Part part) {
         return last.isContinuedBy(part)
                 ? last.with(part)
@@ -124,7 +127,7 @@ final class MessageRules {
                 .toList();
     }
 
-    /** Removes all messages to these users, and their invitations to others, which say their names. */
+    /** Removes all messages to these users, and the invitations that contain their names. */
     static Optional<SeatEvent> withdrawn(RuleContext context, Predicate<UserId> users) {
         List<String> theirs = ids(
                 context,

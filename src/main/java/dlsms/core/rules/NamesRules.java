@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Deletes who sat where after {@code keep_names_days}, and keeps the totals. */
+/** Deletes personal usage records after {@code keep_names_days}, and keeps their anonymous totals. */
 final class NamesRules {
 
     private final Policy policy;
@@ -77,7 +77,7 @@ final class NamesRules {
             List<ReservationId> ids = reservations.stream().map(Reservation::id).toList();
             events.add(new NamesEvent.NamesDropped(aged.end(), ids, waitlist, reservations));
         }
-        // The event must not repeat what is forgotten.
+        // The event must not contain the deleted data.
         some(command.users())
                 .flatMap(id -> state.user(id).flatMap(old::forgetting).stream())
                 .forEach(after -> events.add(SeatEvent.Changed.updated(Cause.PAST_FORGOTTEN, after, after)));
@@ -89,7 +89,7 @@ final class NamesRules {
         return ids.stream().limit(policy.droppedPerEntryMax()).distinct();
     }
 
-    /** Returns the event that adds these to the totals, or nothing if there are none. */
+    /** Returns the event that adds reservations and waitlist entries to the totals, or empty if there are none. */
     static Optional<SeatEvent> totals(
             RuleContext context, List<Reservation> reservations, List<NamesCommand.Wait> waits) {
         var sums = new DayTotals.Sums();
@@ -109,7 +109,7 @@ final class NamesRules {
         return Optional.of(sums.all()).filter(all -> !all.isEmpty()).map(NamesEvent.TotalsAdded::new);
     }
 
-    /** Old announcements no longer say whom a step of staff has affected, or why. */
+    /** Removes the affected users and the reason from old announcements. */
     private static Optional<SeatEvent> withoutPeople(SeatState state, Instant before) {
         List<Announcement> emptied = state.messages().announcements().stream()
                 .filter(each -> each.time().isBefore(before) && each.people().size() > 0)

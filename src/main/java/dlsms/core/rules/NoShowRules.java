@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Counts the reservations that a user didn't use, and pauses users who have too many. */
+/** Counts no-shows, and suspends users who have too many. */
 final class NoShowRules {
 
     static final int DAYS_USUAL = 30;
     private static final int PAUSE_DAYS_USUAL = 7;
 
-    /** A pause makes later ones longer for this long after its end. */
+    /** How long after its end a suspension makes further suspensions longer. */
     private static final Duration PAUSE_COUNTS = Duration.ofDays(365);
 
     private NoShowRules() {}
@@ -125,7 +125,11 @@ final class NoShowRules {
                 context.isFrom(Level.TWO) ? before.noShows() : List.of());
     }
 
-    /** @param earlier the number of pauses that the user has had lately */
+    /**
+     * Returns the length of a suspension.
+     *
+     * @param earlier the number of the user's recent suspensions
+     */
     private static Duration pause(BookingRules rules, int earlier) {
         List<String> further = rules.list(BookingRule.FURTHER_PAUSE_DAYS);
         return Duration.ofDays(

@@ -24,30 +24,30 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Tells those who wait that a seat is free, one after the other. Where staff have set it so, the seat is held for
- * whoever was told until it is the next one's turn.
+ * Offers a free seat to one waiting user after another. With {@code hold_minutes}, the seat is held for the notified
+ * user until the offer expires.
  */
 final class OfferRules {
 
-    /** The message for a waiter if nobody gives another one. */
+    /** The default message for a waiting user. */
     static final String SEAT_AVAILABLE = "A seat has become available";
 
     private OfferRules() {}
 
-    /** Tells the oldest waiter whom it fits that {@code given} back is free from now or its start on. */
+    /** Offers the remaining time of a reservation that was given up to the oldest matching waitlist entry. */
     static List<SeatEvent> seatFreed(RuleContext context, Reservation given, DoneSoFar done) {
-        // A user who has just given the seat back doesn't want it. The first release told them nevertheless.
+        // Skip the user who has just given up the seat. Level 0 notifies them too.
         Predicate<WaitlistEntry> others =
                 entry -> context.state().level() == Level.ZERO || !entry.user().equals(given.user());
         return tellNext(context, new Free(given.seat(), given.slot()), others, done);
     }
 
-    /** Staff have opened a seat again, which nobody has in that time: tells the oldest waiter whom it fits. */
+    /** Offers a reopened seat to the oldest matching waitlist entry. The seat must be free during the slot. */
     static List<SeatEvent> opened(RuleContext context, Seat seat, Slot slot) {
         return tellNext(context, seat, slot, entry -> true, new DoneSoFar());
     }
 
-    /** A waiter has had their turn: the next one has theirs, if the seat is still free. */
+    /** Ends an offer, and passes it to the next waiting user if the seat is still free. */
     static List<SeatEvent> offerOver(RuleContext context, WaitlistEntry told, DoneSoFar done) {
         done.hadTurn(told);
         List<SeatEvent> events = new ArrayList<>();
@@ -56,14 +56,14 @@ final class OfferRules {
         return events;
     }
 
-    /** The same, where the waiter has left. */
+    /** Passes on the offer of an entry that has left the waitlist. */
     static List<SeatEvent> declined(RuleContext context, WaitlistEntry told, DoneSoFar done) {
         done.hadTurn(told);
         return told.offer()
                 .map(offer -> tellNextIfFree(
                         context,
                         new Free(offer.seat(), offer.slot()),
-                        next -> !next.user().equals(told.user()), // who may wait for the branch, too
+                        next -> !next.user().equals(told.user()), // the user may have another entry
                         done))
                 .orElse(List.of());
     }
@@ -75,7 +75,7 @@ final class OfferRules {
         return hasJoinedAgain ? told.with(Optional.empty()) : told.waiting();
     }
 
-    /** Ends the offers of those who have reserved the seat, and offers the time that they left to the next waiter. */
+    /** Ends the offers that the new reservations accept, and offers the remaining time to the next waiting user. */
     static List<SeatEvent> taken(RuleContext context, List<Reservation> made, DoneSoFar done) {
         if (made.size() == 1 && context.state().offersOf(made.getFirst().seat()).isEmpty()) {
             return List.of();
@@ -111,7 +111,7 @@ final class OfferRules {
         return left;
     }
 
-    /** Why the seat isn't free for this user, though nobody has it. */
+    /** Refuses a seat that is held for another user. */
     static Optional<Outcome.Rejected> refused(RuleContext context, UserId user, Seat seat, Slot slot) {
         return context.actor().staff() || context.state().offersOf(seat.id()).isEmpty()
                 ? Optional.empty()
@@ -124,7 +124,7 @@ final class OfferRules {
                         .map(offer -> Refusal.OFFERED.rejected(offer.slot()).from(offer.until()));
     }
 
-    /** Nobody has reserved the seat in that time. */
+    /** A period in which a seat has no reservation. */
     private record Free(SeatId seat, Slot slot) {
 
         Free fromNow(RuleContext context) {
@@ -171,7 +171,7 @@ final class OfferRules {
         return told.<List<SeatEvent>>map(List::of).orElse(List.of());
     }
 
-    /** Whether the actor may reserve there, and this far ahead. Else an offer would be useless. */
+    /** Returns whether the actor's group may reserve the seat this far ahead. Otherwise an offer would be useless. */
     static boolean mayAskFor(RuleContext asked, Seat seat, Instant start) {
         RuleContext own = asked.about(new Slot(start, start));
         BookingRules rules = own.binding(seat, own.actor().user());
@@ -181,7 +181,7 @@ final class OfferRules {
                 .isEmpty();
     }
 
-    /** An offer, where staff have set for how long it counts. */
+    /** Notifies a waiting user. The notice includes an offer if the rules set a duration for offers. */
     static SeatEvent.WaiterNotified tell(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
         BookingRules rules = context.about(slot).rules(seat, waiter.user());
         Optional<Integer> holds = rules.value(BookingRule.HOLD_MINUTES).filter(minutes -> minutes > 0);

@@ -18,7 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides which facts about people are older than {@code keep_names_days}. */
+/** Decides which personal data is older than {@code keep_names_days}. */
 public final class OldFacts {
 
     private final SeatState state;
@@ -35,12 +35,12 @@ public final class OldFacts {
         this.noShowsBefore = counted.isBefore(before) ? counted : before;
     }
 
-    /** Is absent if names are kept for ever. */
+    /** Returns the filter for the current time, or empty if names are kept forever. */
     public static Optional<OldFacts> of(SeatState state, Instant now) {
         return state.retention().names().oldBefore(now).map(before -> new OldFacts(state, before, now));
     }
 
-    /** Returns the moment before which everything is old. */
+    /** Returns the time before which data counts as old. */
     public Instant before() {
         return before;
     }
@@ -49,7 +49,7 @@ public final class OldFacts {
         return !reservation.status().isOpen() && reservation.slot().end().isBefore(moment);
     }
 
-    /** Somebody who still waits for any time stays on the list. */
+    /** Returns whether the entry can be deleted. An entry that still waits for any time is kept. */
     public boolean isOld(WaitlistEntry entry) {
         return entry.offer().isEmpty()
                 && entry.created().isBefore(before)
@@ -60,7 +60,7 @@ public final class OldFacts {
                         .isPresent();
     }
 
-    /** Returns the account without its old facts, or nothing if it has none. What a rule still counts stays. */
+    /** Returns the account without its old data, or empty if it has none. Data that a rule still counts is kept. */
     public Optional<User> forgetting(User user) {
         AccountStanding standing = user.standing();
         AccountHistory history = standing.history();

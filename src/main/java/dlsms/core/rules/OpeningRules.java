@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Sets opening hours. What they mean for a reservation is said by {@link LocalDayRules}. */
+/** Sets opening hours. {@link LocalDayRules} checks reservations against them. */
 final class OpeningRules {
 
-    /** Days that are not like others, of one place. */
+    /** The maximum number of special days per place. */
     static final int SPECIAL_DAYS_MAX = 1_000;
 
-    /** Reservations that one closure shortens or cancels. */
+    /** The maximum number of reservations that one closure shortens or cancels. */
     static final int CANCELLED_MAX = 10_000;
 
     private OpeningRules() {}
@@ -79,7 +79,7 @@ final class OpeningRules {
         return new Decision(set.outcome(), List.copyOf(events));
     }
 
-    /** Takes back offers for times that are closed now. Those people wait on in their old place. */
+    /** Withdraws the offers for times that are now closed. Their users keep their positions on the waitlist. */
     private static List<SeatEvent> waitOn(RuleContext context, OpeningHours after) {
         Calendars then = context.state().calendars().with(after);
         return context.state().seats().stream()
@@ -101,7 +101,7 @@ final class OpeningRules {
         return affected;
     }
 
-    /** The table of a time zone's offsets was made anew: for each place that lies in it. */
+    /** Replaces the table of a time zone's offsets in every place that uses the zone. */
     static Decision renew(RuleContext context, SeatCommand.RenewTimeZone command) {
         ZoneOffsets renewed = command.zone();
         return new Decision(

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 /** Rules for rooms: the number of people, guests who must confirm, and approval by staff. */
 final class PartyRules {
 
-    /** Where no time is set, guests have until the start, and at least this long. */
+    /** The minimum time for guests to confirm. Without {@code confirm_minutes}, they have until the start. */
     private static final Duration CONFIRM_TIME_MIN = Duration.ofMinutes(15);
 
     private final ReservationRules reservations;
@@ -38,7 +38,7 @@ final class PartyRules {
         this.deadlines = deadlines;
     }
 
-    /** Why the user can't have the seat with these people. */
+    /** Checks the number of people and the guest list. */
     static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request, PartyWish wish) {
         if (isPlain(context, wish)) {
             return Optional.empty();
@@ -67,7 +67,7 @@ final class PartyRules {
                         .map(Refusal.TOO_FEW_PEOPLE::rejected));
     }
 
-    /** Whether somebody comes alone to a library that has no rules for rooms. */
+    /** Returns whether the user comes alone and no rules for rooms are set anywhere. */
     private static boolean isPlain(RuleContext context, PartyWish wish) {
         RuleBook book = context.state().rules();
         return wish.isAlone()
@@ -89,7 +89,7 @@ final class PartyRules {
                 .map(guest -> Refusal.GUEST_UNKNOWN.rejected("guest", guest.toString()));
     }
 
-    /** Returns a new reservation with its people, and with what the rules make it wait for. */
+    /** Returns a new reservation with its party, and with the deadlines for confirmations and approval. */
     static Reservation with(RuleContext context, Reservation made, PartyWish wish) {
         if (isPlain(context, wish)) {
             return made;
@@ -106,13 +106,13 @@ final class PartyRules {
         return made.with(made.details().with(party));
     }
 
-    /** An approval is for one seat, so the rules of the new one decide again. A move by staff changes nothing. */
+    /** Applies the new seat's rules for guests and approval. A move by staff keeps the existing approval. */
     static Reservation moved(RuleContext context, Reservation there, boolean inTime) {
         if (context.actor().staff()) {
             return there;
         }
         Party old = there.party();
-        // Nobody gets more time for their guests by moving, but a deadline that is the start moves with it.
+        // Moving gives guests no more time to confirm, except that a deadline at the start follows the new start.
         Optional<Instant> confirmBy = old.confirmBy()
                 .filter(any -> context.rules(there).isOn(BookingRule.CONFIRMATIONS_MIN))
                 .filter(any -> !inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
@@ -129,7 +129,7 @@ final class PartyRules {
                 .orElse(start.isAfter(earliest) ? start : earliest);
     }
 
-    /** Why the user can't check in yet. Staff can check them in all the same. */
+    /** Refuses the check-in of a room that awaits guests or approval. Staff are exempt. */
     static Optional<Outcome.Rejected> pending(RuleContext context, Reservation reservation) {
         if (!reservation.isPending() || context.actor().staff()) {
             return Optional.empty();
@@ -147,7 +147,7 @@ final class PartyRules {
                 && room.party().isConfirmedBy(context.actor().user());
     }
 
-    /** Time can be added only while staff have yet to decide. */
+    /** Refuses to extend a reservation that needs approval, unless the decision is still pending. */
     static Optional<Outcome.Rejected> extensionRefused(RuleContext context, Reservation reservation) {
         boolean isUndecided =
                 reservation.isPending() && reservation.party().approveBy().isPresent();

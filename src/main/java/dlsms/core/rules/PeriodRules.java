@@ -32,14 +32,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Limits how much a user may reserve in a week, a month and a term. A reservation counts in the period in which it
- * starts. Past reservations leave the state after a day, so the user's account remembers their sum.
+ * Enforces weekly, monthly and term quotas. A reservation counts in the period in which it starts. Past reservations
+ * leave the state after a day, so the user's account stores their totals.
  */
 final class PeriodRules {
 
     private PeriodRules() {}
 
-    /** One period at the place of a request. */
+    /** A week, month or term in the time zone of the requested seat. */
     private record Period(LimitPeriod kind, LocalDate first, Slot time) {}
 
     static boolean isLimited(BookingRules rules) {
@@ -48,7 +48,7 @@ final class PeriodRules {
                 || LimitPeriod.TERM.isLimitedBy(rules);
     }
 
-    /** Why the user can't have the seat then. */
+    /** Refuses a request that exceeds a weekly, monthly or term quota. */
     static Optional<Outcome.Rejected> refused(RuledRequest asked) {
         if (!isLimited(asked.rules()) || asked.request().isUncounted(asked.rules())) {
             return Optional.empty();
@@ -119,7 +119,7 @@ final class PeriodRules {
         };
     }
 
-    /** What counts towards a limit at the seat. */
+    /** Returns the user's usage in the period that counts towards a limit at the seat. */
     private static PeriodUse.Amount had(RuledRequest asked, BookingRule limit, Period period) {
         Optional<User> user = asked.context().state().user(asked.user());
         Optional<PeriodUse> use = user.isEmpty()
@@ -168,14 +168,14 @@ final class PeriodRules {
         return (int) (micros / Micros.ofMinutes(1));
     }
 
-    /** The same decision; where it completes reservations, their users' accounts remember them. */
+    /** Returns the decision followed by the events that add its completed reservations to their users' totals. */
     static Decision counted(RuleContext context, Decision decision) {
-        SortedMap<UserId, User> users = new TreeMap<>(); // those whom the decision changes
+        SortedMap<UserId, User> users = new TreeMap<>(); // the users whom the decision changes
         SortedMap<UserId, List<PeriodUse>> uses = new TreeMap<>();
         for (SeatEvent event : decision.events()) {
             if (event instanceof SeatEvent.Changed changed) {
                 if (changed.cause() == Cause.USER_ERASED) {
-                    return decision; // nothing is remembered of them
+                    return decision; // an erased account stores no usage
                 }
                 if (changed.record() instanceof User user) {
                     users.put(user.id(), user);
@@ -214,7 +214,7 @@ final class PeriodRules {
                 : Optional.empty();
     }
 
-    /** Whether it counts as one with the reservation that takes its place. */
+    /** Returns whether the reservation and its continuation count as one under the limit. */
     private static boolean goesOn(RuleContext context, BookingRule limit, Reservation left, Decision decision) {
         return !context.isFrom(Level.TWO)
                 || decision.events().stream()
@@ -226,7 +226,7 @@ final class PeriodRules {
                                 && context.isSameLimit(limit, left.user(), left.seat(), next.seat()));
     }
 
-    /** The use that a finished reservation adds to each period for which there is a limit. */
+    /** Returns the usage that a completed reservation adds to each period that has a quota. */
     private static Stream<PeriodUse> uses(RuleContext context, Reservation over, Cause cause, Decision decision) {
         BookingRules rules = context.rules(over);
         return LimitPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).flatMap(kind -> {

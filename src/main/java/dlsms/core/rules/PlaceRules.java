@@ -10,7 +10,7 @@ import dlsms.core.seat.state.PlaceTable;
 import dlsms.core.seat.value.Level;
 import java.util.Optional;
 
-/** Changes what is said of the library, its branches and areas. */
+/** Changes the names and details of the library, its branches and its areas. */
 final class PlaceRules {
 
     private PlaceRules() {}
@@ -18,7 +18,7 @@ final class PlaceRules {
     static Decision change(RuleContext context, SeatCommand.ChangePlace command) {
         return context.at(
                 command.scope(),
-                // Below level 2 nothing could be said of the whole library.
+                // Below level 2 only branches and areas have details.
                 scope -> scope.branch().isEmpty() && !context.isFrom(Level.TWO)
                         ? Decision.of(Refusal.BRANCH_UNKNOWN.rejected())
                         : change(context, Cause.PLACE_CHANGED, command.change(), scope));

@@ -21,12 +21,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides the commands of screens and gates, and reports that a seat is empty. */
+/** Rules for screens, gates, and reports of empty seats. */
 final class PresenceRules {
 
     private static final Duration BETWEEN_REPORTS = Duration.ofHours(1);
 
-    /** How long a user has to answer a report where there are no breaks. */
+    /** The time for answering a report of an empty seat, if the place allows no breaks. */
     private static final Duration ANSWER_USUAL = Duration.ofMinutes(15);
 
     private final ArrivalRules arrivals;
@@ -74,7 +74,7 @@ final class PresenceRules {
                 .map(next -> Refusal.REPORTED_RECENTLY.rejected().from(next));
     }
 
-    /** A proven check-in of the reporter in the same branch counts as their proof. */
+    /** Refuses a reporter without a proof of presence. Their own proven check-in in the branch counts as one. */
     private static Optional<Outcome.Rejected> unproven(RuleContext context, Reservation taken, Optional<Proof> shown) {
         UserId reporter = context.actor().user();
         Optional<Proof> proof = ProofRules.proof(context, reporter, taken, shown)

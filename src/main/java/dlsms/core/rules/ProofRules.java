@@ -21,7 +21,7 @@ public final class ProofRules {
 
     private ProofRules() {}
 
-    /** The proof that is needed at a place now. While the screens of an area are off, it needs no code. */
+    /** Returns the proof that a place currently requires. No code is required while the area's screens are off. */
     public static Presence needed(SeatState state, Scope area, BookingRules rules) {
         Presence set = Presence.of(rules);
         boolean isSuspended = set == Presence.CODE
@@ -40,9 +40,9 @@ public final class ProofRules {
     }
 
     /**
-     * The best proof that the user of a reservation has, or the guest who checks it in.
+     * Returns the best proof of the reservation's user, or of the guest who checks it in.
      *
-     * @param shown what the command says
+     * @param shown the proof in the command
      */
     static Optional<Proof> proof(RuleContext context, Reservation reservation, Optional<Proof> shown) {
         UserId user =
@@ -53,7 +53,7 @@ public final class ProofRules {
                 : shown;
     }
 
-    /** The best proof that somebody is at the seat of a reservation. */
+    /** Returns the best proof that a user is at the reservation's seat. */
     static Optional<Proof> proof(RuleContext context, UserId user, Reservation at, Optional<Proof> shown) {
         if (context.actor().staff()) {
             return Optional.of(Proof.DESK);
@@ -78,7 +78,7 @@ public final class ProofRules {
         return Optional.of(reservation.checkedInAt(context.notAfterNow(since), Optional.of(Proof.GATE)));
     }
 
-    /** Why that proof isn't enough at the seat of a reservation. */
+    /** Refuses a proof that is insufficient at the reservation's seat. */
     static Optional<Outcome.Rejected> refused(RuleContext context, Reservation reservation, Optional<Proof> proof) {
         Presence needed = needed(context, reservation);
         Optional<Refusal> refusal = switch (needed) {
@@ -90,7 +90,9 @@ public final class ProofRules {
         return refusal.filter(any -> proof.filter(needed::accepts).isEmpty()).map(Refusal::rejected);
     }
 
-    /** A return needs a proof after a report that the seat is empty, and where the library wants one. */
+    /**
+     * Checks the proof for a return. One is needed after a report of an empty seat, or with {@code presence_on_return}.
+     */
     static Optional<Outcome.Rejected> returnRefused(RuleContext context, Reservation away, Optional<Proof> shown) {
         return away.isReportedEmpty() || context.rules(away).isOn(BookingRule.PRESENCE_ON_RETURN)
                 ? refused(context, away, proof(context, away, shown))
@@ -98,8 +100,8 @@ public final class ProofRules {
     }
 
     /**
-     * Why somebody who has checked in can't move. Without this check they could check in where no proof is needed and
-     * move from there, or answer a report by moving.
+     * Checks the proof for moving a checked-in reservation. Without this, users could check in where no proof is needed
+     * and move from there, or answer a report of an empty seat by moving.
      */
     static Optional<Outcome.Rejected> moveRefused(
             RuleContext context, Reservation from, Reservation there, Optional<Proof> shown) {
@@ -114,7 +116,7 @@ public final class ProofRules {
                         moved(context, from, there, shown).details().proof());
     }
 
-    /** The reservation at the new seat with its proof. The old proof counts within the branch. */
+    /** Returns the reservation at the new seat with its proof. The old proof stays valid within the branch. */
     static Reservation moved(RuleContext context, Reservation from, Reservation there, Optional<Proof> shown) {
         boolean isSameBranch =
                 context.seatOf(from).branch().equals(context.seatOf(there).branch());
@@ -125,7 +127,7 @@ public final class ProofRules {
         return there.with(there.details().withProof(proof));
     }
 
-    /** Whether the user may have found no code while they had to check in or come back. */
+    /** Returns whether the area's screens were off while the user needed a code to check in or return. */
     static boolean wereScreensOff(RuleContext context, Reservation missed) {
         return Presence.of(context.rules(missed)) == Presence.CODE
                 && context.state()

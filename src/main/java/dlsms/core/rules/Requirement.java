@@ -38,15 +38,15 @@ enum Requirement {
 
     /** Whether and when a path checks a requirement. */
     enum Cell {
-        /** Yes, first. */
+        /** The path checks the requirement before the others. */
         F,
-        /** Yes. */
+        /** The path checks the requirement. */
         Y,
-        /** Only with {@link BookingRule#LIMITS_FOR_GUESTS}. */
+        /** The path checks the requirement only with {@link BookingRule#LIMITS_FOR_GUESTS}. */
         G,
-        /** Yes, last. */
+        /** The path checks the requirement after the others. */
         L,
-        /** No. */
+        /** The path doesn't check the requirement. */
         N
     }
 

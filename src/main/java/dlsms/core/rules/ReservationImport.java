@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Imports reservations that are over. Booking rules, opening hours and closed seats don't matter, because they may have
- * been different then. Completed ones enter the state, where new reservations can't overlap them, and leave as usual.
+ * Imports past reservations. Booking rules, opening hours and closures are ignored, because they may have been
+ * different then. Completed reservations enter the state, so that new ones can't overlap them, and leave it as usual.
  */
 final class ReservationImport {
 
@@ -63,7 +63,7 @@ final class ReservationImport {
                 : changes.decision(List.of());
     }
 
-    /** Returns the live and past reservations with higher numbers. */
+    /** Returns the live and past reservations with numbers above the given one, by seat. */
     private SortedMap<SeatId, List<Row>> after(SeatState state, int number) {
         SortedMap<SeatId, List<Row>> bySeat = new TreeMap<>();
         IntStream.rangeClosed(number + 1, state.lastIds().reservation())

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reserving seats, checking in, giving them back. */
+/** Rules for reserving, checking in and cancelling. */
 final class ReservationRules {
 
     private final Policy policy;
@@ -57,7 +57,7 @@ final class ReservationRules {
         });
     }
 
-    /** Why it would be a no-show at once. It works from now on. */
+    /** Refuses a reservation whose check-in deadline has already passed. */
     private Optional<Outcome.Rejected> lost(RuleContext context, Reservation made) {
         return context.isFrom(Level.TWO) && policy.isLost(made, context.now())
                 ? Optional.of(Refusal.STARTED_TOO_LONG_AGO
@@ -66,7 +66,7 @@ final class ReservationRules {
                 : Optional.empty();
     }
 
-    /** All or none. */
+    /** Makes several reservations atomically. */
     Decision reserveSeveral(RuleContext context, SeatCommand.ReserveSeveral command) {
         if (command.wanted().size() > SeatCommand.ReserveSeveral.MAX) {
             return Decision.of(Refusal.limitReached("reservationsAtOnceMax", SeatCommand.ReserveSeveral.MAX));
@@ -93,7 +93,7 @@ final class ReservationRules {
                 new Outcome.ReservedSeveral(List.copyOf(made)), added(context, Cause.RESERVED, made, new DoneSoFar()));
     }
 
-    /** As it is made when nothing is in the way. */
+    /** Builds the reservation for a request, without checking it. */
     static Reservation reservation(RuleContext context, SeatId id, SeatRequest request) {
         boolean needsNoCheckIn = context.state().rules().isSet(BookingRule.NO_CHECK_IN)
                 && context.state()
@@ -119,7 +119,7 @@ final class ReservationRules {
                 needsNoCheckIn ? ReservationDetails.USUAL.withNoCheckIn(true) : ReservationDetails.USUAL);
     }
 
-    /** What happens when these are made. */
+    /** Returns the events that add new reservations and end the offers that they accept. */
     static List<SeatEvent> added(RuleContext context, Cause cause, List<Reservation> made, DoneSoFar done) {
         List<SeatEvent> events = new ArrayList<>();
         made.forEach(reservation -> events.add(SeatEvent.Changed.added(cause, reservation)));
@@ -219,7 +219,7 @@ final class ReservationRules {
         });
     }
 
-    /** A decision by which {@code given} back is free for those who wait. */
+    /** Returns a decision that also offers the time of {@code given} to the waitlist. */
     static Decision freeing(RuleContext context, Outcome outcome, SeatEvent event, Reservation given) {
         return new Decision(
                 outcome,
@@ -227,10 +227,12 @@ final class ReservationRules {
                         .toList());
     }
 
-    /** Which status is in the way of a change, and what is said then. */
+    /** The statuses that prevent a change, and the refusal for them. */
     record WrongStatus(Refusal refusal, Predicate<Status> is) {}
 
-    /** Goes on with {@code change} where the actor may, and where time has not ended the reservation by now. */
+    /**
+     * Checks the actor's permission, applies any deadline that has passed, checks the status, and then runs the change.
+     */
     Decision change(RuleContext context, ReservationId id, WrongStatus wrong, Function<Reservation, Decision> change) {
         return change(context, id, wrong, any -> false, change);
     }

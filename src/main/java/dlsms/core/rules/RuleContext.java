@@ -26,7 +26,7 @@ import java.util.function.Function;
 /**
  * The actor, the time and the state of a decision. Rules only read the state.
  *
- * @param start of the reservation that is decided. Its day says which rules with dates apply
+ * @param start the start of the reservation in question, which selects the dated rules
  */
 record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
 
@@ -34,28 +34,28 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         this(state, actor, now, now);
     }
 
-    /** The same question about a reservation for that time. */
+    /** Returns the context for a reservation with this slot. */
     RuleContext about(Slot slot) {
         return slot.start().equals(start) ? this : new RuleContext(state, actor, now, slot.start());
     }
 
-    /** The seat of a reservation. Seats are never removed. */
+    /** Returns a reservation's seat. Seats are never removed. */
     Seat seatOf(Reservation reservation) {
         return state.seat(reservation.seat()).orElseThrow();
     }
 
-    /** What staff have set for a reservation. */
+    /** Returns the booking rules of a reservation. */
     BookingRules rules(Reservation reservation) {
         return state.seat(reservation.seat())
                 .map(seat -> about(reservation.slot()).rules(seat, reservation.user()))
                 .orElse(BookingRules.NONE);
     }
 
-    /** The same, as far as it binds who asks. */
+    /** Returns the booking rules that bind the actor, which are none for staff. */
     BookingRules binding(Reservation reservation) {
         return actor.staff() ? BookingRules.NONE : rules(reservation);
     }
-    /** Whether all nodes decide by the rules of that level. */
+    /** Returns whether the cluster has reached the level. */
     boolean isFrom(Level level) {
         return state.level().compareTo(level) >= 0;
     }
@@ -66,28 +66,30 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return user.isPresent() && !(isFrom(Level.THREE) && user.get().isErased());
     }
 
-    /** The user, whose sessions end now. */
+    /** Returns the user with all sessions ended. */
     User signedOut(User user) {
         return user.with(user.standing().signedOutAt(now));
     }
 
-    /** What staff have set for this user's booking where the seat stands. */
+    /** Returns the booking rules for a user at a seat. */
     BookingRules rules(Seat seat, UserId user) {
         return state.rules().at(Scope.of(seat).of(User.groupOf(state.user(user))), start);
     }
 
-    /** The same, as far as it binds who asks. */
+    /** Returns the booking rules that bind the actor, which are none for staff. */
     BookingRules binding(Seat seat, UserId user) {
         return actor.staff() ? BookingRules.NONE : rules(seat, user);
     }
 
-    /** The same question, asked by the user for themselves. */
+    /** Returns the context with the user as the actor. */
     RuleContext by(UserId user) {
         Role role = state.user(user).map(User::role).orElse(Role.STUDENT);
         return new RuleContext(state, new Actor(user, role, ""), now, start);
     }
 
-    /** Whether it was left for another seat where the limit is the same one: then both count as one reservation. */
+    /**
+     * Returns whether the user moved from this reservation to a seat under the same limit, so that both count as one.
+     */
     boolean hasMovedOn(Reservation left, BookingRule limit) {
         Instant moved = left.slot().end();
         return left.status() == Reservation.Status.COMPLETED
@@ -97,7 +99,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
                                 && isSameLimit(limit, left.user(), left.seat(), next.seat()));
     }
 
-    /** Whether what the user has at either seat counts towards the same limit. Below level 2 it always did. */
+    /** Returns whether both seats count towards the same setting of a limit. Below level 2 all seats do. */
     boolean isSameLimit(BookingRule limit, UserId user, SeatId one, SeatId other) {
         return !isFrom(Level.TWO) || setFor(limit, one, user).equals(setFor(limit, other, user));
     }
@@ -106,7 +108,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return state.seat(seat).flatMap(found -> setFor(limit, Scope.of(found), user));
     }
 
-    /** Decides about the place that is meant, in its own spelling, if it is there. */
+    /** Resolves a place as typed to its stored spelling and passes it to {@code decide}. Refuses an unknown place. */
     Decision at(Scope typed, Function<Scope, Decision> decide) {
         Optional<Scope> found = state.places().find(typed);
         if (found.isEmpty()) {
@@ -120,8 +122,8 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
     }
 
     /**
-     * Those of a user's reservations that count towards a limit at the seat: the ones in the place for which it is set.
-     * Where an area has another value, that one counts there. Below level 2 all counted, wherever they were.
+     * Returns the user's reservations that count towards a limit at the seat: those in the place that sets the limit,
+     * excluding areas with their own value. Below level 2 all reservations count.
      */
     List<LiveReservation> countedWith(BookingRule limit, Seat seat, UserId user, List<LiveReservation> others) {
         if (others.isEmpty() || !isFrom(Level.TWO) || !state.rules().dependsOnPlace(limit)) {
@@ -133,35 +135,37 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
                 .toList();
     }
 
-    /** For which place, and whom, the value is set that binds the user there. */
+    /** Returns the scope that supplies the rule's value for the user in a place. */
     Optional<Scope> setFor(BookingRule rule, Scope place, UserId user) {
         return state.rules().setFor(rule, place.of(User.groupOf(state.user(user))), start);
     }
 
-    /** When the place where the seat stands is open. */
+    /** Returns the opening hours and time zone of the seat's area. */
     Calendar calendar(Seat seat) {
         return state.calendars().at(seat);
     }
 
-    /** Why nobody can have any seat then. The first release didn't say from when on they could. */
+    /**
+     * Refuses a slot that is invalid on any seat. At level 0 the refusal doesn't say when the slot becomes possible.
+     */
     Optional<Outcome.Rejected> refuses(Policy policy, Seat seat, Slot slot) {
         return policy.refuses(slot, calendar(seat), now)
                 .map(refused -> state.level() == Level.ZERO ? refused.from(Optional.empty()) : refused);
     }
 
-    /** The branch that is meant; the first release took names as they were typed. */
+    /** Returns the stored spelling of a branch name. Level 0 uses names as typed. */
     String branch(String typed) {
         return state.level() == Level.ZERO ? typed : state.places().branch(typed);
     }
 
-    /** The same of an area. */
+    /** Returns the stored spelling of an area name. Level 0 uses names as typed. */
     String area(String typed) {
         return state.level() == Level.ZERO ? typed : state.places().area(typed);
     }
 
     /**
-     * The slot without the part in which others had the seat, if that part is over. Whoever wants a seat now asks from
-     * the full minute on, and somebody may have given it back within this minute.
+     * Returns the slot without any initial part in which the seat was used and has since been freed. Requests for "now"
+     * start at the full minute, and the previous user may have left within that minute.
      */
     Slot sinceFree(SeatId seat, Slot slot) {
         if (!isFrom(Level.TWO) || !slot.start().isBefore(now) || !slot.end().isAfter(now)) {
@@ -172,12 +176,12 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return left.isEmpty() ? slot : sinceFree(seat, new Slot(left.get(), slot.end()));
     }
 
-    /** The slot as its length is compared with the rules: where it has begun, seconds don't count. */
+    /** Returns the slot for comparing its length with the rules. Seconds are ignored if it has begun. */
     Slot inMinutes(Slot slot) {
         return !isFrom(Level.TWO) || slot.start().isAfter(now) ? slot : slot.inMinutes();
     }
 
-    /** The rest of a slot that isn't over. */
+    /** Returns the part of a slot that is not in the past. */
     Slot rest(Slot slot) {
         return new Slot(fromNow(slot.start()), slot.end());
     }
@@ -187,7 +191,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return time.isAfter(now) ? now : time;
     }
 
-    /** {@code start}, or now where that is later. */
+    /** Returns {@code start}, or now if that is later. */
     Instant fromNow(Instant start) {
         return start.isAfter(now) ? start : now;
     }

@@ -31,7 +31,7 @@ import java.util.TreeMap;
  */
 public final class RuleTrial {
 
-    /** No rule for a day or a week counts what ended longer ago. */
+    /** The longest time for which a daily or weekly quota counts a reservation after its end. */
     private static final Duration COUNTED = Duration.ofDays(8);
 
     private final SeatState state;
@@ -41,7 +41,7 @@ public final class RuleTrial {
     /** The accepted reservations that become no-shows, ordered by their check-in deadline. */
     private final PriorityQueue<Reservation> missed = new PriorityQueue<>(Comparator.comparing(this::deadline));
 
-    /** @param state with the rules that are to be tried, and without reservations */
+    /** @param state a state with the rules to try and no reservations */
     public RuleTrial(SeatState state) {
         this.state = state;
         this.countsMonths = state.rules().all().stream()

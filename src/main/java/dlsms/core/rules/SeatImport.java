@@ -19,7 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A list of seats that is being imported. */
+/** The import of one list of seats. */
 final class SeatImport {
 
     private static final String RETIRED = "\nretired";
@@ -28,7 +28,7 @@ final class SeatImport {
     private final Policy policy;
     private final Map<Integer, Seat> byNumber = new TreeMap<>();
     private final Map<String, SortedMap<Integer, Seat>> byLabel = new TreeMap<>();
-    private final Map<String, String> names = new TreeMap<>(); // of places that are new
+    private final Map<String, String> names = new TreeMap<>(); // the names of new places
     private final ImportedChanges changes = new ImportedChanges();
     private final SortedSet<Integer> changed = new TreeSet<>();
     private int counted;
@@ -53,14 +53,14 @@ final class SeatImport {
         byLabel.computeIfAbsent(key(seat), label -> new TreeMap<>()).put(seat.number(), seat);
     }
 
-    /** Once all rows were taken. */
+    /** Returns the import's decision. Call it after all rows have been accepted. */
     Decision decision() {
         return changes.decision(changed.stream()
                 .flatMap(number -> ClosingRules.waitOn(context, byNumber.get(number)).stream())
                 .toList());
     }
 
-    /** Empty: it was taken. */
+    /** Applies a row. Returns its refusal, or empty if it was accepted. */
     Optional<Outcome.Rejected> take(SeatCommand.SeatRow row) {
         SeatState state = context.state();
         String branch = state.places().branch(row.branch(), names);
@@ -85,7 +85,10 @@ final class SeatImport {
         return Optional.empty();
     }
 
-    /** Another one may have the label of a seat that is gone for good, unless the row itself speaks of such a seat. */
+    /**
+     * Finds the seat with the row's label. Labels can be reused, so a retired seat matches only a row that mentions
+     * retiring.
+     */
     private Optional<Seat> labelled(String branch, String area, SeatCommand.SeatRow row) {
         Optional<String> key =
                 row.change().label().filter(label -> !label.isBlank()).map(label -> key(branch, area, label));

@@ -60,19 +60,19 @@ record SeatRequest(
         return instead.isPresent() && instead.get().id().equals(reservation.id());
     }
 
-    /** Whether the limits for a day, a week, a month and a term leave it out. */
+    /** Returns whether the daily, weekly, monthly and term quotas ignore the request. */
     boolean isUncounted(BookingRules rules) {
         boolean isWalkIn = path == BookingPath.SIT_DOWN
                 || instead.isPresent() && instead.get().details().uncounted();
         return isWalkIn && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);
     }
 
-    /** The user's other reservations, if a rule at this place counts them. */
+    /** Returns the user's other reservations, or none if no rule at this place counts them. */
     List<LiveReservation> others(RuleContext context, BookingRules rules) {
         if (path == BookingPath.WAIT || context.actor().staff()) {
             return List.of();
         }
-        // From level 2 on the seats that they have elsewhere may have such a limit, too.
+        // From level 2 on, a limit at one of the user's other seats applies too.
         boolean isCounted = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
                 || LocalDayRules.limitsUse(rules)

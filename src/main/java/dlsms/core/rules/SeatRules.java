@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The rules of reservations as a function. */
+/** The seat rules: a pure function from a state and a command to a {@link Decision}. */
 public final class SeatRules {
 
     private final CatalogueRules catalogue;
@@ -43,14 +43,14 @@ public final class SeatRules {
     private final LoanRules loans;
     private final AllocationRules allocations;
 
-    /** Knows no reservation but those of the state. */
+    /** Creates rules that know only the reservations in the state. */
     public SeatRules(Policy policy) {
         this(policy, id -> Optional.empty());
     }
 
     /**
-     * @param past finds reservations that have left the state, so that the answer to a late check-in can say why. It
-     *     must know exactly those that left by the entries before this one: all nodes must give the same answer
+     * @param past finds reservations that have left the state, so that a late check-in gets a precise refusal. It must
+     *     know exactly those that left through earlier log entries, because all nodes must give the same answer
      */
     public SeatRules(Policy policy, Function<ReservationId, Optional<Reservation>> past) {
         this.catalogue = new CatalogueRules(policy);
@@ -77,9 +77,9 @@ public final class SeatRules {
     }
 
     /**
-     * What {@code command} means at {@code now}, which goes back by {@code SeatEvent.TimeSetBack} only. Changes
-     * nothing: {@link SeatState#apply}
-     * does.
+     * Decides a command without changing the state; {@link SeatState#apply} applies the resulting events.
+     *
+     * @param now the time of the log entry, which decreases only through {@code SeatEvent.TimeSetBack}
      */
     public Decision decide(SeatState state, Actor actor, Instant now, SeatCommand command) {
         var context = new RuleContext(state, withRights(state, actor, command), now);
@@ -103,7 +103,9 @@ public final class SeatRules {
                 : context;
     }
 
-    /** The actor with the rights that they have for this command: those of staff if it concerns their own branch. */
+    /**
+     * Returns the actor with the rights for this command. Branch staff have staff rights only in their own branches.
+     */
     public Actor withRights(SeatState state, Actor actor, SeatCommand command) {
         return branchStaff.withRights(state, actor, command);
     }

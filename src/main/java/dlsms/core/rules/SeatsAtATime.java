@@ -16,21 +16,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Holds people to how many seats they have for the same time. It counts everywhere: nobody has a desk and a room at
- * once where either is to be had alone, in whatever order they are reserved.
+ * Limits the number of seats that a user holds at the same time, across all places. The strictest limit among these
+ * seats applies, regardless of the order in which they are reserved.
  */
 final class SeatsAtATime {
 
     private SeatsAtATime() {}
 
     /**
-     * A seat that the user has then.
+     * A seat that the user holds.
      *
-     * @param max so many may be theirs at once while they have it
+     * @param max the limit that applies while the user holds this seat
      */
     private record Held(Slot slot, int max) {}
 
-    /** Why the user can't have one more seat in that time. */
+    /** Refuses a further seat in the slot if it would exceed a limit. */
     static Optional<Outcome.Rejected> refused(RuledRequest asked, Slot slot) {
         long from = Micros.of(slot.start());
         long until = Micros.of(slot.end());
@@ -49,7 +49,7 @@ final class SeatsAtATime {
             return Optional.empty();
         }
         int max = max(asked.rules());
-        // As many as ever are theirs when one of them begins.
+        // The number of seats can rise only at the start of one of them.
         return Stream.concat(
                         Stream.of(slot.start()),
                         held.stream().map(each -> each.slot().start()))

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The rules about the form of a reservation's time: fixed slots of a day, and lengths in steps. */
+/** Checks fixed time slots and length steps. */
 public final class SlotRules {
 
     private SlotRules() {}
@@ -42,7 +42,7 @@ public final class SlotRules {
         return refused(asked.context().state(), asked.rules(), asked.calendar(), asked.slot(), asked.now());
     }
 
-    /** Returns why the rules allow no reservation of exactly this time. */
+    /** Refuses a slot that doesn't match the fixed slots or the length steps. */
     static Optional<Outcome.Rejected> refused(
             SeatState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
         Optional<Outcome.Rejected> notASlot = notASlot(state, rules, calendar, slot, now);
@@ -96,14 +96,14 @@ public final class SlotRules {
         return parts;
     }
 
-    /** Whether slots without gaps lead from one moment to the other. */
+    /** Returns whether consecutive slots cover exactly the time between two moments. */
     private static boolean leadsTo(List<Slot> slots, Instant from, Instant to) {
         var reached = new TreeSet<>(List.of(from));
         slots.stream().filter(slot -> reached.contains(slot.start())).forEachOrdered(slot -> reached.add(slot.end()));
         return reached.contains(to);
     }
 
-    /** The periods of a list on the day of a moment and on the days before and after it, in order. */
+    /** Returns the listed periods on the moment's day and on the days before and after it, in order. */
     static List<Slot> around(String list, Calendar calendar, Instant moment) {
         List<OpenSpan> spans = RuleText.items(list).stream()
                 .flatMap(item -> RuleText.span(item).stream())
@@ -116,7 +116,7 @@ public final class SlotRules {
                 .toList();
     }
 
-    /** A reservation that starts at once may end at a step of the clock instead. */
+    /** Checks the length step. A reservation that starts now may instead end on a step counted from midnight. */
     private static Optional<Outcome.Rejected> betweenSteps(
             BookingRules rules, Calendar calendar, Slot slot, Instant now) {
         if (!rules.has(BookingRule.LENGTH_STEP_MINUTES)) {
@@ -135,10 +135,10 @@ public final class SlotRules {
     }
 
     /**
-     * Returns the ends to try for somebody who wants a seat for a while after a moment, the best first.
+     * Returns the end times to try for a stay that starts or continues at a moment, best first.
      *
-     * @param after now, or the end of their reservation
-     * @param usual the ends to try where these rules are not set
+     * @param after now, or the end of the user's reservation
+     * @param usual the end times to try if neither slots nor steps are set
      */
     public static List<Instant> ends(SeatState state, Seat seat, UserId user, Instant after, List<Instant> usual) {
         BookingRules rules = new RuleContext(state, Actor.SYSTEM, after).rules(seat, user);

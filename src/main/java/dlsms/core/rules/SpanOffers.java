@@ -36,25 +36,25 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Tells people who wait for a seat for a whole span of time that one is free. A command may have ended several
- * reservations and offers and opened seats. So this runs after its events are applied, within the same log entry.
+ * Offers seats to users who wait for a whole period. One command can end several reservations and offers or reopen
+ * seats, so this runs after its events have been applied, within the same log entry.
  */
 public final class SpanOffers {
 
     private final RuleContext context;
     private final SortedMap<SeatId, Slot> freed = new TreeMap<>(); // from the first freed moment to the last
-    private final SortedMap<SeatId, SortedSet<UserId>> leaving = new TreeMap<>(); // had the seat or an offer of it
-    private final SortedSet<WaitlistId> beginning = new TreeSet<>(); // waiting entries that are new or count again
-    private final SortedMap<Scope, SortedMap<Slot, Boolean>> open = new TreeMap<>(); // whether an area is open then
-    private final SortedMap<Scope, SortedMap<Slot, Boolean>> wanted = new TreeMap<>(); // whether anybody waits for it
+    private final SortedMap<SeatId, SortedSet<UserId>> leaving = new TreeMap<>(); // who had the seat or an offer
+    private final SortedSet<WaitlistId> beginning = new TreeSet<>(); // entries that are new or eligible again
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> open = new TreeMap<>(); // whether an area is open
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> wanted = new TreeMap<>(); // whether anybody waits
 
     private SpanOffers(RuleContext context) {
         this.context = context;
     }
 
     /**
-     * Applies the events of a decision to the state. Then tells people on the waitlist who can no longer get a seat,
-     * and those for whom one is free now.
+     * Applies a decision's events to the state. Then notifies waiting users who can no longer get a seat, and those for
+     * whom one is now free.
      *
      * @param happens applies an event to the state
      * @return the same outcome, with all events that were applied
@@ -144,7 +144,7 @@ public final class SpanOffers {
     private void look(Reservation before, Reservation after) {
         boolean shorter = after.slot().end().isBefore(before.slot().end());
         if (before.status().isOpen() && (shorter || !after.status().isOpen())) {
-            // Even if its time is over, the rest of a waiter's span that has already begun may be free now.
+            // Even if the reservation is over, the rest of a requested period that has already begun may be free now.
             Instant now = context.now();
             boolean isOver = !before.slot().end().isAfter(now);
             addFreed(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());
@@ -152,7 +152,7 @@ public final class SpanOffers {
         }
     }
 
-    /** If the decision has told somebody of a seat without making an offer, it no longer counts as freed. */
+    /** Stops treating a seat as freed if the decision has already notified a user of it without an offer. */
     private void removeTold(SeatEvent event) {
         if (event instanceof SeatEvent.WaiterNotified told
                 && told.entry().offer().isEmpty()) {
@@ -171,7 +171,10 @@ public final class SpanOffers {
         after.filter(entry -> entry.notified().isEmpty()).map(WaitlistEntry::id).ifPresent(beginning::add);
     }
 
-    /** If staff unblock a user or end a pause early, a seat may already be free for the user's waitlist entries. */
+    /**
+     * Reconsiders a user's waitlist entries after an unblock or a lifted suspension, because a seat may already be
+     * free.
+     */
     private void look(User before, User after) {
         boolean isLiftedLocally = before.standing().history().localPenalties().stream()
                 .anyMatch(each -> each.suspension(context.now()).isPresent()
@@ -201,7 +204,7 @@ public final class SpanOffers {
         }
     }
 
-    /** The next waiter to tell. Apply the event to the state before you ask again. */
+    /** Returns the next notification. Apply it to the state before calling this again. */
     private Optional<SeatEvent.WaiterNotified> next() {
         while (!freed.isEmpty()) {
             SeatId id = freed.firstKey();
@@ -239,8 +242,8 @@ public final class SpanOffers {
     }
 
     /**
-     * Whether anybody waits for this seat, or for any seat of its area or branch at a time when the area is open. Staff
-     * may close thousands of seats at once, so the second answer is computed only once for each area.
+     * Returns whether anybody waits for this seat, or for any seat of its area or branch while the area is open. The
+     * second result is cached per area, because staff may close thousands of seats at once.
      */
     private boolean isWanted(Seat seat, Slot when) {
         return context.state().waitlist().isForSeat(seat.id())
@@ -252,12 +255,12 @@ public final class SpanOffers {
                                         .isForArea(Scope.of(seat), then, span -> isOpen(seat, context.rest(span))));
     }
 
-    /** Whether the waiter got an offer. Then only that time is taken, and other times can still be offered. */
+    /** Returns whether the user got an offer. An offer takes only its own time, so other times can still be offered. */
     private static boolean isOffer(Optional<SeatEvent.WaiterNotified> told) {
         return told.filter(event -> event.entry().offer().isPresent()).isPresent();
     }
 
-    /** Tells the oldest fitting waiter. Those who had the seat or an offer of it until now come last. */
+    /** Notifies the oldest matching entry. Users who have just given up the seat or its offer come last. */
     private Optional<SeatEvent.WaiterNotified> tellOldest(Seat seat, Slot when) {
         SortedSet<UserId> last = leaving.getOrDefault(seat.id(), new TreeSet<>());
         return context.state()
@@ -273,14 +276,14 @@ public final class SpanOffers {
                         OfferRules.tell(context, seat, context.rest(entry.span().orElseThrow()), entry));
     }
 
-    /** The seat that the entry names, or all seats of its area or branch. */
+    /** Returns the seat that the entry names, or all seats of its area or branch. */
     static Stream<Seat> seats(SeatState state, WaitlistEntry entry) {
         return entry.seat()
                 .map(id -> state.seat(id).stream())
                 .orElseGet(() -> state.seats().stream().filter(entry::isForPlaceOf));
     }
 
-    /** Whether the seat is open and free for the rest of the span, and nobody has an offer of it then. */
+    /** Returns whether the seat is open, unreserved and not offered for the rest of the period. */
     private boolean isFree(Seat seat, Slot span) {
         Slot rest = context.rest(span);
         return rest.end().isAfter(rest.start())

@@ -12,7 +12,7 @@ import dlsms.core.seat.value.Slot;
 import java.util.List;
 import java.util.Optional;
 
-/** Being there: sitting down on a free seat, leaving for a while, coming back, leaving early. */
+/** Rules for sitting down without a reservation, taking a break and checking out. */
 final class StayRules {
 
     private final ReservationRules reservations;
@@ -21,7 +21,7 @@ final class StayRules {
         this.reservations = reservations;
     }
 
-    /** Reserved and checked in with one entry, so that nobody comes between. */
+    /** Reserves a seat and checks in atomically. */
     Decision sitDown(RuleContext context, SeatCommand.SitDown command) {
         var slot = new Slot(context.now(), command.end());
         var request = new SeatRequest(BookingPath.SIT_DOWN, command.user(), slot);
@@ -48,7 +48,7 @@ final class StayRules {
 
     private static Decision stepAway(RuleContext context, Reservation reservation) {
         if (reservation.isAway()) {
-            return Decision.of(new Outcome.Changed(reservation)); // since the first time
+            return Decision.of(new Outcome.Changed(reservation)); // a repeat doesn't prolong the break
         }
         return LocalDayRules.awayTime(context, reservation, context.now())
                 .map(time -> {
@@ -61,7 +61,7 @@ final class StayRules {
                         Decision.of(Refusal.NO_BREAKS.rejected().from(LocalDayRules.mealBegins(context, reservation))));
     }
 
-    /** The rest of the time is free for others. */
+    /** Checks out, which frees the remaining time. */
     Decision end(RuleContext context, SeatCommand.End command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_END, status -> status != Status.CHECKED_IN);
         return reservations.change(context, command.reservation(), wrong, found -> {

@@ -49,7 +49,7 @@ final class TickRules {
                 .orElseGet(() -> OfferRules.offerOver(context, told, done));
     }
 
-    /** A reservation as it is now, and the events that bring the state up to date with it. */
+    /** A reservation with its due deadlines applied, and the events that apply them to the state. */
     record Current(Reservation reservation, List<SeatEvent> events) {
 
         /** Returns the decision with these events before its own. */

@@ -6,18 +6,18 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import java.time.Duration;
 
-/** The way back for a state whose time lies in the future. */
+/** Sets back the state's time after a wrong clock has moved it into the future. */
 final class TimeRules {
 
     /**
-     * Completed reservations leave the state a day after their end, see {@code Policy.reservationMax}. So within a day
-     * the state still has all reservations that a new one could overlap.
+     * The maximum correction. Completed reservations leave the state a day after their end, so within a day the state
+     * still has all reservations that a new one could overlap.
      */
     static final long HOURS_MAX = 24;
 
     private TimeRules() {}
 
-    /** Nothing happens where it doesn't lie in the future any more. */
+    /** Sets the time back. Does nothing if the state's time is no longer in the future. */
     static Decision setBack(RuleContext context, SeatCommand.SetTimeBack command) {
         Duration ahead = Duration.between(command.now(), context.now());
         if (ahead.compareTo(Duration.ofHours(HOURS_MAX)) > 0) {

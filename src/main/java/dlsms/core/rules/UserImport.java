@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A list of users that is being imported. */
+/** The import of one list of users. */
 final class UserImport {
 
     private final RuleContext context;
     private final Policy policy;
     private final int codeDays;
-    private final Map<String, User> seen = new TreeMap<>(); // by the key of the student id
+    private final Map<String, User> seen = new TreeMap<>(); // keyed by the normalized student ID
     private final ImportedChanges changes = new ImportedChanges();
 
     UserImport(RuleContext context, Policy policy, int codeDays) {
@@ -36,7 +36,7 @@ final class UserImport {
         return changes;
     }
 
-    /** Empty: it was taken. */
+    /** Applies a row. Returns its refusal, or empty if it was accepted. */
     Optional<Outcome.Rejected> take(SeatCommand.UserRow row) {
         SeatState state = context.state();
         String key = TypedText.key(row.studentId());

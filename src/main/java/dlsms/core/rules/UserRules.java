@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Changes of accounts, and whether their users may reserve. */
+/** Changes accounts, and checks whether their users may reserve. */
 final class UserRules {
 
     private UserRules() {}
@@ -37,7 +37,7 @@ final class UserRules {
     }
 
     static Decision change(RuleContext context, SeatCommand.ChangeUser command) {
-        // So that there is always somebody who can give rights back.
+        // Staff can't block or demote themselves, so somebody can always restore rights.
         if (context.actor().user().equals(command.user()) && command.change().isHarsh()) {
             return Decision.of(Refusal.OWN_ACCOUNT.rejected());
         }
@@ -57,7 +57,7 @@ final class UserRules {
         Optional<List<String>> names = branches.map(
                 all -> all.stream().map(places::branch).distinct().sorted().toList());
         UserChange change = command.change().at(names);
-        // The person who was linked by mistake may be signed in.
+        // Unlinking ends all sessions, because the person who was linked by mistake may be signed in.
         Decision changed = changed(
                 context,
                 command.user(),
@@ -99,7 +99,7 @@ final class UserRules {
             String known = before.standing().profile().get(ProfileField.MESSAGES);
             texts.computeIfPresent(ProfileField.MESSAGES, (field, text) -> MessageChoices.merged(known, text));
             User after = UserChange.NONE.with(texts).of(before);
-            // The user has typed a code that was sent to this address, so it works.
+            // The user has entered a code that was sent to this address, which proves that it works.
             return texts.containsKey(ProfileField.EMAIL)
                     ? after.with(after.standing().withBounce(Optional.empty()))
                     : after;
@@ -149,7 +149,7 @@ final class UserRules {
                         .toList()));
     }
 
-    /** Changes an account for somebody who may. */
+    /** Changes an account. The caller has checked the actor's permission. */
     static Decision changed(RuleContext context, UserId id, Cause cause, UnaryOperator<User> change) {
         return context.state()
                 .user(id)
@@ -178,7 +178,7 @@ final class UserRules {
                         .map(until -> Refusal.PAUSED_HERE.rejected().from(until));
     }
 
-    /** Whether they may reserve by themselves, as far as that depends on how they stand. */
+    /** Returns whether the user is neither blocked nor suspended in the whole library. */
     static boolean mayReserve(User user, Instant now) {
         return refused(user.standing(), now).isEmpty();
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Rules for joining and leaving the waitlist. {@link OfferRules} decide who is told of a free seat. */
+/** Rules for joining and leaving the waitlist. {@link OfferRules} decides who is notified of a free seat. */
 final class WaitlistRules {
 
     private final Policy policy;
@@ -57,7 +57,7 @@ final class WaitlistRules {
         return new Decision(new Outcome.WaitlistJoined(entry), List.copyOf(events));
     }
 
-    /** Somebody who joins twice for the same seat has only one entry. */
+    /** Returns the existing entry if the user joins again with the same request. */
     private static Optional<Outcome> waitsAlready(SeatState state, WaitlistEntry entry) {
         return state.level() == Level.ZERO
                 ? Optional.empty()
@@ -111,7 +111,7 @@ final class WaitlistRules {
     }
 
     private Optional<Outcome> full(SeatState state, UserId user) {
-        // Numbers are never given twice, so one day they may run out.
+        // Waitlist numbers are never reused, so they can run out.
         if (state.lastIds().waitlist() == Integer.MAX_VALUE) {
             return Optional.of(Refusal.limitReached("waitlistNumbersMax", Integer.MAX_VALUE));
         }
@@ -127,7 +127,7 @@ final class WaitlistRules {
         return Optional.empty();
     }
 
-    /** The user's oldest notified entry, where a new one needs its room. */
+    /** Returns the user's oldest notified entry if it must be removed to make room for a new one. */
     private Optional<WaitlistEntry> roomFor(SeatState state, UserId user) {
         List<WaitlistEntry> entries = state.waitlistOf(user);
         boolean full = entries.size() >= policy.waitlistEntriesPerUserMax()
@@ -156,7 +156,7 @@ final class WaitlistRules {
         return List.copyOf(events);
     }
 
-    /** Staff decide that the seat is free, so no desired time is looked at. */
+    /** Notifies a waiting user that staff consider the seat free. The requested time is ignored. */
     Decision notify(RuleContext context, SeatCommand.Notify command) {
         Optional<Seat> seat = context.state().seat(command.seat());
         if (seat.isEmpty()) {

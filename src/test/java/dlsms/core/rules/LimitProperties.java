@@ -10,6 +10,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.DayOfWeek;
@@ -34,7 +35,7 @@ import net.jqwik.api.Provide;
 class LimitProperties {
 
     private static final int STEPS_MAX = 300;
-    private static final int SAMPLES_MAX = 5_000;
+
     private static final int STAY_MINUTES = 60;
     private static final int DAY_MINUTES = 150;
     private static final int DAY_STAYS = 3;
@@ -47,16 +48,23 @@ class LimitProperties {
 
     @Property(tries = 200)
     void noStudentExceedsALimit(@ForAll("steps") List<Step> steps) {
-        check(steps, Level.NEWEST);
+        check(steps);
     }
 
+    /** At level 2, moving to another seat restarted the maximum length. Random steps find that only rarely. */
     @Example
     void propertyFailsForTheRulesOfLevelTwo() {
-        assertThatThrownBy(() -> steps().sampleStream().limit(SAMPLES_MAX).forEach(steps -> check(steps, Level.TWO)))
-                .isInstanceOf(AssertionError.class);
+        Library library = limited(Level.TWO);
+        var student = new Student(library, new UserId(1));
+        Instant end = library.now().plus(Duration.ofMinutes(STAY_MINUTES));
+        Reservation first = Campus.accepted(student.sitsDown(new SeatId(1), end));
+        library.later(Duration.ofMinutes(30));
+        student.changesEnd(Campus.accepted(student.moves(first, new SeatId(2))), end.plusSeconds(600));
+        assertThatThrownBy(() -> assertWithinLimits(library.reservations(), library.now()))
+                .hasMessageContaining("stays in");
     }
 
-    private static void check(List<Step> steps, Level level) {
+    private static Library limited(Level level) {
         Library library = SeatChecks.library();
         library.raiseLevel(level);
         var limits = new TreeMap<>(Map.of(
@@ -73,6 +81,11 @@ class LimitProperties {
                 BookingRule.AWAY_MINUTES,
                 15));
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, limits));
+        return library;
+    }
+
+    private static void check(List<Step> steps) {
+        Library library = limited(Level.NEWEST);
         var exempt = new TreeSet<ReservationId>();
         for (Step step : steps) {
             step.waitIn(library);
@@ -93,7 +106,7 @@ class LimitProperties {
                         .filter(each -> each.status().blocks() && !exempt.contains(each.stayId()))
                         .collect(Collectors.groupingBy(Reservation::user))
                         .values()
-                        .forEach(LimitProperties::assertWithinLimits);
+                        .forEach(own -> assertWithinLimits(own, library.now()));
             }
         }
     }
@@ -117,7 +130,7 @@ class LimitProperties {
                 .isPresent();
     }
 
-    private static void assertWithinLimits(List<Reservation> own) {
+    private static void assertWithinLimits(List<Reservation> own, Instant now) {
         assertThat(minutes(own, Reservation::stayId)).as("stays in %s", own).isLessThanOrEqualTo(STAY_MINUTES);
         assertThat(minutes(own, each -> day(each).with(DayOfWeek.MONDAY)))
                 .as("weeks in %s", own)
@@ -145,7 +158,10 @@ class LimitProperties {
                     .isLessThanOrEqualTo(DAY_STAYS);
             assertThat(own.stream()
                             .filter(each -> each.status().isOpen()
-                                    && each.slot().contains(one.usableFrom())
+                                    && each.slot()
+                                            .contains(
+                                                    NaiveClosing.rest(one, now).start())
+                                    && one.slot().end().isAfter(now)
                                     && one.status().isOpen())
                             .count())
                     .as("seats at a time in %s", own)

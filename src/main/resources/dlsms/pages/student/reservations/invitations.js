@@ -104,7 +104,8 @@ function card(invitation) {
         ${isThere ? html`<small>${say('invitation.checked-in')}</small>`
     : isPending(invitation) ? html`<small>${say('invitation.pending')}</small>` : nothing}</div>
       ${mayCheckIn ? html`
-        <button class="main" @click=${() => change([invitation], 'checkIn')}>${say('mine.check-in')}</button>` : nothing}
+        <button class="main" @click=${() => change([invitation], 'checkIn')}>
+          ${say('mine.check-in')}</button>` : nothing}
       ${given === 'CONFIRMED' ? nothing : html`
         <button class="main" @click=${() => answer(invitation, true)}>${say('invitation.accept')}</button>`}
       ${given === 'DECLINED' ? nothing : html`
