@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Rules for the staff's commands on an allocation. */
+/** Rules for staff commands on an allocation. */
 final class AllocationRules {
 
-    /** The maximum number of people whose entry of the public number is kept until two of them agree. */
+    /** The maximum number of unconfirmed entries of the draw's public number. The draw needs two that agree. */
     private static final int ENTRIES_MAX = 10;
 
     private final Policy policy;

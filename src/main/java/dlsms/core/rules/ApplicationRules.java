@@ -114,7 +114,8 @@ final class ApplicationRules {
     }
 
     static Decision accept(LoanDraft draft, Allocation allocation, AllocationCommand.Accept command) {
-        // Only applicants can choose to keep a place. Otherwise staff could steer a better place to a later ticket.
+        // Only the applicant may choose to keep a place. Otherwise staff could steer a better place to a lower-ranked
+        // ticket.
         Actor actor = draft.context().actor();
         if (!actor.mayActFor(command.user()) || command.keep() && !actor.user().equals(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());

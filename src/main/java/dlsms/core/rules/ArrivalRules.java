@@ -35,13 +35,13 @@ import java.util.stream.Stream;
  */
 final class ArrivalRules {
 
-    /** A passage that arrives with a longer delay is assumed to come from a gate that was offline. */
+    /** A gate passage that is reported later than this is assumed to come from a gate that was offline. */
     private static final Duration LATE = Duration.ofMinutes(1);
 
-    /** The minimum remaining break after a delayed exit, because the delayed return may be reported next. */
+    /** The minimum break that remains after an exit is reported late, because the report of the return may follow. */
     private static final Duration CATCHING_UP = Duration.ofMinutes(5);
 
-    /** The time to return through a gate where leaving counts as a no-show and there are no breaks. */
+    /** The time allowed for returning after a gate exit, if leaving counts as a no-show and breaks are not allowed. */
     private static final Duration RETURN_TIME = Duration.ofMinutes(15);
 
     private final Policy policy;
@@ -55,9 +55,10 @@ final class ArrivalRules {
     }
 
     /**
-     * The proof that a user was at a place at a time.
+     * The proof that a user was at a place at a given time.
      *
-     * @param known the user's live reservations there, and the recent ones that have left the state, by id
+     * @param known the user's reservations at that place, ordered by ID: the live ones, and recent ones that have left
+     *     the state
      */
     private record Arrival(Proof proof, Instant time, List<Reservation> known) {}
 
@@ -82,7 +83,7 @@ final class ArrivalRules {
                 : new Decision(new Outcome.ReservedSeveral(List.copyOf(there.values())), events);
     }
 
-    /** Returns the rooms in the scanned area that the user may check in as a guest. */
+    /** Returns the room reservations in the scanned area that the user may check in to as a guest. */
     private static Stream<Reservation> meetings(RuleContext context, PresenceCommand.Arrive scan) {
         return context.isFrom(Level.THREE)
                 ? context.state()
@@ -92,7 +93,7 @@ final class ArrivalRules {
                 : Stream.empty();
     }
 
-    /** Returns why the user's next reservation in the area can't be checked in. */
+    /** Returns the refusal that explains why the user can't check in to their next reservation in the area. */
     private static Outcome.Rejected whyNot(RuleContext context, List<Reservation> known) {
         return known.stream()
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(context.now()))
@@ -121,7 +122,8 @@ final class ArrivalRules {
         var done = new DoneSoFar();
         done.changed(after);
         Instant time = context.notAfterNow(passage.time());
-        // The new passage replaces the one by which these reservations are checked in, so they can't wait for a tick.
+        // Apply the check-ins that are due from the previous passage now. The new passage replaces it, so a later tick
+        // would miss them.
         List<SeatEvent> events = new ArrayList<>();
         var started = new TreeMap<ReservationId, Reservation>();
         for (Reservation each : context.state().reservationsOf(command.user())) {
@@ -231,8 +233,9 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns the time before which an arrival or departure says nothing about a checked-in user. A gate that catches
-     * up may have caused the check-in only now, so all its further passages count; the account keeps them in order.
+     * Returns the time before which arrivals and departures of a checked-in user are ignored. After a check-in by a
+     * gate none are ignored, because a gate that was offline may have reported the entry only now. The account's latest
+     * passage ensures that passages are applied in order.
      */
     private static Instant presentSince(RuleContext context, Arrival arrival, Reservation reservation) {
         return context.isFrom(Level.THREE) && arrival.proof() == Proof.GATE && reservation.isCheckedInByGate()
@@ -298,7 +301,7 @@ final class ArrivalRules {
                                 && each.created().isAfter(arrival.time()));
     }
 
-    /** Returns whether a delayed entry has checked the user in, although they had left again before the start. */
+    /** Returns whether a delayed report of a gate entry checked in a user who had already left before the start. */
     private static boolean neverCame(RuleContext context, Reservation there, Instant left) {
         return context.isFrom(Level.THREE)
                 && there.isCheckedInByGate()
@@ -306,7 +309,10 @@ final class ArrivalRules {
                 && !context.now().isBefore(there.slot().start());
     }
 
-    /** Starts a break. Without breaks or a penalty for leaving, nothing changes for a user who was really there. */
+    /**
+     * Starts a break after a gate exit. If there are neither breaks nor a penalty for leaving, nothing changes, unless
+     * the user left before the reservation started.
+     */
     private static List<SeatEvent> left(RuleContext context, Arrival passage) {
         Instant time = passage.time();
         Instant earliest =

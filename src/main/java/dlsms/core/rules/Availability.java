@@ -41,7 +41,7 @@ final class Availability {
                 .or(() -> OfferRules.refused(context, request.user(), seat, slot));
     }
 
-    /** Returns the earliest conflicting reservation's time, including those that the same command has made. */
+    /** Returns the slot of the earliest conflicting reservation, including reservations made by the same command. */
     private static Optional<Slot> firstTaken(RuleContext context, Seat seat, SeatRequest request, Slot slot) {
         Optional<Reservation> found = context.state().overlapping(seat.id(), slot);
         if (found.isPresent() && request.replaces(found.get())) {

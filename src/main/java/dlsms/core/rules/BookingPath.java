@@ -1,6 +1,6 @@
 package dlsms.core.rules;
 
-/** A way in which a user gets a seat, or more time on it. {@link Requirement} says what each must satisfy. */
+/** An action by which a user gets a seat or more time on it. {@link Requirement} lists the checks for each action. */
 enum BookingPath {
     /** Reserving one seat or several at once. */
     RESERVE,
@@ -14,7 +14,10 @@ enum BookingPath {
     UNDO,
     /** Getting a released seat back after a delayed proof of presence. */
     RESTORE,
-    /** Waiting for a period. The user's other reservations don't count, because they may be given up meanwhile. */
+    /**
+     * Waiting for a seat for a period. The user's other reservations are ignored, because they may be given up
+     * meanwhile.
+     */
     WAIT,
     /** Getting an offer from the waitlist. */
     OFFER,

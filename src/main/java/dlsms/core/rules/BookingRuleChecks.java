@@ -92,8 +92,9 @@ public final class BookingRuleChecks {
     }
 
     /**
-     * Checks the length and the start. The rest of a stay may be shorter than the minimum. The maximum applies to the
-     * whole stay, and is checked again only if the new seat has a different maximum.
+     * Checks the length and the start time of a request. The remainder of a stay may be shorter than the minimum
+     * length. The maximum length applies to the whole stay, and is checked again only if the new seat has a different
+     * maximum.
      */
     static Optional<Outcome.Rejected> wrongTime(RuledRequest asked) {
         RuleContext context = asked.context();
@@ -151,7 +152,11 @@ public final class BookingRuleChecks {
         return past == 0 ? start : start.minusMillis(past).plus(step);
     }
 
-    /** @param slot the whole time of the request, or the time that it adds to a reservation */
+    /**
+     * Refuses a request that exceeds the number of seats that a user may hold at the same time.
+     *
+     * @param slot the whole time of the request, or the time that it adds to a reservation
+     */
     static Optional<Outcome.Rejected> hasSeatThen(RuledRequest asked, Slot slot) {
         if (asked.context().isFrom(Level.TWO)) {
             return SeatsAtATime.refused(asked, slot);
@@ -178,7 +183,9 @@ public final class BookingRuleChecks {
                 : Optional.empty();
     }
 
-    /** Refuses a stay that is too close to another. Seats that are reserved from the same start belong together. */
+    /**
+     * Refuses a stay that is too close in time to another of the user's stays. Stays with the same start are exempt.
+     */
     static Optional<Outcome.Rejected> tooClose(RuledRequest asked) {
         if (!asked.rules().isOn(BookingRule.GAP_MINUTES) || asked.request().isUncounted(asked.rules())) {
             return Optional.empty();

@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Gives branch staff the rights of staff for commands that concern their branches, and those of students otherwise. */
+/**
+ * Grants branch staff the rights of staff for commands that concern their own branches, and student rights otherwise.
+ */
 final class BranchStaff {
 
     private final Function<ReservationId, Optional<Reservation>> past;

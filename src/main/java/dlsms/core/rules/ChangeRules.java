@@ -101,7 +101,7 @@ final class ChangeRules {
         });
     }
 
-    /** Moves a reservation to an offered seat, and answers as if that seat had been reserved. */
+    /** Moves a reservation to an offered seat, and returns the same outcome as a new reservation of that seat would. */
     Decision takeOffer(RuleContext context, SeatCommand.Move command) {
         Reservation own = context.state().reservation(command.reservation()).orElseThrow();
         Decision moved = move(context.about(own.slot()), command);
@@ -159,7 +159,9 @@ final class ChangeRules {
         return new Decision(new Outcome.Changed(there), List.copyOf(events));
     }
 
-    /** Returns the reservation ended now if it was in use, and otherwise cancelled. */
+    /**
+     * Returns the reservation after its user has left the seat: ended now if it was checked in, otherwise cancelled.
+     */
     static Reservation left(RuleContext context, Reservation from) {
         return from.status() == Status.CHECKED_IN ? from.endedAt(context.now()) : from.with(Status.CANCELLED);
     }
@@ -178,8 +180,8 @@ final class ChangeRules {
     }
 
     /**
-     * Moving gives users no more time to check in than they had, nor more than the new seat allows. A user who is moved
-     * by staff gets a new check-in window.
+     * Returns the check-in deadline after a move. Users get no more time to check in than they had, and no more than
+     * the new seat allows. A user who is moved by staff gets a new check-in window.
      */
     private Optional<Instant> checkInDeadline(RuleContext context, Reservation from, Reservation made) {
         if (from.slot().start().isAfter(context.now())) {

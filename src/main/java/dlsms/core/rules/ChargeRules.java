@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Records missed reservations and guests' meetings as {@link Charge}s, and lists those that count towards a quota. */
+/**
+ * Records missed reservations and meetings attended as a guest as {@link Charge}s, and lists the charges that count
+ * towards a quota.
+ */
 final class ChargeRules {
 
     private final RuleContext context;
@@ -67,7 +70,7 @@ final class ChargeRules {
         return asked.request().instead().map(Reservation::stayId).equals(Optional.of(charge.stay()));
     }
 
-    /** Counts the stays among the charges, other than the one that the request continues. */
+    /** Counts the distinct stays among the charges, excluding the stay that the request continues. */
     static int stays(RuledRequest asked, Stream<Charge> charges) {
         return (int) charges.filter(each -> !each.interrupted() && !isOfOwnStay(asked, each))
                 .map(Charge::stay)
@@ -75,7 +78,7 @@ final class ChargeRules {
                 .count();
     }
 
-    /** Returns the decision followed by the events that add or refund its charges. */
+    /** Returns the decision with additional events that add or refund the resulting charges. */
     static Decision recorded(RuleContext context, Decision decision) {
         if (!areInUse(context)) {
             return decision;
@@ -145,7 +148,7 @@ final class ChargeRules {
         }
     }
 
-    /** Returns a duration that exceeds the longest period with a quota. */
+    /** Returns a duration that is longer than any period for which the rules set a quota. */
     private static Duration longestPeriod(BookingRules rules) {
         return Duration.ofDays(
                 LimitPeriod.TERM.isLimitedBy(rules)

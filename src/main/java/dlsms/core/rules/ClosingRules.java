@@ -76,7 +76,7 @@ final class ClosingRules {
         return context.isFrom(Level.THREE) ? change.of(before, context.now()) : change.of(before);
     }
 
-    /** Returns why a seat can't be changed in this way, regardless of its reservations. */
+    /** Returns a refusal if the change of the seat is not allowed. The seat's reservations are not considered. */
     static Optional<Outcome.Rejected> refused(RuleContext context, Seat before, Seat after) {
         return after.details().closings().size() > CLOSURES_MAX
                 ? Optional.of(Refusal.limitReached("seatClosuresMax", CLOSURES_MAX))
@@ -94,8 +94,8 @@ final class ClosingRules {
     }
 
     /**
-     * Returns an event for each loan during a new closure, so that its holder is notified. The loan is unchanged. These
-     * events must directly follow the seat's own event.
+     * Returns an event for each loan that overlaps a new closure, so that its holder is notified. The loan is
+     * unchanged. These events must directly follow the seat's own event.
      */
     static List<SeatEvent> loansClosed(RuleContext context, Seat before, Seat after) {
         LoanBook book = context.state().loans();
@@ -145,7 +145,7 @@ final class ClosingRules {
                         || (entry.span().isPresent() ? changed.isClosed(rest) : changed.isClosedThroughout(rest)));
     }
 
-    /** Returns whether the opening hours forbid taking the rest of an offer. */
+    /** Returns whether the opening hours prevent the user from taking the remaining time of an offer. */
     static boolean isLost(Calendar hours, WaitlistEntry entry, Slot rest) {
         return hours.openUntil(rest.start(), rest.end())
                 .isBefore(entry.span().isPresent() ? rest.end() : rest.start().plusNanos(1));

@@ -17,7 +17,10 @@ final class DeadlineRules {
     /** A start within this margin counts as now, because a phone's clock may be ahead. */
     private static final Duration STILL_NOW = Duration.ofMinutes(1);
 
-    /** An undo after this time counts as a new decision, and must meet the deadline for reserving. */
+    /**
+     * An undo later than this after the cancellation counts as a new decision, and must meet the deadline for
+     * reserving.
+     */
     private static final Duration CORRECTION_TIME = Duration.ofMinutes(15);
 
     private DeadlineRules() {}
@@ -36,7 +39,7 @@ final class DeadlineRules {
                 : Optional.empty();
     }
 
-    /** Checks that the request is made at the right time before its start. */
+    /** Checks that the request is made neither too early nor too late for its booking path. */
     static Optional<Outcome.Rejected> wrongNotice(RuledRequest asked) {
         return switch (asked.path()) {
             case RESERVE, WAIT, RESTORE, OFFER, GUEST, RELOCATE -> tooLateToReserve(asked.rules(), asked);
@@ -46,7 +49,7 @@ final class DeadlineRules {
                         : Optional.empty();
             case EXTEND -> ExtensionRules.tooOften(asked).or(() -> ExtensionRules.tooEarly(asked));
             case MOVE -> tooLateToMoveIn(asked);
-            // A new time that starts now must have a valid length, unlike the rest of a moved reservation.
+            // A rescheduled reservation that starts now must have a valid length, unlike the remainder of a moved one.
             case RESCHEDULE -> tooLateToReserve(asked.rules(), asked).or(() -> SlotRules.refusedAsNew(asked));
             case UNDO -> tooLateToUndo(asked);
         };
@@ -69,7 +72,10 @@ final class DeadlineRules {
         });
     }
 
-    /** A move into a place with its own deadline counts as reserving there, or as sitting down. */
+    /**
+     * Checks a move into a place with a different deadline for reserving. The move counts as reserving there, or as
+     * sitting down if the user is checked in.
+     */
     private static Optional<Outcome.Rejected> tooLateToMoveIn(RuledRequest asked) {
         Reservation from = asked.old();
         RuleContext context = asked.context().about(from.slot());

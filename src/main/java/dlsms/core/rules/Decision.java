@@ -15,7 +15,7 @@ public record Decision(Outcome outcome, List<SeatEvent> events) {
         return new Decision(outcome, List.of(events));
     }
 
-    /** Returns the decision with other events before its own. */
+    /** Returns this decision with the given events inserted before its own events. */
     Decision after(List<SeatEvent> earlier) {
         return earlier.isEmpty()
                 ? this
