@@ -14,18 +14,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the reservations that lose time when staff close, move or lend a seat or change opening hours, and does the
- * least harm to each. Below level 3 none is shortened.
+ * Finds the reservations that lose time when staff close, move or lend a seat or change opening hours, and shortens,
+ * moves or cancels each, whichever harms its user least. Below level 3 no reservation is shortened.
  */
 final class Displacement {
 
-    /** A shorter remainder of a reservation is not worth keeping. */
+    /** The minimum remainder of a reservation that is worth keeping. */
     private static final Duration USABLE_MIN = Duration.ofMinutes(15);
 
     private final RuleContext context;
     private final List<Affected> affected = new ArrayList<>();
 
     /**
+     * A reservation that loses time.
+     *
      * @param seat the seat after the change
      * @param open the parts of the reservation's remaining time that stay available, in order
      */
@@ -69,7 +71,7 @@ final class Displacement {
                     Slot rest = context.rest(each.slot());
                     boolean placeCloses = closes(oldHours, hours, rest);
                     if (placeCloses || !before.isClosed(rest) && after.isClosed(rest)) {
-                        // Staff may reserve outside opening hours, so these count only if they have changed.
+                        // Staff may reserve outside opening hours, so the hours apply only if they have changed.
                         List<Slot> open = placeCloses ? openParts(hours, rest) : List.of(rest);
                         affected.add(new Affected(each, after, openParts(after, open)));
                     }
@@ -114,8 +116,8 @@ final class Displacement {
     }
 
     /**
-     * Returns the events that shorten, move or cancel the affected reservations. A seated user stays until the closure
-     * if that is worthwhile. For the others a move comes first, because it preserves all their time.
+     * Returns the events that shorten, move or cancel the affected reservations. A checked-in user stays until the
+     * closure if enough time remains. Other users are moved if possible, because a move preserves all their time.
      */
     List<SeatEvent> events(Relocation relocation) {
         List<SeatEvent> events = new ArrayList<>();
@@ -139,7 +141,10 @@ final class Displacement {
         return events;
     }
 
-    /** Returns the longest usable part, the earliest of equals. A seated user can keep only the first part. */
+    /**
+     * Returns the longest usable part of the reservation, preferring the earliest on a tie. A checked-in user can keep
+     * only the first part.
+     */
     private Optional<Slot> remainder(Affected each) {
         Instant from = context.fromNow(each.reservation().slot().start());
         return each.open().stream()
@@ -152,7 +157,7 @@ final class Displacement {
         return reservation.status() == Reservation.Status.CHECKED_IN;
     }
 
-    /** A reservation that now starts later gets a check-in deadline for its new start. */
+    /** Shortens the reservation to the given part. If it then starts later, it gets a new check-in deadline. */
     private Reservation shortened(Affected each, Slot part) {
         Reservation reservation = each.reservation();
         if (part.start().equals(context.fromNow(reservation.slot().start()))) {

@@ -23,7 +23,7 @@ final class DoneSoFar {
     private final List<WaitlistEntry> offered = new ArrayList<>();
     private final SortedMap<UserId, User> users = new TreeMap<>();
 
-    /** Records that the entry's turn is over, so that it is not notified again and no seat is held for it. */
+    /** Records that the waitlist entry has had its turn, so that its user is not notified again and no seat is held. */
     void hadTurn(WaitlistEntry entry) {
         hadTheirTurn.add(entry.id());
     }

@@ -28,13 +28,13 @@ final class Eligibility {
 
     private Eligibility() {}
 
-    /** Returns the refusal of the first requirement that the request doesn't meet. */
+    /** Returns the refusal for the first requirement that the request doesn't meet. */
     static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request) {
         boolean isStaff = context.actor().staff();
         return first(RuledRequest.of(context, seat, request), each -> !isStaff || !each.isRuleForUsers());
     }
 
-    /** Like {@link #refused}, but checks only the rules for users, and not whether the seat is available. */
+    /** Like {@link #refused}, but checks only the rules that bind users, and not whether the seat is available. */
     static Optional<Outcome.Rejected> refusedByRules(RuleContext context, Seat seat, SeatRequest request) {
         return context.actor().staff()
                 ? Optional.empty()

@@ -59,7 +59,10 @@ final class ExtensionRules {
                 .with(old.details().withExtensions(old.details().extensions() + (counts(context, old) ? 1 : 0)));
     }
 
-    /** An extension before the start doesn't count, because the user could reserve the longer time instead. */
+    /**
+     * Returns whether an extension counts towards the limit on extensions. An extension before the start doesn't,
+     * because the user could reserve the longer time instead.
+     */
     private static boolean counts(RuleContext context, Reservation old) {
         return context.isFrom(Level.THREE)
                 && !context.actor().staff()
@@ -75,7 +78,10 @@ final class ExtensionRules {
         });
     }
 
-    /** Extra time follows the longest regular stay. Otherwise users could shorten a reservation to get it at once. */
+    /**
+     * Returns the end time from which the earliest moment for extending is calculated. For extra time, this is the end
+     * of the longest regular stay. Otherwise users could shorten a reservation to get the extra time at once.
+     */
     private static Instant extendedFrom(RuledRequest asked) {
         Slot wanted = stay(asked);
         Instant end = asked.old().slot().end();

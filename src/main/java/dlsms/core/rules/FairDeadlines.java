@@ -13,11 +13,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Postpones deadlines that ran while nobody could meet them: during an outage, while the place was closed, or while a
- * room awaited approval or guests. Below level 3 no deadline is postponed.
+ * Postpones deadlines that nobody could meet: during an outage, while the place was closed, or while a room awaited
+ * approval or guests. Below level 3 no deadline is postponed.
  *
- * <p>The state stores only when the latest outage ended. A record is updated when a tick or a command next concerns it,
- * so an outage doesn't make one log entry rewrite thousands of them.
+ * <p>The state stores only when the latest outage ended. A record is updated by the next tick or command that concerns
+ * it, so that no single log entry rewrites thousands of records after an outage.
  */
 final class FairDeadlines {
 
@@ -58,7 +58,7 @@ final class FairDeadlines {
                 : Optional.empty();
     }
 
-    /** Returns whether the reservation's time ran out before its user had a whole check-in window. */
+    /** Returns whether the reservation ended before its user had a full check-in window. */
     boolean wasCutShort(RuleContext context, Reservation reservation) {
         if (!context.isFrom(Level.THREE)) {
             return false;
@@ -77,8 +77,8 @@ final class FairDeadlines {
     }
 
     /**
-     * Starts a new check-in window when the last guest confirms after the start. The window at most doubles, because
-     * guests could otherwise keep the room forever by declining and confirming in turn.
+     * Starts a new check-in window when the last guest confirms after the start. The total time to check in at most
+     * doubles, because guests could otherwise hold the room forever by alternately declining and confirming.
      */
     Reservation confirmed(RuleContext context, Reservation reservation) {
         Duration window = window(context, reservation);
@@ -97,7 +97,7 @@ final class FairDeadlines {
                 && context.now().isAfter(reservation.staySlot().start());
     }
 
-    /** Returns the end of a whole check-in window after an outage or a closure, or the epoch if there was neither. */
+    /** Returns the end of a full check-in window after an outage or a closure, or the epoch if there was neither. */
     private Instant windowEnd(RuleContext context, Reservation reservation) {
         Instant from = reservation.usableFrom();
         Instant until = earlier(
@@ -111,7 +111,10 @@ final class FairDeadlines {
         return possible.isAfter(from) ? possible.plus(window(context, reservation)) : Instant.EPOCH;
     }
 
-    /** Returns the time to return after an outage, which is never more than a new break would allow. */
+    /**
+     * Returns the deadline for returning from a break after an outage. It never allows more time than a new break
+     * would.
+     */
     private Instant breakEnd(RuleContext context, Reservation away) {
         Instant outageEnd = context.state().outageEnd();
         return LocalDayRules.awayTime(context, away, outageEnd).map(outageEnd::plus).stream()
@@ -123,7 +126,9 @@ final class FairDeadlines {
         return reservation.with(reservation.details().with(reservation.party().withDeadlinesFrom(earliest)));
     }
 
-    /** Returns the end of the grace period after an outage that ended after {@code since}, or else the epoch. */
+    /**
+     * Returns the end of the grace period after the latest outage, or the epoch if no outage ended after {@code since}.
+     */
     private Instant afterOutage(RuleContext context, Instant since) {
         Instant outageEnd = context.state().outageEnd();
         return outageEnd.isAfter(since) ? outageEnd.plus(policy.noShowGrace()) : Instant.EPOCH;

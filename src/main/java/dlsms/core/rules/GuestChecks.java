@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks that guests are free at the time of a meeting, so that the same people can't back several rooms. */
+/** Checks that guests are free at the time of a meeting, so that the same people can't count towards several rooms. */
 final class GuestChecks {
 
     private GuestChecks() {}
@@ -53,7 +53,10 @@ final class GuestChecks {
                         : Refusal.GUEST_OVER_LIMIT.rejected());
     }
 
-    /** Returns the room in the time to check. Quotas concern the whole time, and conflicts only the added time. */
+    /**
+     * Returns the room reservation with the slot to check: the whole time if quotas apply to guests, and otherwise only
+     * the added time, which is all that can conflict.
+     */
     private static Reservation room(RuledRequest asked) {
         return asked.request()
                 .instead()
@@ -62,7 +65,7 @@ final class GuestChecks {
                 .in(asked.rules().isOn(BookingRule.LIMITS_FOR_GUESTS) ? asked.slot() : asked.added());
     }
 
-    /** Refuses a guest who has another meeting then. Below level 3 the same host's meetings were exempt. */
+    /** Refuses a guest who has another meeting at the same time. Below level 3 meetings of the same host are exempt. */
     static Optional<Outcome.Rejected> inAnotherRoom(RuledRequest asked) {
         SeatState state = asked.context().state();
         Stream<Reservation> hosted = state.reservationsOf(asked.user()).stream()
@@ -85,7 +88,7 @@ final class GuestChecks {
                 : confirmed;
     }
 
-    /** Returns whether the change withdraws a required confirmation from a room that is in use. Staff may do that. */
+    /** Returns whether the change withdraws a required confirmation from a room that is in use. Staff are exempt. */
     static boolean releasesNeededGuest(RuleContext context, Reservation room, Party after) {
         return context.isFrom(Level.THREE)
                 && !context.actor().staff()

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Notifies waiting users when staff close or forbid what they wait for. They keep their position, because the change
- * may be reversed. Entries for retired seats are removed.
+ * Notifies waiting users when staff close or disallow the seat or time that they wait for. The users keep their
+ * waitlist position, because the change may be reversed. Entries for retired seats are removed.
  */
 final class HopelessWaits {
 
@@ -127,7 +127,7 @@ final class HopelessWaits {
         boolean isPossible(WaitlistEntry entry) {
             Optional<Slot> wanted = entry.span()
                     .or(() -> entry.desired().map(moment -> new Slot(moment, moment.plus(1, ChronoUnit.MICROS))))
-                    .filter(slot -> slot.end().isAfter(context.now())); // a past time is not the staff's doing
+                    .filter(slot -> slot.end().isAfter(context.now())); // a time in the past is not caused by staff
             if (wanted.isEmpty()) {
                 return true;
             }

@@ -10,7 +10,10 @@ final class LevelRules {
 
     private LevelRules() {}
 
-    /** Raises the level; it never decreases. Does nothing if an operator held the level after the leader's check. */
+    /**
+     * Raises the level, which never decreases. Does nothing if an operator put upgrades on hold after the leader's
+     * check.
+     */
     static Decision raise(RuleContext context, SeatCommand.RaiseLevel command) {
         Level before = context.state().level();
         boolean stands = command.level().compareTo(before) > 0

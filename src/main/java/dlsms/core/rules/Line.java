@@ -55,7 +55,7 @@ final class Line {
         }
     }
 
-    /** Fixes the ticket at its current place, so that it no longer moves to a preferred one. */
+    /** Pins the ticket to its current place, so that it no longer moves to a preferred place. */
     Application keep(Application application) {
         return application.award().kept()
                 ? application
@@ -82,7 +82,8 @@ final class Line {
     }
 
     /**
-     * Reassigns declined places once all offers are answered. Waiting until then keeps people from moving repeatedly.
+     * Reassigns declined places once all offers are answered. The delay prevents applicants from being moved
+     * repeatedly.
      */
     void roundIfAllHaveAnswered() {
         if (applications.in(Status.OFFERED).map(draft::current).noneMatch(each -> each.status() == Status.OFFERED)) {
@@ -97,7 +98,7 @@ final class Line {
             return;
         }
         if (!draft.now().isBefore(allocation.period().start())) {
-            in(Status.ACCEPTED).forEach(this::keep); // their holders may have moved in
+            in(Status.ACCEPTED).forEach(this::keep); // the holders may already be using their places
         }
         List<Application> inLine = applications
                 .inOrder(allocation.draw().drawn().orElseThrow().number())
@@ -146,7 +147,7 @@ final class Line {
         }
     }
 
-    /** Returns the placed tickets that currently have one of these statuses. A log entry runs at most one round. */
+    /** Returns the tickets that have a place and one of these statuses. A log entry runs at most one round. */
     private List<Application> in(Status... statuses) {
         List<Status> wanted = List.of(statuses);
         return applications

@@ -76,7 +76,8 @@ final class LinkRules {
     }
 
     /**
-     * Removes the password and ends all sessions. A person who needs a code doesn't know the password, but others may.
+     * Removes the password and ends all sessions. A person who needs a one-time code doesn't know the password, but
+     * somebody else might.
      */
     private static User withoutPassword(RuleContext context, User user) {
         return user.passwordHash().isEmpty() ? user : context.signedOut(user.withPassword(""));

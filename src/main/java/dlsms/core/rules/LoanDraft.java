@@ -55,7 +55,7 @@ final class LoanDraft {
         return context.now();
     }
 
-    /** Returns the records as they were before this entry. */
+    /** Returns the loan records as they were before this log entry. */
     LoanBook book() {
         return book;
     }

@@ -140,7 +140,8 @@ final class LoanPlaceRules {
     }
 
     /**
-     * Returns whether a repaired place rejoins the allocation that lost it. It must not have been promised to others.
+     * Returns whether a repaired place rejoins the allocation that lost it. The place can't have been promised to
+     * anybody else while it was out of order.
      */
     private static boolean takesBack(LoanDraft draft, Allocation allocation, LoanPlace place) {
         return allocation.isRunning(draft.now())

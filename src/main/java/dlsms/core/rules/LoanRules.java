@@ -156,7 +156,10 @@ final class LoanRules {
         draft.change(Cause.KEY_PASSED_ON, old, old.with(old.key().in(LoanKey.State.RETURNED, draft.now())));
     }
 
-    /** Fixes the holder's ticket at its place. After getting a key or an extension, a holder no longer moves. */
+    /**
+     * Pins the holder's ticket to its place. After getting a key or an extension, a holder no longer moves to a
+     * preferred place.
+     */
     private static void settle(LoanDraft draft, Loan loan) {
         var line = new Line(draft, loan.allocation());
         line.of(loan).ifPresent(line::keep);
@@ -220,8 +223,8 @@ final class LoanRules {
     }
 
     /**
-     * Returns why the loan can't be extended. An early extension by staff would keep the holder from moving to a
-     * preferred place.
+     * Returns why the loan can't be extended. Staff can't extend it before its start, because that would keep the
+     * holder from moving to a preferred place.
      */
     private static Optional<Outcome.Rejected> refusesExtension(LoanDraft draft, Loan loan) {
         boolean isStaff = draft.context().actor().staff();

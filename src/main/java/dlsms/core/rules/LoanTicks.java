@@ -79,7 +79,10 @@ final class LoanTicks {
         draft.change(cause, nameless, nameless);
     }
 
-    /** Closes the application period. Weights use the groups at this moment, so the time of applying doesn't matter. */
+    /**
+     * Closes the application period. Weights are based on the applicants' groups at this moment, so the time of
+     * applying doesn't matter.
+     */
     private void freeze(Allocation allocation, Applications all) {
         // Events ordered by ticket code would reveal the tickets' owners in the audit log.
         if (!allocation.terms().applicants().weights().isEmpty()) {
@@ -97,7 +100,11 @@ final class LoanTicks {
                 allocation.with(allocation.draw().frozen(freeze)));
     }
 
-    /** @param byGroup a cache of the weights, because comparing group names is slow */
+    /**
+     * Updates a ticket's weight from its applicant's current group.
+     *
+     * @param byGroup a cache of the weights, because comparing group names is slow
+     */
     private void weigh(Application application, Map<String, Integer> byGroup, AllocationTerms.Applicants applicants) {
         String group = User.groupOf(draft.context().state().user(application.user()));
         int weight = byGroup.computeIfAbsent(group, applicants::weightOf);

@@ -50,8 +50,8 @@ final class LocalDayRules {
     }
 
     /**
-     * Checks the days in advance. From level 2 on the slot's last day counts, so starting on the day before doesn't
-     * help.
+     * Checks how many days in advance the request is made. From level 2 on the slot's last day counts, so users can't
+     * reserve a day early by starting on the day before.
      */
     static Optional<Outcome.Rejected> tooEarlyToAsk(RuledRequest asked) {
         Instant last = asked.context().isFrom(Level.TWO)
@@ -60,7 +60,11 @@ final class LocalDayRules {
         return tooEarlyToAsk(asked.context(), asked.rules(), asked.calendar(), last);
     }
 
-    /** @param moment a time on the day that must already be open for reservations */
+    /**
+     * Refuses a request for a day that is not yet open for reservations.
+     *
+     * @param moment any time on the requested day
+     */
     static Optional<Outcome.Rejected> tooEarlyToAsk(
             RuleContext context, BookingRules rules, Calendar calendar, Instant moment) {
         if (!rules.has(BookingRule.AHEAD_DAYS_MAX)) {
@@ -100,7 +104,10 @@ final class LocalDayRules {
         return Optional.empty();
     }
 
-    /** Counts the user's other stays on that day. Below level 3 a stay is recognized by the times of its moves. */
+    /**
+     * Counts the user's other stays on the day. Below level 3 the parts of a stay are matched by the times of the
+     * moves.
+     */
     private static long count(RuledRequest asked, Slot day) {
         Stream<LiveReservation> then = asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX).stream()
                 .filter(each ->
@@ -145,7 +152,10 @@ final class LocalDayRules {
         return wanted;
     }
 
-    /** Returns whether daily quotas count the reservation. One that ended over a day ago may no longer be in memory. */
+    /**
+     * Returns whether daily quotas count the reservation. A reservation that ended over a day ago never counts, because
+     * it may have left the state.
+     */
     static boolean counts(LiveReservation other, Instant now) {
         return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;
     }
