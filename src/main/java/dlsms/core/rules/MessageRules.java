@@ -59,8 +59,8 @@ final class MessageRules {
     }
 
     /**
-     * Returns the next announcement. It replaces one that affected a single person, so routine work doesn't evict
-     * others.
+     * Returns the next announcement. If the previous one affected only one person, it is replaced, so that routine desk
+     * work doesn't evict other announcements.
      */
     private static Announcement following(Announcement last, Announcement.Part part) {
         return last.isContinuedBy(part)

@@ -23,7 +23,7 @@ final class NoShowRules {
     static final int DAYS_USUAL = 30;
     private static final int PAUSE_DAYS_USUAL = 7;
 
-    /** How long after its end a suspension makes further suspensions longer. */
+    /** The time after its end during which a suspension makes later suspensions longer. */
     private static final Duration PAUSE_COUNTS = Duration.ofDays(365);
 
     private NoShowRules() {}
@@ -51,7 +51,10 @@ final class NoShowRules {
                 Cause.NO_SHOW_COUNTED, user.get(), isTooOften ? suspended(context, rules, missed) : missed, done));
     }
 
-    /** Returns the place in which a no-show counts: the narrower of those that set the two rules, or the library. */
+    /**
+     * Returns the place in which a no-show counts. With {@code pause_only_here}, this is the narrower of the places
+     * that set that rule and {@code no_shows_max}; otherwise it is the whole library.
+     */
     private static Scope placeOf(RuleContext context, Reservation missed) {
         if (!context.rules(missed).isOn(BookingRule.PAUSE_ONLY_HERE)) {
             return Scope.ALL;
@@ -72,14 +75,14 @@ final class NoShowRules {
         return SeatEvent.Changed.updated(cause, before, after);
     }
 
-    /** Counts a user's own cancellation after the start as a no-show, where the rules say so. */
+    /** Counts a user's own cancellation after the start as a no-show, if {@code late_cancel_counts} is set. */
     static Optional<SeatEvent> cancelledLate(RuleContext context, Reservation open) {
         return context.rules(open).isOn(BookingRule.LATE_CANCEL_COUNTS) && isCancelledLate(context, open)
                 ? missed(context, sinceUsable(open), new DoneSoFar())
                 : Optional.empty();
     }
 
-    /** Returns whether the actor cancels a reservation of their own that they could check in. */
+    /** Returns whether the actor is cancelling their own reservation after its start, although they could check in. */
     static boolean isCancelledLate(RuleContext context, Reservation open) {
         return open.status() == Reservation.Status.CONFIRMED
                 && !open.isPending()
@@ -88,14 +91,17 @@ final class NoShowRules {
                 && !ProofRules.wereScreensOff(context, open);
     }
 
-    /** Takes back the no-show of a late cancellation that is undone. */
+    /** Withdraws the no-show of a late cancellation when the cancellation is undone. */
     static Optional<SeatEvent> cancellationUndone(RuleContext context, Reservation cancelled) {
         return cancelled.checkedIn().isEmpty() && context.rules(cancelled).isOn(BookingRule.LATE_CANCEL_COUNTS)
                 ? forgiven(context, sinceUsable(cancelled), new DoneSoFar())
                 : Optional.empty();
     }
 
-    /** No-shows with the same start count once, so reserving again from the old start must not reuse it. */
+    /**
+     * Returns the reservation starting at the time when it became usable. No-shows with the same start count only once,
+     * so a new reservation with the old start must not share that start.
+     */
     private static Reservation sinceUsable(Reservation reservation) {
         return reservation.in(
                 new Slot(reservation.usableFrom(), reservation.slot().end()));

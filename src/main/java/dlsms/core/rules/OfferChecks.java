@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether a waiting user could take a seat, given their limits. Their other offers count as reservations.
- * Below level 3 limits were ignored.
+ * Decides whether a waiting user could take a seat within their limits. The user's other offers count as reservations.
+ * Below level 3 limits are ignored.
  */
 final class OfferChecks {
 
-    /** The time that a user who waits for a moment must be able to reserve, unless the minimum length is longer. */
+    /** The time that must be reservable if an entry has no end time, unless the rules set a longer minimum length. */
     private static final int MINUTES_MIN = 5;
 
     private OfferChecks() {}
 
     /**
-     * Returns whether the user could reserve the seat, or else move a reservation there. A user who would move gets
-     * only one offer for the same time.
+     * Returns whether the user could reserve the seat, or else move an existing reservation to it. A user who would
+     * have to move gets only one offer for the same time.
      *
      * @param free the time that would be offered
      */

@@ -34,9 +34,9 @@ final class OfferRules {
 
     private OfferRules() {}
 
-    /** Offers the remaining time of a reservation that was given up to the oldest matching waitlist entry. */
+    /** Offers the remaining time of a released reservation to the oldest matching waitlist entry. */
     static List<SeatEvent> seatFreed(RuleContext context, Reservation given, DoneSoFar done) {
-        // Skip the user who has just given up the seat. Level 0 notifies them too.
+        // Skip the user who has just given up the seat, except at level 0.
         Predicate<WaitlistEntry> others =
                 entry -> context.state().level() == Level.ZERO || !entry.user().equals(given.user());
         return tellNext(context, new Free(given.seat(), given.slot()), others, done);
@@ -75,7 +75,10 @@ final class OfferRules {
         return hasJoinedAgain ? told.with(Optional.empty()) : told.waiting();
     }
 
-    /** Ends the offers that the new reservations accept, and offers the remaining time to the next waiting user. */
+    /**
+     * Ends the offers that users have accepted by making these reservations, and offers the remaining time to the next
+     * waiting user.
+     */
     static List<SeatEvent> taken(RuleContext context, List<Reservation> made, DoneSoFar done) {
         if (made.size() == 1 && context.state().offersOf(made.getFirst().seat()).isEmpty()) {
             return List.of();

@@ -49,7 +49,7 @@ public final class OldFacts {
         return !reservation.status().isOpen() && reservation.slot().end().isBefore(moment);
     }
 
-    /** Returns whether the entry can be deleted. An entry that still waits for any time is kept. */
+    /** Returns whether the waitlist entry can be deleted. An entry that is still waiting and names no time is kept. */
     public boolean isOld(WaitlistEntry entry) {
         return entry.offer().isEmpty()
                 && entry.created().isBefore(before)

@@ -112,7 +112,7 @@ final class PartyRules {
             return there;
         }
         Party old = there.party();
-        // Moving gives guests no more time to confirm, except that a deadline at the start follows the new start.
+        // Moving gives guests no more time to confirm. Only a deadline that is tied to the start moves with the start.
         Optional<Instant> confirmBy = old.confirmBy()
                 .filter(any -> context.rules(there).isOn(BookingRule.CONFIRMATIONS_MIN))
                 .filter(any -> !inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
@@ -129,7 +129,7 @@ final class PartyRules {
                 .orElse(start.isAfter(earliest) ? start : earliest);
     }
 
-    /** Refuses the check-in of a room that awaits guests or approval. Staff are exempt. */
+    /** Refuses to check in a room reservation that awaits confirmations or approval. Staff are exempt. */
     static Optional<Outcome.Rejected> pending(RuleContext context, Reservation reservation) {
         if (!reservation.isPending() || context.actor().staff()) {
             return Optional.empty();
@@ -141,7 +141,7 @@ final class PartyRules {
                         : Refusal.NOT_APPROVED_YET.rejected());
     }
 
-    /** Returns whether the actor is a guest who may check the room in. */
+    /** Returns whether the actor is a confirmed guest, who may check in on behalf of the host. */
     static boolean isByGuest(RuleContext context, Reservation room) {
         return context.isFrom(Level.THREE)
                 && room.party().isConfirmedBy(context.actor().user());
@@ -207,7 +207,10 @@ final class PartyRules {
                 .orElseGet(() -> Decision.of(Refusal.NOT_INVITED.rejected()));
     }
 
-    /** Answers for the named reservation and, if that is accepted, for the rest of its series where possible. */
+    /**
+     * Records the guest's answer for the named reservation and, if that succeeds, for the rest of its series where
+     * possible.
+     */
     private Decision answerAll(RuleContext context, PartyCommand.AnswerInvitation command, Reservation named) {
         List<Reservation> confirmed = new ArrayList<>();
         Decision first = answer(context, command, named, confirmed);
@@ -234,7 +237,11 @@ final class PartyRules {
                 .toList();
     }
 
-    /** @param confirmed the rooms that the command has confirmed so far, to which this method adds */
+    /**
+     * Records the guest's answer for one room reservation.
+     *
+     * @param confirmed the rooms that the command has confirmed so far; this method adds to the list
+     */
     private Decision answer(
             RuleContext context, PartyCommand.AnswerInvitation command, Reservation room, List<Reservation> confirmed) {
         if (!room.status().isOpen()) {

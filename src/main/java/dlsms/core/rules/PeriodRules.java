@@ -87,7 +87,9 @@ final class PeriodRules {
                 : Optional.empty();
     }
 
-    /** Returns 1 if the request undoes a check-out at which the stay was counted in this period, and otherwise 0. */
+    /**
+     * Returns 1 if the request undoes a check-out that has already counted the stay in this period, and otherwise 0.
+     */
     private static int countedBefore(RuledRequest asked, Period period) {
         return asked.request().instead().stream()
                         .anyMatch(old -> isCounted(old)
@@ -168,7 +170,7 @@ final class PeriodRules {
         return (int) (micros / Micros.ofMinutes(1));
     }
 
-    /** Returns the decision followed by the events that add its completed reservations to their users' totals. */
+    /** Returns the decision with additional events that add its completed reservations to their users' totals. */
     static Decision counted(RuleContext context, Decision decision) {
         SortedMap<UserId, User> users = new TreeMap<>(); // the users whom the decision changes
         SortedMap<UserId, List<PeriodUse>> uses = new TreeMap<>();
@@ -246,7 +248,10 @@ final class PeriodRules {
         });
     }
 
-    /** Takes back the count of a stay that resumes, because it is counted again when it ends. Its minutes remain. */
+    /**
+     * Returns the correction that subtracts a resumed stay from the number of reservations, because the stay is counted
+     * again when it ends. The minutes already used still count.
+     */
     private static Optional<PeriodUse> takenBack(
             RuleContext context, Reservation over, LimitPeriod kind, LocalDate first) {
         Scope area = Scope.of(context.seatOf(over));

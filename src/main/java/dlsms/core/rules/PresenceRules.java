@@ -74,7 +74,9 @@ final class PresenceRules {
                 .map(next -> Refusal.REPORTED_RECENTLY.rejected().from(next));
     }
 
-    /** Refuses a reporter without a proof of presence. Their own proven check-in in the branch counts as one. */
+    /**
+     * Refuses a reporter who has no proof of presence. The reporter's own proven check-in in the same branch is enough.
+     */
     private static Optional<Outcome.Rejected> unproven(RuleContext context, Reservation taken, Optional<Proof> shown) {
         UserId reporter = context.actor().user();
         Optional<Proof> proof = ProofRules.proof(context, reporter, taken, shown)

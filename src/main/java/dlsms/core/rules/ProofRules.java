@@ -16,7 +16,7 @@ import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Decides which proof of presence a check-in needs, and which one the user has. */
+/** Decides which proof of presence a check-in requires, and which proof the user has. */
 public final class ProofRules {
 
     private ProofRules() {}
@@ -40,9 +40,9 @@ public final class ProofRules {
     }
 
     /**
-     * Returns the best proof of the reservation's user, or of the guest who checks it in.
+     * Returns the strongest proof of presence of the reservation's user, or of the guest who checks in.
      *
-     * @param shown the proof in the command
+     * @param shown the proof supplied with the command
      */
     static Optional<Proof> proof(RuleContext context, Reservation reservation, Optional<Proof> shown) {
         UserId user =
@@ -53,7 +53,7 @@ public final class ProofRules {
                 : shown;
     }
 
-    /** Returns the best proof that a user is at the reservation's seat. */
+    /** Returns the strongest proof that a user is at the reservation's seat. */
     static Optional<Proof> proof(RuleContext context, UserId user, Reservation at, Optional<Proof> shown) {
         if (context.actor().staff()) {
             return Optional.of(Proof.DESK);
@@ -91,7 +91,8 @@ public final class ProofRules {
     }
 
     /**
-     * Checks the proof for a return. One is needed after a report of an empty seat, or with {@code presence_on_return}.
+     * Checks the proof of presence for a return from a break. Proof is required after the seat was reported empty, or
+     * with {@code presence_on_return}.
      */
     static Optional<Outcome.Rejected> returnRefused(RuleContext context, Reservation away, Optional<Proof> shown) {
         return away.isReportedEmpty() || context.rules(away).isOn(BookingRule.PRESENCE_ON_RETURN)

@@ -10,8 +10,8 @@ import dlsms.core.seat.BookingRule;
 import java.util.List;
 
 /**
- * The eligibility table: which requirement applies to which {@link BookingPath}. The first refusal is the answer, so
- * the order of the rows must not change for a released level.
+ * The eligibility table: which requirement applies to which {@link BookingPath}. The first refusal is returned, so the
+ * order of the rows must not change for a released level.
  */
 enum Requirement {
     // Columns: reserve, sit down, extend, move, reschedule, undo, restore, wait, offer, guest, relocate
@@ -73,7 +73,7 @@ enum Requirement {
                 });
     }
 
-    /** Returns false if the cell for the request's path depends on a rule that is off. */
+    /** Returns false if the request's path checks this requirement only under a rule that is off. */
     boolean appliesTo(RuledRequest asked) {
         return on(asked.path()) != Cell.G || asked.rules().isOn(BookingRule.LIMITS_FOR_GUESTS);
     }
