@@ -127,7 +127,10 @@ final class ReservationRules {
         return List.copyOf(events);
     }
 
-    /** Checks that the actor may book for the user, that the user and the seat exist, and {@link Eligibility}. */
+    /**
+     * Checks that the actor may reserve for the user, that the user and the seat exist, and that the request passes
+     * {@link Eligibility}.
+     */
     static Optional<Outcome.Rejected> refused(RuleContext context, SeatId id, SeatRequest request) {
         if (!context.actor().mayActFor(request.user())) {
             return Optional.of(Refusal.NOT_ALLOWED.rejected());
@@ -155,7 +158,7 @@ final class ReservationRules {
             if (context.isFrom(Level.THREE)
                     && found.status() == Status.CHECKED_IN
                     && !found.party().confirmedGuests().isEmpty()) {
-                return Decision.of(new Outcome.CheckedIn(found)); // another member of the group was first
+                return Decision.of(new Outcome.CheckedIn(found)); // another member of the group has checked in
             }
             return found.status() == Status.CONFIRMED
                     ? checkIn(context, found, command.proof())
@@ -237,7 +240,11 @@ final class ReservationRules {
         return change(context, id, wrong, any -> false, change);
     }
 
-    /** @param isShared whether the actor may change the reservation although it is another user's */
+    /**
+     * Applies a change that users other than the owner may be allowed to make.
+     *
+     * @param isShared whether the actor may change the reservation although it belongs to another user
+     */
     private Decision change(
             RuleContext context,
             ReservationId id,

@@ -26,7 +26,7 @@ import java.util.function.Function;
 /**
  * The actor, the time and the state of a decision. Rules only read the state.
  *
- * @param start the start of the reservation in question, which selects the dated rules
+ * @param start the start of the reservation being decided, which determines the date-dependent rules that apply
  */
 record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
 
@@ -99,7 +99,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
                                 && isSameLimit(limit, left.user(), left.seat(), next.seat()));
     }
 
-    /** Returns whether both seats count towards the same setting of a limit. Below level 2 all seats do. */
+    /** Returns whether both seats take their value for a limit from the same scope. Always true below level 2. */
     boolean isSameLimit(BookingRule limit, UserId user, SeatId one, SeatId other) {
         return !isFrom(Level.TWO) || setFor(limit, one, user).equals(setFor(limit, other, user));
     }
@@ -108,7 +108,10 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return state.seat(seat).flatMap(found -> setFor(limit, Scope.of(found), user));
     }
 
-    /** Resolves a place as typed to its stored spelling and passes it to {@code decide}. Refuses an unknown place. */
+    /**
+     * Resolves a place name entered by a user to its stored spelling, and passes it to {@code decide}. Refuses an
+     * unknown place.
+     */
     Decision at(Scope typed, Function<Scope, Decision> decide) {
         Optional<Scope> found = state.places().find(typed);
         if (found.isEmpty()) {
@@ -146,7 +149,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
     }
 
     /**
-     * Refuses a slot that is invalid on any seat. At level 0 the refusal doesn't say when the slot becomes possible.
+     * Refuses a slot that would be invalid for every seat. At level 0 the refusal omits when the slot becomes possible.
      */
     Optional<Outcome.Rejected> refuses(Policy policy, Seat seat, Slot slot) {
         return policy.refuses(slot, calendar(seat), now)
@@ -176,7 +179,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return left.isEmpty() ? slot : sinceFree(seat, new Slot(left.get(), slot.end()));
     }
 
-    /** Returns the slot for comparing its length with the rules. Seconds are ignored if it has begun. */
+    /** Returns the slot as it is compared with length limits: seconds are ignored if it has begun. */
     Slot inMinutes(Slot slot) {
         return !isFrom(Level.TWO) || slot.start().isAfter(now) ? slot : slot.inMinutes();
     }

@@ -41,7 +41,11 @@ public final class RuleTrial {
     /** The accepted reservations that become no-shows, ordered by their check-in deadline. */
     private final PriorityQueue<Reservation> missed = new PriorityQueue<>(Comparator.comparing(this::deadline));
 
-    /** @param state a state with the rules to try and no reservations */
+    /**
+     * Creates a trial.
+     *
+     * @param state a state with the rules to try and no reservations
+     */
     public RuleTrial(SeatState state) {
         this.state = state;
         this.countsMonths = state.rules().all().stream()
@@ -67,7 +71,7 @@ public final class RuleTrial {
         };
     }
 
-    /** Returns the last reservation of a stay as if it had been made for the whole stay in the first place. */
+    /** Returns the last reservation of a stay as if it had originally been made for the whole stay. */
     public static Reservation asWholeStay(Reservation last) {
         if (last.details().stay().start().isEmpty()) {
             return last;
@@ -86,7 +90,10 @@ public final class RuleTrial {
                 last.details());
     }
 
-    /** Returns why the user would not have had the seat. Call it for each reservation in the order of creation. */
+    /**
+     * Returns why the trial's rules would have denied the user the seat. Call it for each reservation in the order of
+     * creation.
+     */
     public Optional<Outcome.Rejected> refused(Reservation made) {
         countNoShowsUntil(made.created());
         List<Reservation> before = accepted.computeIfAbsent(made.user(), user -> new ArrayList<>());
@@ -127,7 +134,10 @@ public final class RuleTrial {
         return Optional.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected()).filter(any -> isLate);
     }
 
-    /** Returns the time that the user had to reserve, if an extension could have added the rest as extra time. */
+    /**
+     * Returns the slot without the extra time that an extension could have added, which is what the user had to
+     * reserve.
+     */
     private static Slot withoutExtraTime(Reservation made, BookingRules rules) {
         Slot slot = made.slot();
         int extra = made.details().extensions() > 0

@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * A request for a seat together with the data that its checks share. Every node runs these checks for every
- * reservation, so their usual path uses loops instead of streams.
+ * reservation, so the common case uses loops instead of streams.
  *
  * @param rules the rules that bind the actor
  * @param others see {@link SeatRequest#others}

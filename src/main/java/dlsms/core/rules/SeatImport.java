@@ -86,8 +86,8 @@ final class SeatImport {
     }
 
     /**
-     * Finds the seat with the row's label. Labels can be reused, so a retired seat matches only a row that mentions
-     * retiring.
+     * Finds the seat with the row's label. Labels can be reused, so a retired seat matches only a row that marks it as
+     * retired.
      */
     private Optional<Seat> labelled(String branch, String area, SeatCommand.SeatRow row) {
         Optional<String> key =

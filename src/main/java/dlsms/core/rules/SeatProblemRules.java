@@ -25,7 +25,10 @@ final class SeatProblemRules {
         this.changes = changes;
     }
 
-    /** Only a user who is present can see the problem, so a report must meet the conditions of a check-in. */
+    /**
+     * Reports a seat problem. Only a user who is present can see it, so a report must meet the conditions of a
+     * check-in.
+     */
     Decision report(RuleContext context, SeatCommand.ReportProblem command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_MOVE, status -> !status.isOpen());
         return reservations.change(context, command.reservation(), wrong, found -> {
@@ -44,7 +47,7 @@ final class SeatProblemRules {
         var request = SeatRequest.insteadOf(BookingPath.RELOCATE, from, context.rest(from.slot()));
         Seat own = context.seatOf(from);
         return ClosingRules.alike(context.state(), own).stream()
-                // Better seats come last, because others may need what they offer.
+                // Better-equipped seats come last, because other users may need their features.
                 .sorted(Comparator.comparing((Seat seat) -> !own.offersAsMuchAs(seat))
                         .thenComparingLong(seat -> distance(own, seat)))
                 .filter(seat -> Eligibility.refused(context, seat, request).isEmpty() && !wasReported(context, seat))

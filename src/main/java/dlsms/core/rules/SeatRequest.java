@@ -31,7 +31,7 @@ record SeatRequest(
         this(path, user, slot, Optional.empty(), List.of(), PartyWish.ALONE);
     }
 
-    /** Returns a request for a slot in place of a reservation, with the same people. */
+    /** Returns a request that replaces a reservation with one for this slot and the same people. */
     static SeatRequest insteadOf(BookingPath path, Reservation old, Slot slot) {
         return new SeatRequest(
                 path, old.user(), slot, Optional.of(old), List.of(), old.party().wish());
@@ -45,7 +45,7 @@ record SeatRequest(
         return new SeatRequest(path, user, slot, instead, List.copyOf(earlier), party);
     }
 
-    /** Returns the reservation whose stay has started and is continued by this request, from level 3 on. */
+    /** Returns the reservation that this request continues, if it has started. Always empty below level 3. */
     Optional<Reservation> startedStay(RuleContext context) {
         return instead.filter(
                 old -> context.isFrom(Level.THREE) && !old.slot().start().isAfter(context.now()));

@@ -49,6 +49,8 @@ public final class SeatRules {
     }
 
     /**
+     * Creates rules that can also look up past reservations.
+     *
      * @param past finds reservations that have left the state, so that a late check-in gets a precise refusal. It must
      *     know exactly those that left through earlier log entries, because all nodes must give the same answer
      */

@@ -49,7 +49,7 @@ final class SeatsAtATime {
             return Optional.empty();
         }
         int max = max(asked.rules());
-        // The number of seats can rise only at the start of one of them.
+        // The number of seats held can rise only when a reservation starts.
         return Stream.concat(
                         Stream.of(slot.start()),
                         held.stream().map(each -> each.slot().start()))

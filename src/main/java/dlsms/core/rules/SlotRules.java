@@ -29,7 +29,7 @@ public final class SlotRules {
     private SlotRules() {}
 
     static Optional<Outcome.Rejected> refused(RuledRequest asked) {
-        // The rest of a reservation that moves or resumes may have any length.
+        // The remainder of a moved or resumed reservation may have any length.
         boolean isRest = asked.request().instead().isPresent()
                 && asked.path() != BookingPath.EXTEND
                 && !asked.slot().start().isAfter(asked.now());
@@ -71,7 +71,10 @@ public final class SlotRules {
         });
     }
 
-    /** Returns the slots near a moment, in order. From level 3 on, a slot's open parts are slots too. */
+    /**
+     * Returns the fixed slots near a moment, in order. From level 3 on, the parts of a slot that lie within opening
+     * hours are slots too.
+     */
     private static List<Slot> slots(SeatState state, String text, Calendar calendar, Instant moment) {
         List<Slot> whole = around(text, calendar, moment);
         return state.level().compareTo(Level.THREE) < 0

@@ -42,8 +42,8 @@ import java.util.stream.Stream;
 public final class SpanOffers {
 
     private final RuleContext context;
-    private final SortedMap<SeatId, Slot> freed = new TreeMap<>(); // from the first freed moment to the last
-    private final SortedMap<SeatId, SortedSet<UserId>> leaving = new TreeMap<>(); // who had the seat or an offer
+    private final SortedMap<SeatId, Slot> freed = new TreeMap<>(); // spans all freed time of each seat
+    private final SortedMap<SeatId, SortedSet<UserId>> leaving = new TreeMap<>(); // who gave up the seat or its offer
     private final SortedSet<WaitlistId> beginning = new TreeSet<>(); // entries that are new or eligible again
     private final SortedMap<Scope, SortedMap<Slot, Boolean>> open = new TreeMap<>(); // whether an area is open
     private final SortedMap<Scope, SortedMap<Slot, Boolean>> wanted = new TreeMap<>(); // whether anybody waits
@@ -120,8 +120,9 @@ public final class SpanOffers {
     }
 
     /**
-     * Returns the time in which the opening hours may differ; empty if they are the same. If only special days differ,
-     * it begins a day before the first of them and ends two days after the last. Otherwise it is all time from now on.
+     * Returns the period in which the old and new opening hours may differ, or an empty slot if they are the same. If
+     * only special days differ, the period begins a day before the first of them and ends two days after the last.
+     * Otherwise it is all time from now on.
      */
     static Slot changedTimes(Optional<OpeningHours> before, Optional<OpeningHours> after, Instant now) {
         Hours old = before.map(OpeningHours::hours).orElse(Hours.NONE);
@@ -188,7 +189,7 @@ public final class SpanOffers {
         }
     }
 
-    /** A user whose reservation or offer has ended may now be able to take a seat that is already free. */
+    /** Reconsiders the entries of users whose reservation or offer has ended, because they may now take a free seat. */
     private void reconsiderLeavers() {
         if (context.isFrom(Level.THREE)) {
             leaving.values().stream()
@@ -255,7 +256,9 @@ public final class SpanOffers {
                                         .isForArea(Scope.of(seat), then, span -> isOpen(seat, context.rest(span))));
     }
 
-    /** Returns whether the user got an offer. An offer takes only its own time, so other times can still be offered. */
+    /**
+     * Returns whether the user got an offer. An offer covers only its own slot, so other times can still be offered.
+     */
     private static boolean isOffer(Optional<SeatEvent.WaiterNotified> told) {
         return told.filter(event -> event.entry().offer().isPresent()).isPresent();
     }
@@ -287,7 +290,7 @@ public final class SpanOffers {
     private boolean isFree(Seat seat, Slot span) {
         Slot rest = context.rest(span);
         return rest.end().isAfter(rest.start())
-                && isOpen(seat, rest) // the cheapest check: staff may close thousands of seats
+                && isOpen(seat, rest) // cheapest check first: staff may close thousands of seats
                 && !seat.isClosed(rest)
                 && context.state().overlapping(seat.id(), rest).isEmpty()
                 && context.state().offersOf(seat.id()).stream()

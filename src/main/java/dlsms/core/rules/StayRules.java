@@ -48,7 +48,7 @@ final class StayRules {
 
     private static Decision stepAway(RuleContext context, Reservation reservation) {
         if (reservation.isAway()) {
-            return Decision.of(new Outcome.Changed(reservation)); // a repeat doesn't prolong the break
+            return Decision.of(new Outcome.Changed(reservation)); // a repeated request doesn't prolong the break
         }
         return LocalDayRules.awayTime(context, reservation, context.now())
                 .map(time -> {

@@ -13,7 +13,7 @@ final class Stays {
 
     private Stays() {}
 
-    /** Marks a reservation that another one replaces. */
+    /** Marks a reservation as replaced by another one that continues the stay. */
     static Reservation continued(RuleContext context, Reservation old) {
         Stay stay = old.details().stay();
         return with(context, old, new Stay(stay.start(), stay.givenBack(), Optional.empty(), true));
@@ -30,7 +30,10 @@ final class Stays {
                 new Stay(start, Optional.empty(), Optional.empty(), false));
     }
 
-    /** Returns whether a stay that continues in {@code slot} remains interrupted. A new start ends that. */
+    /**
+     * Returns whether an interrupted stay remains interrupted when it continues in {@code slot}. A different start
+     * clears the flag.
+     */
     static boolean staysInterrupted(RuleContext context, Reservation old, Slot slot) {
         Instant start = old.slot().start();
         return old.details().interrupted()
@@ -38,13 +41,16 @@ final class Stays {
                 && !slot.start().isAfter(context.fromNow(start));
     }
 
-    /** Returns whether the request continues a stay that limits on the number of reservations ignore. */
+    /**
+     * Returns whether the request continues an interrupted stay, which doesn't count towards the number of
+     * reservations.
+     */
     static boolean isInterrupted(RuledRequest asked) {
         Optional<Reservation> old = asked.request().instead();
         return old.isPresent() && staysInterrupted(asked.context(), old.get(), asked.slot());
     }
 
-    /** Records a cancellation or check-out. Users can undo only their own. */
+    /** Records a cancellation or check-out. It can be undone only if the reservation's own user made it. */
     static Reservation givenBack(RuleContext context, Reservation before, Reservation over) {
         Optional<Instant> until = Optional.of(before.slot().end())
                 .filter(any -> context.actor().user().equals(before.user()));

@@ -52,15 +52,15 @@ final class TickRules {
     /** A reservation with its due deadlines applied, and the events that apply them to the state. */
     record Current(Reservation reservation, List<SeatEvent> events) {
 
-        /** Returns the decision with these events before its own. */
+        /** Returns the decision with this record's events inserted before its own events. */
         Decision then(Decision decision) {
             return decision.after(events);
         }
     }
 
     /**
-     * Does for one reservation what a tick would do. Commands call this first, so that their result doesn't depend on
-     * whether the tick came before them.
+     * Applies the due deadlines of one reservation, as a tick would. Commands call this first, so that their result
+     * doesn't depend on whether a tick has already run.
      */
     Current catchUp(RuleContext context, Reservation reservation) {
         return catchUp(context, reservation, new DoneSoFar());
@@ -91,7 +91,10 @@ final class TickRules {
         return new Current(over, events);
     }
 
-    /** Checks in a started reservation that needs no check-in. The rule may be newer than the reservation. */
+    /**
+     * Automatically checks in a started reservation that requires no check-in, even if that rule was set after the
+     * reservation was made.
+     */
     private static Optional<Reservation> withoutCheckIn(RuleContext context, Reservation open) {
         boolean isStarted = open.status() == Status.CONFIRMED
                 && !open.isPending()

@@ -46,8 +46,9 @@ final class UndoRules {
     }
 
     /**
-     * Returns whether a new reservation can follow the old one. A completed one must still be in memory, which it
-     * leaves early on a 25-hour day, and must not end in the future, as it may after the time was set back.
+     * Returns whether a new reservation can follow the old one. A completed reservation must still be in memory, from
+     * which it is removed early on a 25-hour day. It also must not end in the future, which can happen after the time
+     * was set back.
      */
     private static boolean canFollow(RuleContext context, Reservation old) {
         return !old.status().blocks()
@@ -73,7 +74,7 @@ final class UndoRules {
                 .orElseGet(() -> resumed(context, old, resumed));
     }
 
-    /** Erasure removes a guest only from the reservations that are open at the time. */
+    /** Returns the party without erased guests. Erasure itself removes a guest only from open reservations. */
     private static Party withoutErasedGuests(RuleContext context, Party party) {
         Party remaining = party;
         for (Guest guest : party.guests()) {
