@@ -68,7 +68,7 @@ final class UserRules {
         return new Decision(changed.outcome(), List.copyOf(events));
     }
 
-    /** Ends the offers of a user who was blocked, and offers the seats to the next waiters. */
+    /** Ends the offers of a user who was blocked, and offers the seats to the next waiting users. */
     private static List<SeatEvent> offersOver(RuleContext context, SeatEvent event) {
         User before = (User) event.changed().flatMap(SeatEvent.Changed::before).orElseThrow();
         User after = (User) event.changed().orElseThrow().record();
@@ -161,7 +161,7 @@ final class UserRules {
                 .orElseGet(() -> Decision.of(Refusal.ACCOUNT_UNKNOWN.rejected()));
     }
 
-    /** Refuses a user who is blocked, or suspended at the seat. */
+    /** Refuses a user who is blocked, or whose suspension covers the seat. */
     static Optional<Outcome.Rejected> refused(RuledRequest asked) {
         Optional<User> user = asked.context().state().user(asked.user());
         if (user.isEmpty()) {

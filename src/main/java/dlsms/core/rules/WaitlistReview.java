@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Updates the waitlist entries of users whose reservations or rules have changed, from level 3 on. An entry for any
- * seat ends when its owner gets one, and an offer that can no longer be taken goes to the next user.
+ * seat of a place ends when its user gets such a seat. An offer that can no longer be taken goes to the next user.
  */
 final class WaitlistReview {
 
@@ -36,7 +36,9 @@ final class WaitlistReview {
     }
 
     /**
-     * @param events the events of a decision, which have been applied
+     * Reviews the waitlist entries that a decision affects.
+     *
+     * @param events the decision's events, which have already been applied
      * @param happens applies an event to the state
      * @return the further events that were applied
      */
@@ -46,7 +48,7 @@ final class WaitlistReview {
         }
         var review = new WaitlistReview(context, happens);
         events.forEach(event -> event.changed().ifPresent(review::note));
-        // Of two offers that exclude each other, the older entry keeps its offer.
+        // If two offers are mutually exclusive, the older entry keeps its offer.
         review.users.forEach(user -> context.state().waitlistOf(user).reversed().forEach(review::review));
         return review.applied;
     }

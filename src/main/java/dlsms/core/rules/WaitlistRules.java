@@ -148,7 +148,7 @@ final class WaitlistRules {
         return new Decision(new Outcome.WaitlistLeft(entry.get()), left(context, entry.get()));
     }
 
-    /** Removes the entry. An offer that it had goes to the next waiter. */
+    /** Removes the waitlist entry, and passes its offer, if any, to the next waiting user. */
     private static List<SeatEvent> left(RuleContext context, WaitlistEntry entry) {
         List<SeatEvent> events = new ArrayList<>();
         events.add(SeatEvent.Changed.removed(Cause.WAITLIST_LEFT, entry));
@@ -156,7 +156,7 @@ final class WaitlistRules {
         return List.copyOf(events);
     }
 
-    /** Notifies a waiting user that staff consider the seat free. The requested time is ignored. */
+    /** Notifies the longest-waiting user that staff consider the seat free. The requested time is ignored. */
     Decision notify(RuleContext context, SeatCommand.Notify command) {
         Optional<Seat> seat = context.state().seat(command.seat());
         if (seat.isEmpty()) {
