@@ -144,7 +144,7 @@ class DoubleTapTest {
         "S2021001, /hall?kiosk&branch=Science%20Library, true, form button",
         "L1, /staff#today, false, nothing",
         "L1, /staff#hours, false, nothing",
-        "L1, /staff#today, false, .todo .name"
+        "L1, /staff#today, false, .todo li:not(:has(.problem)) .name"
     })
     void secondTapOfADoubleTapCausesNoWrite(String who, String path, boolean sits, String opens) {
         List<String> wrong = new ArrayList<>();

@@ -131,7 +131,8 @@ final class ChangeRules {
                 // Otherwise users could avoid the cancellation deadline by moving to a place that has none.
                 .or(() -> DeadlineRules.tooLateToCancel(context, from)
                         .filter(any ->
-                                !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to)));
+                                !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to)))
+                .or(() -> NoShowRules.moveRefused(context, from, to));
         if (refused.isPresent()) {
             return Decision.of(refused.get());
         }

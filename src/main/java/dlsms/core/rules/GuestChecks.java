@@ -88,12 +88,26 @@ final class GuestChecks {
                 : confirmed;
     }
 
-    /** Returns whether the change withdraws a required confirmation from a room that is in use. Staff are exempt. */
+    /**
+     * Returns whether the change withdraws a confirmation too late. Otherwise a group could pass its guests on to
+     * another room, a guest could avoid a charge, and a host could avoid a penalty by making the room pending again.
+     * Staff are exempt.
+     */
     static boolean releasesNeededGuest(RuleContext context, Reservation room, Party after) {
-        return context.isFrom(Level.THREE)
-                && !context.actor().staff()
-                && room.status() == Reservation.Status.CHECKED_IN
-                && confirmations(after) < Math.min(after.confirmationsNeeded(), confirmations(room.party()));
+        if (!context.isFrom(Level.THREE)
+                || context.actor().staff()
+                || confirmations(after) >= confirmations(room.party())) {
+            return false;
+        }
+        boolean leavesTooFew = confirmations(after) < after.confirmationsNeeded();
+        if (room.status() == Reservation.Status.CHECKED_IN) {
+            return leavesTooFew || context.rules(room).isOn(BookingRule.LIMITS_FOR_GUESTS);
+        }
+        return leavesTooFew
+                && !room.isPending()
+                && context.actor().user().equals(room.user())
+                && (!context.now().isBefore(room.slot().start())
+                        || DeadlineRules.tooLateToCancel(context, room).isPresent());
     }
 
     private static long confirmations(Party party) {

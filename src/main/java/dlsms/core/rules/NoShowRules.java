@@ -3,12 +3,15 @@ package dlsms.core.rules;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Penalties;
+import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,6 +82,30 @@ final class NoShowRules {
     static Optional<SeatEvent> cancelledLate(RuleContext context, Reservation open) {
         return context.rules(open).isOn(BookingRule.LATE_CANCEL_COUNTS) && isCancelledLate(context, open)
                 ? missed(context, sinceUsable(open), new DoneSoFar())
+                : Optional.empty();
+    }
+
+    /** Refuses a move that would let the user cancel after the start without the penalty of the old seat. */
+    static Optional<Outcome.Rejected> moveRefused(RuleContext context, Reservation from, SeatId to) {
+        BookingRules rules = context.binding(from);
+        Stream<BookingRule> penalties = Stream.concat(
+                Stream.of(BookingRule.LATE_CANCEL_COUNTS, BookingRule.NO_SHOWS_MAX, BookingRule.PAUSE_ONLY_HERE)
+                        .filter(any -> rules.isOn(BookingRule.LATE_CANCEL_COUNTS)),
+                Stream.of(
+                                BookingRule.NO_SHOWS_USE_QUOTA,
+                                BookingRule.DAY_MINUTES_MAX,
+                                BookingRule.DAY_RESERVATIONS_MAX,
+                                BookingRule.WEEK_MINUTES_MAX,
+                                BookingRule.WEEK_RESERVATIONS_MAX,
+                                BookingRule.MONTH_MINUTES_MAX,
+                                BookingRule.MONTH_RESERVATIONS_MAX,
+                                BookingRule.TERM_MINUTES_MAX,
+                                BookingRule.TERM_RESERVATIONS_MAX)
+                        .filter(any -> rules.isOn(BookingRule.NO_SHOWS_USE_QUOTA)));
+        boolean escapes =
+                penalties.anyMatch(rule -> rules.has(rule) && !context.isSameLimit(rule, from.user(), from.seat(), to));
+        return escapes && isCancelledLate(context, from)
+                ? Optional.of(Refusal.CHECK_IN_FIRST.rejected())
                 : Optional.empty();
     }
 

@@ -130,6 +130,8 @@ public enum Refusal {
     PAUSED_HERE(Kind.PRECONDITION, "Too many reservations were not used: no new ones here for a while"),
     /** A guest who has confirmed is suspended or would exceed a quota. */
     GUEST_OVER_LIMIT(Kind.PRECONDITION, "A guest's limits don't allow this"),
+    /** Moving there before the check-in would avoid the penalty for a late cancellation. */
+    CHECK_IN_FIRST(Kind.PRECONDITION, "After the start, check in before moving to this place"),
     /** The reservation starts too soon to be cancelled, shortened or moved. */
     TOO_LATE_TO_CANCEL(Kind.PRECONDITION, "Reservations must be cancelled %s minutes ahead", "cancel_before_minutes"),
     /** Seats cannot be reserved in advance. Reports when reserving becomes possible. */
@@ -170,7 +172,7 @@ public enum Refusal {
     /** A confirmed guest has another room during the requested extension. */
     GUEST_ELSEWHERE(Kind.PRECONDITION, "Cannot extend: a guest is in another room then"),
     /** The room is in use, and the guest's confirmation is one of those that it requires. */
-    GUEST_NEEDED(Kind.PRECONDITION, "A required confirmation cannot be withdrawn while the room is in use"),
+    GUEST_NEEDED(Kind.PRECONDITION, "The confirmation can no longer be withdrawn"),
     /** Too few guests have confirmed so far. */
     NOT_CONFIRMED_YET(Kind.PRECONDITION, "Cannot check in before %s guests have confirmed", "confirmations_min"),
     /** Staff have yet to approve the reservation. */

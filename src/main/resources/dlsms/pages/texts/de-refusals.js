@@ -119,8 +119,8 @@ export const texts = {
   NOT_INVITED: 'Diese Einladung gilt nicht mehr. Bitte fragen Sie die Person, die Sie eingeladen hat.',
   GUEST_ELSEWHERE: 'Einer Ihrer Gäste ist dann in einem anderen Raum. Bitte ändern Sie zuerst die Gäste.',
   GUEST_BUSY: 'Von {start_time} bis {end_time} sind Sie in einem anderen Raum. Bitte sagen Sie dort zuerst ab.',
-  GUEST_NEEDED: 'Der Raum wird genutzt und braucht diese Zusage. Z'
-    + 'uerst muss ein anderer Gast zusagen oder der Raum freigegeben werden.',
+  CHECK_IN_FIRST: 'Ihre Zeit hat begonnen. Bitte erst einchecken und dann auf diesen Platz wechseln.',
+  GUEST_NEEDED: 'Dieser Gast kann nicht mehr absagen oder entfernt werden. Bitte bei Bedarf die Bibliothek fragen.',
   NOT_CONFIRMED_YET:
     'Einchecken geht erst, wenn genug Gäste zugesagt haben ({confirmations_min}). Bitte erinnern Sie sie daran.',
   NOT_APPROVED_YET:

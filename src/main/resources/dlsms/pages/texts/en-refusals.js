@@ -109,8 +109,8 @@ export const texts = {
   NOT_INVITED: 'This invitation is no longer valid. Please ask the person who invited you.',
   GUEST_ELSEWHERE: 'One of your guests is in another room then. Please change the guests first.',
   GUEST_BUSY: 'You are in another room from {start_time} to {end_time}. Please decline or cancel that one first.',
-  GUEST_NEEDED:
-    'The room is in use and needs this guest. Another guest must confirm first, or the host must check out.',
+  CHECK_IN_FIRST: 'Your time has begun. Please check in first, and then change to this seat.',
+  GUEST_NEEDED: 'This guest can no longer withdraw or be removed. Please ask the library if it is necessary.',
   NOT_CONFIRMED_YET: 'You can check in when enough guests have confirmed ({confirmations_min}). Please remind them.',
   NOT_APPROVED_YET: 'You can check in when the library has approved the reservation. Please wait, or ask its staff.',
   APPROVAL_NEEDED: 'More time needs the library’s approval. Please ask its staff.',

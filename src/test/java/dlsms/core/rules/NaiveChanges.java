@@ -198,8 +198,28 @@ final class NaiveChanges {
                     .or(() -> library.book.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, old, command.seat())
                             ? Optional.empty()
                             : library.times.tooLateToCancel(actor, now, old))
+                    .or(() -> escapesPenalty(actor, now, old, command.seat()))
                     .orElseGet(() -> move(actor, now, old, wanted, command.proof()));
         });
+    }
+
+    private Optional<Outcome> escapesPenalty(Actor actor, Instant now, Reservation old, SeatId to) {
+        NaiveRules rules = library.book.of(old).binding(actor);
+        String names = (rules.isOn(BookingRule.LATE_CANCEL_COUNTS)
+                        ? "LATE_CANCEL_COUNTS|NO_SHOWS_MAX|PAUSE_ONLY_HERE|"
+                        : "")
+                + (rules.isOn(BookingRule.NO_SHOWS_USE_QUOTA) ? "NO_SHOWS_USE_QUOTA|(DAY|WEEK|MONTH|TERM)_.*_MAX" : "");
+        boolean isLate = old.status() == Status.CONFIRMED
+                && !NaiveParties.isPending(old)
+                && !old.slot().start().isAfter(now)
+                && !library.proofs.wereScreensOff(old, now);
+        return Stream.of(BookingRule.values())
+                .filter(rule -> isLate
+                        && rule.name().matches(names)
+                        && rules.setFor(rule).isPresent())
+                .filter(rule -> !library.book.isSameLimit(rule, old, to))
+                .findFirst()
+                .map(any -> Refusal.CHECK_IN_FIRST.rejected());
     }
 
     Outcome undo(Actor actor, Instant now, SeatCommand.Undo command) {

@@ -186,7 +186,16 @@ final class NaiveParties {
         Party old = found.party();
         long confirmed = answered(wanted.party(), true);
         boolean losesGuest = confirmed < old.confirmationsNeeded() && confirmed < answered(old.wish(), true);
-        if (library.isAtLevelThree() && !actor.staff() && found.status() == Status.CHECKED_IN && losesGuest) {
+        boolean avoidsCharge =
+                confirmed < answered(old.wish(), true) && library.book.of(found).isOn(BookingRule.LIMITS_FOR_GUESTS);
+        boolean avoidsPenalty = losesGuest
+                && !isPending(found)
+                && actor.user().equals(found.user())
+                && (!found.slot().start().isAfter(now)
+                        || library.times.tooLateToCancel(actor, now, found).isPresent());
+        if (library.isAtLevelThree()
+                && !actor.staff()
+                && (found.status() == Status.CHECKED_IN ? losesGuest || avoidsCharge : avoidsPenalty)) {
             return Refusal.GUEST_NEEDED.rejected();
         }
         var party = new Party(

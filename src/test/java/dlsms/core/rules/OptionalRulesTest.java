@@ -120,6 +120,36 @@ class OptionalRulesTest {
     }
 
     @Test
+    void guestCannotAvoidAChargeByDecliningDuringTheMeeting() {
+        campus.sets("{limits_for_guests: true, day_minutes_max: 120}");
+        Reservation room = accepted(ann.reserves(ROOM, campus.from("08:00", "10:00"), ben));
+        accepted(ben.confirms(room));
+        accepted(ann.checksIn(room));
+        campus.waitsUntil("09:59");
+        refused(Refusal.GUEST_NEEDED, ben.declines(room));
+    }
+
+    @Test
+    void hostCannotAvoidANoShowByReplacingARequiredGuest() {
+        campus.sets("{confirmations_min: 1}");
+        Reservation room = accepted(ann.reserves(ROOM, campus.from("09:00", "10:00"), ben));
+        accepted(ben.confirms(room));
+        campus.waitsUntil("09:10");
+        refused(Refusal.GUEST_NEEDED, ann.comesWith(room, 0, campus.cem));
+    }
+
+    @Test
+    void userCannotAvoidALateCancellationByMovingToAnotherArea() {
+        campus.sets("{branch: 'Main', area: 'Silent', late_cancel_counts: true, no_shows_max: 2}");
+        Reservation made = accepted(ann.reserves(DESK, campus.from("08:00", "18:00")));
+        campus.waitsUntil("08:10");
+        refused(Refusal.CHECK_IN_FIRST, ann.moves(made, TABLE));
+        Reservation nearby = accepted(ann.moves(made, OTHER_DESK));
+        accepted(ann.checksIn(nearby));
+        accepted(ann.moves(nearby, TABLE));
+    }
+
+    @Test
     void hostCannotExtendBeyondAGuestsQuota() {
         campus.sets("{limits_for_guests: true, day_minutes_max: 120}");
         accepted(ben.reserves(ROOM, campus.from("15:00", "16:00")));
