@@ -92,7 +92,7 @@ class StaffDeskTest {
 
     @Test
     void reportedSeatIsListedAndUnknownProblemsAreRefused() {
-        int id = reserve(7, 12);
+        int id = reserve(7, 17);
         String path = "/v1/reservations/" + id + ":reportProblem";
         assertThat(StaffPagesTest.ask(node, post(node.byStaff(path), "{}")).statusCode())
                 .isEqualTo(400);
