@@ -59,7 +59,7 @@ final class Eligibility {
             case VALID_TIME -> Availability.invalidTime(asked);
             case APPROVAL -> PartyRules.extensionRefused(asked.context(), asked.old());
             case FREE_SEAT -> Availability.seatRefused(asked);
-            case STANDING -> UserRules.refused(asked);
+            case STANDING -> UserRules.refused(asked.context(), asked.user(), asked.seat());
             case GROUP -> BookingRuleChecks.wrongGroup(asked.rules());
             case NOTICE -> DeadlineRules.wrongNotice(asked);
             case SLOTS -> SlotRules.refused(asked);

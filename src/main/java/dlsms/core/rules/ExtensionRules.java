@@ -33,13 +33,18 @@ final class ExtensionRules {
                         : Optional.of(Refusal.OTHERS_WAIT.rejected(max)).filter(any -> isAwaited(asked)));
     }
 
-    /** Returns whether another user waits for the seat, its area or its branch in the added time. */
+    /**
+     * Returns whether another user waits for the seat, its area or its branch in the added time. From level 3 on, users who are blocked or suspended are ignored.
+     */
     private static boolean isAwaited(RuledRequest asked) {
+        RuleContext context = asked.context();
         Seat seat = asked.seat();
         Slot added = asked.added();
-        return asked.context().state().waitlist().all().stream()
+        return context.state().waitlist().all().stream()
                 .filter(entry -> entry.notified().isEmpty() && !entry.user().equals(asked.user()))
                 .filter(entry -> entry.seat().map(seat.id()::equals).orElseGet(() -> entry.isForPlaceOf(seat)))
+                .filter(entry -> !context.isFrom(Level.THREE)
+                        || UserRules.refused(context, entry.user(), seat).isEmpty())
                 .anyMatch(entry -> entry.span()
                         .map(added::overlaps)
                         .orElseGet(() -> entry.desired().map(added::contains).orElse(true)));

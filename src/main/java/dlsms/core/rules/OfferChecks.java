@@ -43,9 +43,11 @@ final class OfferChecks {
         }
         return offered.stream().noneMatch(each -> each.slot().overlaps(wanted))
                 && ownDuring(context, entry.user(), wanted)
-                        .filter(own -> isUpcoming(context, own) || isFreeForTheRest(context, seat, own, free))
+                        .filter(own -> isReplacedBy(context, own, wanted) || isFreeForTheRest(context, seat, own, free))
                         .map(own -> SeatRequest.insteadOf(
-                                BookingPath.OFFER, own, isUpcoming(context, own) ? wanted : context.rest(own.slot())))
+                                BookingPath.OFFER,
+                                own,
+                                isReplacedBy(context, own, wanted) ? wanted : context.rest(own.slot())))
                         .filter(move -> isWithinLimits(context, seat, move.after(offered)))
                         .isPresent();
     }
@@ -71,7 +73,7 @@ final class OfferChecks {
                                 own.id(),
                                 seat.id(),
                                 Optional.empty(),
-                                Optional.of(slot).filter(any -> isUpcoming(context, own))))
+                                Optional.of(slot).filter(any -> isReplacedBy(context, own, slot))))
                 : Optional.empty();
     }
 
@@ -113,10 +115,11 @@ final class OfferChecks {
                 .findFirst();
     }
 
-    /** Returns whether the reservation's time can still be changed. */
-    private static boolean isUpcoming(RuleContext context, Reservation own) {
+    /** Returns whether the reservation can be rescheduled to the slot without losing any of its time. */
+    private static boolean isReplacedBy(RuleContext context, Reservation own, Slot slot) {
         return own.status() == Reservation.Status.CONFIRMED
-                && own.slot().start().isAfter(context.now());
+                && own.slot().start().isAfter(context.now())
+                && own.slot().without(slot).findAny().isEmpty();
     }
 
     private static boolean isFreeForTheRest(RuleContext context, Seat seat, Reservation own, Slot free) {

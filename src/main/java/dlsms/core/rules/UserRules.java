@@ -8,6 +8,7 @@ import dlsms.core.seat.Profile;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.PushSubscription;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
@@ -162,18 +163,18 @@ final class UserRules {
     }
 
     /** Refuses a user who is blocked, or whose suspension covers the seat. */
-    static Optional<Outcome.Rejected> refused(RuledRequest asked) {
-        Optional<User> user = asked.context().state().user(asked.user());
+    static Optional<Outcome.Rejected> refused(RuleContext context, UserId id, Seat seat) {
+        Optional<User> user = context.state().user(id);
         if (user.isEmpty()) {
             return Optional.empty();
         }
         AccountStanding standing = user.get().standing();
-        Optional<Outcome.Rejected> refused = refused(standing, asked.now());
+        Optional<Outcome.Rejected> refused = refused(standing, context.now());
         return refused.isPresent() || standing.history().localPenalties().isEmpty()
                 ? refused
                 : standing.history().localPenalties().stream()
-                        .filter(each -> each.place().has(asked.seat()))
-                        .flatMap(each -> each.suspension(asked.now()).stream())
+                        .filter(each -> each.place().has(seat))
+                        .flatMap(each -> each.suspension(context.now()).stream())
                         .max(Comparator.naturalOrder())
                         .map(until -> Refusal.PAUSED_HERE.rejected().from(until));
     }

@@ -72,6 +72,32 @@ class EligibilityTest {
     }
 
     @Test
+    void takingAShorterOfferMovesTheWholeReservation() {
+        campus.sets("{seats_at_a_time_max: 1, hold_minutes: 15}");
+        Slot day = campus.from("10:00", "18:00");
+        Reservation own = accepted(ann.reserves(DESK, day));
+        accepted(ben.reserves(OTHER_DESK, campus.from("16:00", "18:00")));
+        Stream.of(OTHER_DESK, TABLE).forEach(seat -> waits(ann, seat, afternoon));
+        assertThat(heldFor(ann)).as("the other desk is not free all day").containsExactly(TABLE);
+
+        Reservation moved = accepted(ann.reserves(TABLE, afternoon));
+        assertThat(moved.stayId()).isEqualTo(own.id());
+        assertThat(moved.slot()).isEqualTo(day);
+    }
+
+    @Test
+    void suspendedUserOnTheWaitlistDoesNotPreventExtraTime() {
+        campus.sets("{minutes_max: 240, extra_minutes: 60, no_shows_max: 1}");
+        Reservation own = accepted(ann.sitsDown(DESK, morning.end()));
+        accepted(ben.reserves(TABLE, morning));
+        ben.waitsFor(DESK);
+        refused(Refusal.OTHERS_WAIT, ann.changesEnd(own, campus.at("13:00")));
+
+        campus.waitsUntil("09:00");
+        accepted(ann.changesEnd(own, campus.at("13:00")));
+    }
+
+    @Test
     void userWhoseQuotaIsUsedUpIsSkipped() {
         campus.sets("{day_reservations_max: 1, hold_minutes: 15}");
         Reservation taken = accepted(ann.sitsDown(DESK, morning.end()));

@@ -114,7 +114,7 @@ final class NaiveChanges {
         }
         return NaiveTimes.tooEarlyToExtend(rules, extendedFrom(rules, old, end), now)
                 .or(() -> actor.staff() ? Optional.empty() : library.times.wrongForm(now, whole))
-                .or(() -> tooLong(rules, old, added.slot()))
+                .or(() -> tooLong(rules, old, added.slot(), now))
                 .or(() -> library.reserving.taken(actor, added))
                 .or(() -> actor.staff() ? Optional.empty() : library.rules.barred(old.user(), old.seat(), now))
                 .or(() -> library.rules.wrongGroup(rules, old.user()))
@@ -160,7 +160,7 @@ final class NaiveChanges {
                 .toList();
     }
 
-    private Optional<Outcome> tooLong(NaiveRules rules, Reservation old, Slot added) {
+    private Optional<Outcome> tooLong(NaiveRules rules, Reservation old, Slot added, Instant now) {
         long minutes = NaiveLibrary.stayStart(old).until(added.end()).toMinutes();
         int max = rules.value(BookingRule.MINUTES_MAX).orElse(1_000_000);
         int extra = old.status() == Status.CHECKED_IN ? rules.number(BookingRule.EXTRA_MINUTES) : 0;
@@ -171,6 +171,8 @@ final class NaiveChanges {
         boolean othersWait = library.waitlist.entries.stream()
                 .filter(each -> each.notified().isEmpty() && !each.user().equals(old.user()))
                 .filter(each -> each.seat().equals(Optional.of(seat.id())) || NaiveWaitlist.isForPlace(each, seat))
+                .filter(each -> !library.isAtLevelThree()
+                        || library.rules.barred(each.user(), seat.id(), now).isEmpty())
                 .anyMatch(each -> each.span().isPresent()
                         ? each.span().get().overlaps(added)
                         : each.desired().stream().allMatch(added::contains));
