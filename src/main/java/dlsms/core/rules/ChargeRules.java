@@ -11,7 +11,6 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,9 +112,7 @@ final class ChargeRules {
             after.party()
                     .confirmedGuests()
                     .forEach(guest -> add(guest, after, after.slot(), BookingRule.LIMITS_FOR_GUESTS));
-        } else if (cause == Cause.NO_SHOW
-                && !ProofRules.wereScreensOff(context, before)
-                && !context.state().policy().isLost(before, before.created())) {
+        } else if (cause == Cause.NO_SHOW && NoShowRules.isUsersFault(context, before, cause)) {
             add(after.user(), after, after.slot(), BookingRule.NO_SHOWS_USE_QUOTA);
         } else if (after.details().stay().resumableUntil().isPresent()
                 && NoShowRules.isCancelledLate(context, before)) {
@@ -136,7 +133,7 @@ final class ChargeRules {
                     over,
                     slot,
                     rule == BookingRule.LIMITS_FOR_GUESTS,
-                    slot.end().plus(longestPeriod(rules)));
+                    slot.end().plus(LimitPeriod.beyondQuotasOf(rules)));
             change(user, charges -> {
                 List<Charge> all = Stream.concat(
                                 charges.stream()
@@ -146,14 +143,6 @@ final class ChargeRules {
                 return all.subList(Math.max(0, all.size() - Charge.MAX), all.size());
             });
         }
-    }
-
-    /** Returns a duration that is longer than any period for which the rules set a quota. */
-    private static Duration longestPeriod(BookingRules rules) {
-        return Duration.ofDays(
-                LimitPeriod.TERM.isLimitedBy(rules)
-                        ? 367
-                        : LimitPeriod.MONTH.isLimitedBy(rules) ? 32 : LimitPeriod.WEEK.isLimitedBy(rules) ? 8 : 2);
     }
 
     private void change(UserId id, UnaryOperator<List<Charge>> change) {

@@ -72,7 +72,7 @@ final class Displacement {
                     boolean placeCloses = closes(oldHours, hours, rest);
                     if (placeCloses || !before.isClosed(rest) && after.isClosed(rest)) {
                         // Staff may reserve outside opening hours, so the hours apply only if they have changed.
-                        List<Slot> open = placeCloses ? openParts(hours, rest) : List.of(rest);
+                        List<Slot> open = placeCloses ? OpeningRules.openParts(hours, rest) : List.of(rest);
                         affected.add(new Affected(each, after, openParts(after, open)));
                     }
                 });
@@ -85,21 +85,9 @@ final class Displacement {
             return false;
         }
         return context.isFrom(Level.THREE)
-                ? openParts(before, slot).stream().anyMatch(part -> !after.isOpen(part.start(), part.end()))
+                ? OpeningRules.openParts(before, slot).stream()
+                        .anyMatch(part -> !after.isOpen(part.start(), part.end()))
                 : before.isOpen(slot.start(), slot.end());
-    }
-
-    private static List<Slot> openParts(Calendar hours, Slot slot) {
-        List<Slot> parts = new ArrayList<>();
-        Instant from = slot.start();
-        while (from.isBefore(slot.end())) {
-            Instant until = hours.openUntil(from, slot.end());
-            if (until.isAfter(from)) {
-                parts.add(new Slot(from, until));
-            }
-            from = until.isBefore(slot.end()) ? hours.nextOpening(until).orElse(slot.end()) : slot.end();
-        }
-        return parts;
     }
 
     private static List<Slot> openParts(Seat seat, List<Slot> slots) {

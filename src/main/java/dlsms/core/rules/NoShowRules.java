@@ -3,6 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.LimitPeriod;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Penalties;
 import dlsms.core.seat.Refusal;
@@ -30,6 +31,33 @@ final class NoShowRules {
     private static final Duration PAUSE_COUNTS = Duration.ofDays(365);
 
     private NoShowRules() {}
+
+    /** Returns whether the end of the reservation counts towards a suspension. */
+    static boolean isUsersFault(RuleContext context, Reservation reservation, Cause cause) {
+        boolean isMissed = cause == Cause.STAYED_AWAY
+                ? context.rules(reservation).isOn(BookingRule.LATE_RETURN_COUNTS)
+                        || leftWithoutCheckingOut(context, reservation)
+                : cause == Cause.NO_SHOW && !wasMadeTooLate(context, reservation);
+        return isMissed && !ProofRules.wereScreensOff(context, reservation);
+    }
+
+    private static boolean leftWithoutCheckingOut(RuleContext context, Reservation reservation) {
+        return context.rules(reservation).isOn(BookingRule.LEAVING_COUNTS)
+                && context.state()
+                        .user(reservation.user())
+                        .flatMap(user -> user.standing().history().passage())
+                        .filter(passage -> !passage.entered()
+                                && passage.branch()
+                                        .equals(context.seatOf(reservation).branch())
+                                && !passage.time()
+                                        .isBefore(reservation.checkedIn().orElseThrow()))
+                        .isPresent();
+    }
+
+    /** Returns whether the reservation was created after its own check-in deadline. */
+    private static boolean wasMadeTooLate(RuleContext context, Reservation reservation) {
+        return context.isFrom(Level.TWO) && context.state().policy().isLost(reservation, reservation.created());
+    }
 
     /** Counts a no-show, if the rules limit their number. */
     static Optional<SeatEvent> missed(RuleContext context, Reservation reservation, DoneSoFar done) {
@@ -91,16 +119,7 @@ final class NoShowRules {
         Stream<BookingRule> penalties = Stream.concat(
                 Stream.of(BookingRule.LATE_CANCEL_COUNTS, BookingRule.NO_SHOWS_MAX, BookingRule.PAUSE_ONLY_HERE)
                         .filter(any -> rules.isOn(BookingRule.LATE_CANCEL_COUNTS)),
-                Stream.of(
-                                BookingRule.NO_SHOWS_USE_QUOTA,
-                                BookingRule.DAY_MINUTES_MAX,
-                                BookingRule.DAY_RESERVATIONS_MAX,
-                                BookingRule.WEEK_MINUTES_MAX,
-                                BookingRule.WEEK_RESERVATIONS_MAX,
-                                BookingRule.MONTH_MINUTES_MAX,
-                                BookingRule.MONTH_RESERVATIONS_MAX,
-                                BookingRule.TERM_MINUTES_MAX,
-                                BookingRule.TERM_RESERVATIONS_MAX)
+                Stream.concat(Stream.of(BookingRule.NO_SHOWS_USE_QUOTA), LimitPeriod.quotas())
                         .filter(any -> rules.isOn(BookingRule.NO_SHOWS_USE_QUOTA)));
         boolean escapes =
                 penalties.anyMatch(rule -> rules.has(rule) && !context.isSameLimit(rule, from.user(), from.seat(), to));

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.hours.Hours;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Cause;
@@ -11,6 +12,8 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.value.Slot;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -115,5 +118,19 @@ final class OpeningRules {
                                 each,
                                 new OpeningHours(each.number(), each.scope(), Optional.of(renewed), each.hours())))
                         .toList());
+    }
+
+    /** Returns the parts of the slot that lie within opening hours, in order. */
+    static List<Slot> openParts(Calendar hours, Slot slot) {
+        List<Slot> parts = new ArrayList<>();
+        Instant from = slot.start();
+        while (from.isBefore(slot.end())) {
+            Instant until = hours.openUntil(from, slot.end());
+            if (until.isAfter(from)) {
+                parts.add(new Slot(from, until));
+            }
+            from = until.isBefore(slot.end()) ? hours.nextOpening(until).orElse(slot.end()) : slot.end();
+        }
+        return parts;
     }
 }

@@ -17,7 +17,6 @@ import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -80,23 +79,11 @@ public final class SlotRules {
         return state.level().compareTo(Level.THREE) < 0
                 ? whole
                 : whole.stream()
-                        .flatMap(slot -> Stream.concat(openParts(calendar, slot).stream(), Stream.of(slot)))
+                        .flatMap(
+                                slot -> Stream.concat(OpeningRules.openParts(calendar, slot).stream(), Stream.of(slot)))
                         .distinct()
                         .sorted(Slot.ORDER)
                         .toList();
-    }
-
-    private static List<Slot> openParts(Calendar calendar, Slot slot) {
-        List<Slot> parts = new ArrayList<>();
-        Instant from = slot.start();
-        while (from.isBefore(slot.end())) {
-            Instant closes = calendar.openUntil(from, slot.end());
-            if (closes.isAfter(from)) {
-                parts.add(new Slot(from, closes));
-            }
-            from = closes.isBefore(slot.end()) ? calendar.nextOpening(closes).orElse(slot.end()) : slot.end();
-        }
-        return parts;
     }
 
     /** Returns whether consecutive slots cover exactly the time between two moments. */

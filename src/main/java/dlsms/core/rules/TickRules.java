@@ -9,7 +9,6 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +81,7 @@ final class TickRules {
         Reservation over =
                 cause == Cause.CHECK_IN_IMPOSSIBLE ? current.with(Status.CANCELLED) : current.overAt(context.now());
         events.add(SeatEvent.Changed.updated(cause, current, over));
-        if (isUsersFault(context, current, cause)) {
+        if (NoShowRules.isUsersFault(context, current, cause)) {
             NoShowRules.missed(context, current, done).ifPresent(events::add);
         }
         if (cause != Cause.COMPLETED) {
@@ -114,32 +113,5 @@ final class TickRules {
             return party.deadline().equals(party.confirmBy()) ? Cause.NOT_CONFIRMED : Cause.NOT_APPROVED;
         }
         return deadlines.wasCutShort(context, due) ? Cause.CHECK_IN_IMPOSSIBLE : Cause.NO_SHOW;
-    }
-
-    /** Returns whether the end of the reservation counts towards a suspension. */
-    private boolean isUsersFault(RuleContext context, Reservation reservation, Cause cause) {
-        boolean isMissed = cause == Cause.STAYED_AWAY
-                ? context.rules(reservation).isOn(BookingRule.LATE_RETURN_COUNTS)
-                        || leftWithoutCheckingOut(context, reservation)
-                : cause == Cause.NO_SHOW && !wasMadeTooLate(context, reservation);
-        return isMissed && !ProofRules.wereScreensOff(context, reservation);
-    }
-
-    private static boolean leftWithoutCheckingOut(RuleContext context, Reservation reservation) {
-        return context.rules(reservation).isOn(BookingRule.LEAVING_COUNTS)
-                && context.state()
-                        .user(reservation.user())
-                        .flatMap(user -> user.standing().history().passage())
-                        .filter(passage -> !passage.entered()
-                                && passage.branch()
-                                        .equals(context.seatOf(reservation).branch())
-                                && !passage.time()
-                                        .isBefore(reservation.checkedIn().orElseThrow()))
-                        .isPresent();
-    }
-
-    /** Returns whether the reservation was created after its own check-in deadline. */
-    private boolean wasMadeTooLate(RuleContext context, Reservation reservation) {
-        return context.isFrom(Level.TWO) && policy.isLost(reservation, reservation.created());
     }
 }

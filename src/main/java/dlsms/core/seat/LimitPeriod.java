@@ -1,25 +1,46 @@
 package dlsms.core.seat;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.MonthDay;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A period over which the library can limit how much a user reserves. Accounts store their usage per period. */
 public enum LimitPeriod {
-    WEEK(BookingRule.WEEK_MINUTES_MAX, BookingRule.WEEK_RESERVATIONS_MAX),
-    MONTH(BookingRule.MONTH_MINUTES_MAX, BookingRule.MONTH_RESERVATIONS_MAX),
-    TERM(BookingRule.TERM_MINUTES_MAX, BookingRule.TERM_RESERVATIONS_MAX);
+    WEEK(BookingRule.WEEK_MINUTES_MAX, BookingRule.WEEK_RESERVATIONS_MAX, 7),
+    MONTH(BookingRule.MONTH_MINUTES_MAX, BookingRule.MONTH_RESERVATIONS_MAX, 31),
+    TERM(BookingRule.TERM_MINUTES_MAX, BookingRule.TERM_RESERVATIONS_MAX, 366);
 
     public static final List<LimitPeriod> ALL = List.of(values());
 
     private final BookingRule minutesMax;
     private final BookingRule reservationsMax;
+    private final int daysMax;
 
-    LimitPeriod(BookingRule minutesMax, BookingRule reservationsMax) {
+    LimitPeriod(BookingRule minutesMax, BookingRule reservationsMax, int daysMax) {
         this.minutesMax = minutesMax;
         this.reservationsMax = reservationsMax;
+        this.daysMax = daysMax;
+    }
+
+    /** Returns the rules that set a quota for a day or for any of these periods. */
+    public static Stream<BookingRule> quotas() {
+        return Stream.concat(
+                Stream.of(BookingRule.DAY_MINUTES_MAX, BookingRule.DAY_RESERVATIONS_MAX),
+                ALL.stream().flatMap(period -> Stream.of(period.minutesMax, period.reservationsMax)));
+    }
+
+    /** Returns a duration that is longer than a day and than any period for which the rules set a quota. */
+    public static Duration beyondQuotasOf(BookingRules rules) {
+        int days = ALL.stream()
+                .filter(period -> period.isLimitedBy(rules))
+                .mapToInt(period -> period.daysMax)
+                .max()
+                .orElse(1);
+        return Duration.ofDays(days + 1L);
     }
 
     public BookingRule minutesMax() {
