@@ -26,7 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Replays past reservations under other booking rules, including the suspensions that their no-shows would have caused.
+ * Replays past reservations under other booking rules, including the penalties for no-shows and late cancellations.
  * Not thread-safe.
  */
 public final class RuleTrial {
@@ -38,8 +38,10 @@ public final class RuleTrial {
     private final boolean countsMonths;
     private final SortedMap<UserId, List<Reservation>> accepted = new TreeMap<>();
 
-    /** The accepted reservations that become no-shows, ordered by their check-in deadline. */
-    private final PriorityQueue<Reservation> missed = new PriorityQueue<>(Comparator.comparing(this::deadline));
+    private final PriorityQueue<Release> releases = new PriorityQueue<>(Comparator.comparing(Release::time));
+
+    /** The future end of an accepted reservation that is not used. */
+    private record Release(Reservation open, Instant time, Cause cause) {}
 
     /**
      * Creates a trial.
@@ -64,11 +66,18 @@ public final class RuleTrial {
             case TERM_MINUTES_MAX, TERM_RESERVATIONS_MAX, TERM_STARTS, SITTING_DOWN_IS_FREE -> true;
             case CHECK_IN_LATE_MINUTES, NO_CHECK_IN, NO_SHOWS_MAX, NO_SHOW_DAYS, NO_SHOWS_USE_QUOTA -> true;
             case PAUSE_DAYS, FURTHER_PAUSE_DAYS, PAUSE_ONLY_HERE, PEOPLE_MIN, CONFIRMATIONS_MIN -> true;
-            case CANCEL_BEFORE_MINUTES, LATE_CANCEL_COUNTS, EXTEND_WITHIN_MINUTES, CHECK_IN_EARLY_MINUTES -> false;
+            case CANCEL_BEFORE_MINUTES, LATE_CANCEL_COUNTS, LIMITS_FOR_GUESTS -> true;
+            case EXTEND_WITHIN_MINUTES, CHECK_IN_EARLY_MINUTES -> false;
             case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> false;
             case LATE_RETURN_COUNTS, LEAVING_COUNTS, PRESENCE, NETWORKS, PRESENCE_ON_RETURN -> false;
-            case OFFER_MINUTES, HOLD_MINUTES, CONFIRM_MINUTES, APPROVAL_HOURS, LIMITS_FOR_GUESTS -> false;
+            case OFFER_MINUTES, HOLD_MINUTES, CONFIRM_MINUTES, APPROVAL_HOURS -> false;
         };
+    }
+
+    /** Returns whether a trial replays the reservation. Cancellations need their time, and must be the user's own. */
+    public static boolean replays(Reservation made) {
+        return made.status() != Reservation.Status.CANCELLED
+                || made.details().stay().resumableUntil().isPresent();
     }
 
     /** Returns the last reservation of a stay as if it had originally been made for the whole stay. */
@@ -95,13 +104,12 @@ public final class RuleTrial {
      * creation.
      */
     public Optional<Outcome.Rejected> refused(Reservation made) {
-        countNoShowsUntil(made.created());
+        releaseUntil(made.created());
         List<Reservation> before = accepted.computeIfAbsent(made.user(), user -> new ArrayList<>());
         if (!countsMonths) {
             before.removeIf(each -> each.slot().end().plus(COUNTED).isBefore(made.created()));
         }
-        var context =
-                new RuleContext(state, new Actor(made.user(), Role.STUDENT, ""), made.created()).about(made.slot());
+        RuleContext context = by(made.user(), made.created()).about(made.slot());
         BookingRules rules = context.rules(made);
         boolean satDown = made.checkedIn().equals(Optional.of(made.created()))
                 && !made.details().noCheckIn();
@@ -111,8 +119,9 @@ public final class RuleTrial {
                         withoutExtraTime(made, rules))
                 .after(before);
         Optional<Outcome.Rejected> refused = state.seat(made.seat())
-                .flatMap(seat ->
-                        Eligibility.refusedByRules(context, seat, request).or(() -> tooFewPeople(made.party(), rules)))
+                .flatMap(seat -> Eligibility.refusedByRules(context, seat, request)
+                        .or(() -> tooFewPeople(made.party(), rules))
+                        .or(() -> guestOverLimit(made, rules)))
                 .or(() -> rules.value(BookingRule.EXTENSIONS_MAX)
                         .filter(max -> made.details().extensions() > max)
                         .map(Refusal.EXTENDED_ENOUGH::rejected));
@@ -124,13 +133,21 @@ public final class RuleTrial {
                 .withCheckInDeadline(state.seat(made.seat())
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(context, seat, made.user(), made.slot())));
         before.add(open);
+        if (made.status() == Reservation.Status.CANCELLED) {
+            cancelled(open, made.details().stay().givenBack().orElseThrow());
+            return Optional.empty();
+        }
         boolean isLate = !satDown
                 && rules.has(BookingRule.CHECK_IN_LATE_MINUTES)
                 && made.checkedIn().filter(deadline(open)::isBefore).isPresent();
         if (rules.isOn(BookingRule.NO_CHECK_IN) || !isLate && made.status() != Reservation.Status.NO_SHOW) {
+            charge(
+                    context,
+                    SeatEvent.Changed.updated(Cause.COMPLETED, open, made.with(Reservation.Status.COMPLETED)),
+                    Optional.empty());
             return Optional.empty();
         }
-        missed.add(open);
+        releases.add(new Release(open, deadline(open), Cause.NO_SHOW));
         return Optional.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected()).filter(any -> isLate);
     }
 
@@ -160,20 +177,64 @@ public final class RuleTrial {
                         .map(Refusal.TOO_FEW_PEOPLE::rejected));
     }
 
-    private void countNoShowsUntil(Instant moment) {
-        while (!missed.isEmpty() && !deadline(missed.peek()).isAfter(moment)) {
-            Reservation open = missed.remove();
+    /** Refuses a meeting that a confirmed guest's own limits or suspension would not have allowed. */
+    private Optional<Outcome.Rejected> guestOverLimit(Reservation room, BookingRules rules) {
+        return room.party().confirmedGuests().stream()
+                .filter(guest -> rules.isOn(BookingRule.LIMITS_FOR_GUESTS))
+                // The state holds no reservations, and only the path of an offer counts those in the request.
+                .flatMap(guest -> Eligibility.refusedByRules(
+                        by(guest, room.created()),
+                        state.seat(room.seat()).orElseThrow(),
+                        new SeatRequest(BookingPath.OFFER, guest, room.slot())
+                                .after(accepted.getOrDefault(guest, List.of())))
+                        .stream())
+                .filter(why -> why.refusal() != Refusal.TOO_MANY_OPEN && why.refusal() != Refusal.GAP_TOO_SHORT)
+                .findFirst()
+                .map(any -> Refusal.GUEST_OVER_LIMIT.rejected());
+    }
+
+    /** Schedules a cancellation. If it comes after a deadline, the reservation becomes a no-show instead. */
+    private void cancelled(Reservation open, Instant time) {
+        boolean isInTime = time.isBefore(deadline(open))
+                && DeadlineRules.tooLateToCancel(by(open.user(), time), open).isEmpty();
+        releases.add(
+                isInTime ? new Release(open, time, Cause.CANCELLED) : new Release(open, deadline(open), Cause.NO_SHOW));
+    }
+
+    private void releaseUntil(Instant moment) {
+        while (!releases.isEmpty() && !releases.peek().time().isAfter(moment)) {
+            Release release = releases.remove();
+            Reservation open = release.open();
+            RuleContext context = by(open.user(), release.time());
             accepted.get(open.user()).remove(open);
-            var context = new RuleContext(state, Actor.SYSTEM, deadline(open));
-            Decision released = Decision.of(
-                    new Outcome.Done(),
-                    SeatEvent.Changed.updated(Cause.NO_SHOW, open, open.with(Reservation.Status.NO_SHOW)));
-            Decision counted = NoShowRules.missed(context, open, new DoneSoFar())
-                    .map(released::with)
-                    .orElse(released);
-            // The state contains no reservations, so only the changes of the account are applied.
-            ChargeRules.recorded(context, counted).events().stream().skip(1).forEach(state::apply);
+            if (context.rules(open).isOn(BookingRule.NO_CHECK_IN)) {
+                continue;
+            }
+            if (release.cause() == Cause.NO_SHOW) {
+                charge(
+                        context,
+                        SeatEvent.Changed.updated(Cause.NO_SHOW, open, open.with(Reservation.Status.NO_SHOW)),
+                        NoShowRules.missed(context, open, new DoneSoFar()));
+            } else {
+                Reservation over = Stays.givenBack(context, open, open.with(Reservation.Status.CANCELLED));
+                charge(
+                        context,
+                        SeatEvent.Changed.updated(Cause.CANCELLED, open, over),
+                        NoShowRules.cancelledLate(context, open));
+            }
         }
+    }
+
+    /** Applies the changes of accounts that follow from the end of a reservation. The state holds no reservations. */
+    private void charge(RuleContext context, SeatEvent end, Optional<SeatEvent> penalty) {
+        Decision ended = Decision.of(new Outcome.Done(), end);
+        ChargeRules.recorded(context, penalty.map(ended::with).orElse(ended)).events().stream()
+                .skip(1)
+                .forEach(state::apply);
+    }
+
+    private RuleContext by(UserId user, Instant time) {
+        return new RuleContext(state, new Actor(user, Role.STUDENT, ""), time);
     }
 
     private Instant deadline(Reservation open) {

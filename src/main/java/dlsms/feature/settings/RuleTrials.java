@@ -198,7 +198,7 @@ public final class RuleTrials {
         PastReservations.show(gateway.machine(), moment.last(), TRIED_MAX, piece -> {
             piece.stream()
                     .map(Reservation::asUsed)
-                    .filter(each -> each.status() != Reservation.Status.CANCELLED)
+                    .filter(RuleTrial::replays)
                     .filter(each -> !each.created().isBefore(since))
                     .forEach(each -> found.putIfAbsent(each.number(), each));
             return piece.stream().anyMatch(each -> each.endsSearchSince(since));
@@ -218,7 +218,8 @@ public final class RuleTrials {
         long freed = 0;
         for (Reservation each : made) {
             Optional<Outcome.Rejected> refused = trial.refused(each);
-            if (tried.stream().anyMatch(rules -> isInScope(state, rules, each))) {
+            if (each.status() != Reservation.Status.CANCELLED
+                    && tried.stream().anyMatch(rules -> isInScope(state, rules, each))) {
                 number += 1;
                 minutes += each.slot().length().toMinutes();
                 if (refused.isPresent()) {

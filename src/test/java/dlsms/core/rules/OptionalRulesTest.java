@@ -197,6 +197,43 @@ class OptionalRulesTest {
                 .containsExactly(Optional.empty(), Optional.of(Refusal.PAUSED), Optional.of(Refusal.EXTENDED_ENOUGH));
     }
 
+    @Test
+    void trialIncludesLateCancellations() {
+        Reservation first = accepted(ann.reserves(DESK, campus.from("09:00", "10:00")));
+        campus.waitsUntil("09:05");
+        Reservation cancelled = accepted(ann.cancels(first));
+        campus.waitsUntil("10:00");
+        Reservation later = accepted(ann.reserves(DESK, campus.from("15:00", "16:00")));
+
+        assertThat(lastRefusal("{no_shows_max: 1}", cancelled, later)).isEmpty();
+        assertThat(lastRefusal("{no_shows_max: 1, late_cancel_counts: true}", cancelled, later))
+                .contains(Refusal.PAUSED);
+        assertThat(lastRefusal("{no_shows_max: 1, cancel_before_minutes: 30}", cancelled, later))
+                .contains(Refusal.PAUSED);
+        assertThat(lastRefusal("{day_reservations_max: 1, no_shows_use_quota: true}", cancelled, later))
+                .contains(Refusal.DAY_HAS_ENOUGH);
+    }
+
+    @Test
+    void trialIncludesTheLimitsOfGuests() {
+        Reservation own = accepted(ben.reserves(DESK, campus.from("09:00", "10:00")));
+        Reservation room = accepted(ben.confirms(accepted(ann.reserves(ROOM, campus.from("15:00", "16:00"), ben))));
+        String forGuests = "{day_reservations_max: 1, limits_for_guests: true}";
+
+        assertThat(lastRefusal("{day_reservations_max: 1}", own, room)).isEmpty();
+        assertThat(lastRefusal(forGuests, own, room)).contains(Refusal.GUEST_OVER_LIMIT);
+        assertThat(lastRefusal(forGuests, room, own)).contains(Refusal.DAY_HAS_ENOUGH);
+    }
+
+    /** Replays two reservations under the rules, and returns why the second would have been refused. */
+    private static Optional<Refusal> lastRefusal(String rules, Reservation first, Reservation second) {
+        var empty = new Campus();
+        empty.sets(rules);
+        var trial = new RuleTrial(empty.library.state);
+        assertThat(trial.refused(first)).isEmpty();
+        return trial.refused(second).map(Outcome.Rejected::refusal);
+    }
+
     private Reservation misses(SeatId seat, String start, String end) {
         Reservation made = accepted(ann.reserves(seat, campus.from(start, end)));
         campus.waitsUntil(campus.at(start).plusSeconds(20 * 60));
