@@ -43,12 +43,11 @@ final class PlantedRuleDefects {
     }
 
     static Defect nothingIsHeld() {
-        return PlantedDefects.requests((index, request) -> request.command() instanceof SeatCommand.SetBookingRules set
-                ? new Request(
-                        request.requestId(),
-                        request.actor(),
-                        new SeatCommand.SetBookingRules(set.scope(), new TreeMap<>()))
-                : request);
+        return commands(command -> command instanceof SeatCommand.SetBookingRules set
+                ? new SeatCommand.SetBookingRules(
+                        set.scope(),
+                        new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, LibraryInvariants.OPEN_MAX)))
+                : command);
     }
 
     static Defect anyProofIsTakenForCode() {

@@ -20,6 +20,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
@@ -282,13 +283,24 @@ final class SeatChecks {
     }
 
     /** Checks that a user who is offered a seat for a period can reserve it without being refused by a limit. */
-    static void offeredSeatCanBeTaken(List<Step> steps) {
+    static void offeredSeatCanBeTaken(List<Step> steps, Level level) {
         Library library = library();
-        library.raiseLevel();
+        library.raiseLevel(level);
+        library.does(new SeatCommand.SetBookingRules(
+                Scope.ALL,
+                new TreeMap<>(Map.of(
+                        BookingRule.HOLD_MINUTES,
+                        15,
+                        BookingRule.SEATS_AT_A_TIME_MAX,
+                        1,
+                        BookingRule.OPEN_RESERVATIONS_MAX,
+                        2))));
         var rules = new SeatRules(Limits.forProperties());
         for (Step step : steps) {
             int before = library.events.size();
-            run(library, step);
+            if (step.kind() != Step.Kind.RAISE_LEVEL) {
+                run(library, step);
+            }
             for (SeatEvent event : library.events.subList(before, library.events.size())) {
                 if (event instanceof SeatEvent.WaiterNotified told
                         && told.entry().span().isPresent()

@@ -10,6 +10,7 @@ import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
@@ -82,7 +83,12 @@ class SeatProperties {
 
     @Property(tries = 200)
     void offeredSeatCanBeTaken(@ForAll("steps") List<Step> steps) {
-        SeatChecks.offeredSeatCanBeTaken(steps);
+        SeatChecks.offeredSeatCanBeTaken(steps, Level.NEWEST);
+    }
+
+    @Example
+    void rulesOfLevelTwoHoldSeatsThatCannotBeTaken() {
+        assertFound(steps -> SeatChecks.offeredSeatCanBeTaken(steps, Level.TWO));
     }
 
     /** The freed slot is further ahead than the waiting user may reserve, so a notice would be useless. */
