@@ -43,16 +43,19 @@ final class OfferChecks {
         }
         return offered.stream().noneMatch(each -> each.slot().overlaps(wanted))
                 && ownDuring(context, entry.user(), wanted)
-                        .filter(own -> isReplacedBy(context, own, wanted) || isFreeForTheRest(context, seat, own, free))
+                        .filter(own -> isFreeForTheRest(context, seat, own, free))
                         .map(own -> SeatRequest.insteadOf(
                                 BookingPath.OFFER,
                                 own,
-                                isReplacedBy(context, own, wanted) ? wanted : context.rest(own.slot())))
+                                isUpcoming(context, own) ? wanted.around(own.slot()) : context.rest(own.slot())))
                         .filter(move -> isWithinLimits(context, seat, move.after(offered)))
                         .isPresent();
     }
 
-    /** Returns the move by which a user takes an offered seat, if their limits allow no further reservation. */
+    /**
+     * Returns the move by which a user takes an offered seat, if their limits allow no further reservation. The moved
+     * reservation keeps all its time, and before its start it also gains the requested time.
+     */
     static Optional<SeatCommand.Move> asMove(RuleContext context, SeatCommand.Reserve command) {
         if (!context.isFrom(Level.THREE)
                 || context.state().offersOf(command.seat()).isEmpty()) {
@@ -73,7 +76,7 @@ final class OfferChecks {
                                 own.id(),
                                 seat.id(),
                                 Optional.empty(),
-                                Optional.of(slot).filter(any -> isReplacedBy(context, own, slot))))
+                                Optional.of(slot.around(own.slot())).filter(any -> isUpcoming(context, own))))
                 : Optional.empty();
     }
 
@@ -115,11 +118,10 @@ final class OfferChecks {
                 .findFirst();
     }
 
-    /** Returns whether the reservation can be rescheduled to the slot without losing any of its time. */
-    private static boolean isReplacedBy(RuleContext context, Reservation own, Slot slot) {
+    /** Returns whether the reservation's time can still be changed. */
+    private static boolean isUpcoming(RuleContext context, Reservation own) {
         return own.status() == Reservation.Status.CONFIRMED
-                && own.slot().start().isAfter(context.now())
-                && own.slot().without(slot).findAny().isEmpty();
+                && own.slot().start().isAfter(context.now());
     }
 
     private static boolean isFreeForTheRest(RuleContext context, Seat seat, Reservation own, Slot free) {

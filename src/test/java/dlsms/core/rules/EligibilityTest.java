@@ -86,6 +86,15 @@ class EligibilityTest {
     }
 
     @Test
+    void takingAnOverlappingOfferGivesBothTimes() {
+        campus.sets("{seats_at_a_time_max: 1, hold_minutes: 15}");
+        accepted(ann.reserves(DESK, campus.from("15:00", "18:00")));
+        waits(ann, TABLE, afternoon);
+
+        assertThat(accepted(ann.reserves(TABLE, afternoon)).slot()).isEqualTo(campus.from("14:00", "18:00"));
+    }
+
+    @Test
     void suspendedUserOnTheWaitlistDoesNotPreventExtraTime() {
         campus.sets("{minutes_max: 240, extra_minutes: 60, no_shows_max: 1}");
         Reservation own = accepted(ann.sitsDown(DESK, morning.end()));

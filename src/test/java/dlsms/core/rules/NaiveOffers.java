@@ -140,9 +140,11 @@ final class NaiveOffers {
         Actor actor = Actor.of(library.user(user).orElseThrow());
         return isWithinLimits(actor, new SeatCommand.Reserve(user, seat, wanted), Optional.empty(), now)
                 || offers.stream().noneMatch(each -> each.slot().overlaps(wanted))
-                        && own.filter(each -> isReplacedBy(each, wanted, now) || isFree)
+                        && own.filter(each -> isFree)
                                 .map(each -> new SeatCommand.Reserve(
-                                        user, seat, isReplacedBy(each, wanted, now) ? wanted : rest(each.slot(), now)))
+                                        user,
+                                        seat,
+                                        isUpcoming(each, now) ? wanted.around(each.slot()) : rest(each.slot(), now)))
                                 .filter(move -> isWithinLimits(actor, move, own, now))
                                 .isPresent();
     }
@@ -179,7 +181,7 @@ final class NaiveOffers {
                         own.id(),
                         command.seat(),
                         Optional.empty(),
-                        Optional.of(command.slot()).filter(any -> isReplacedBy(own, command.slot(), now))));
+                        Optional.of(command.slot().around(own.slot())).filter(any -> isUpcoming(own, now))));
     }
 
     private Optional<Reservation> ownDuring(UserId user, Slot slot, Instant now) {
@@ -197,10 +199,9 @@ final class NaiveOffers {
                 .toList();
     }
 
-    private static boolean isReplacedBy(Reservation reservation, Slot slot, Instant now) {
+    private static boolean isUpcoming(Reservation reservation, Instant now) {
         return reservation.status() == Status.CONFIRMED
-                && now.isBefore(reservation.slot().start())
-                && slot.around(reservation.slot()).equals(slot);
+                && now.isBefore(reservation.slot().start());
     }
 
     private static Slot rest(Slot slot, Instant now) {
