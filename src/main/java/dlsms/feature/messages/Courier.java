@@ -61,6 +61,7 @@ public final class Courier implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Gateway gateway;
+    private final GuestMessageLimit guestLimit = new GuestMessageLimit();
     private final PersonalNotices notices;
     private final Set<MessageChannel> channels;
     private final Dispatch dispatch;
@@ -216,7 +217,7 @@ public final class Courier implements AutoCloseable {
                     sources.stream().flatMap(each -> make.apply(maker, each)).toList(), maker.leftOut());
         });
         made.leftOut().forEach(dispatch::leftOut);
-        return made.messages();
+        return made.messages().stream().filter(guestLimit::admits).toList();
     }
 
     private static List<Announcement.Part> affected(List<PersonalNotice> next) {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  */
 public record MessageText(String language, String subject, String advice, List<String> details) {
 
+    private static final Pattern LINK = Pattern.compile("\\S*(?:://|@|\\w\\w[.。]\\p{L}\\p{L})\\S*");
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
 
     public static MessageText of(Letter letter) {
@@ -85,7 +86,7 @@ public record MessageText(String language, String subject, String advice, List<S
     private static List<String> details(Letter letter, MessageWords words, Map<String, String> values, String subject) {
         Optional<String> place = letter.place().map(each -> place(each, words, values));
         Optional<String> time = Optional.ofNullable(values.get("when")).filter(when -> !subject.contains(when));
-        return Stream.of(place, time, words.say("reason", values))
+        return Stream.of(place, time, words.say("host", values), words.say("reason", values))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -115,7 +116,7 @@ public record MessageText(String language, String subject, String advice, List<S
                     case PAUSED_HERE -> "place";
                     default -> "reason";
                 },
-                notice.reason());
+                notice.kind() == PersonalNotice.Kind.INVITED ? withoutLinks(notice.reason()) : notice.reason());
         notice.until().ifPresent(until -> {
             put(values, "until", near(until, notice.time(), zone, words));
             put(values, "day", words.day(until, zone));
@@ -129,6 +130,11 @@ public record MessageText(String language, String subject, String advice, List<S
             put(values, "end", near(slot.end(), notice.time(), zone, words));
         });
         return values;
+    }
+
+    /** Removes the words that mail programs would turn into links, because users choose their own names. */
+    private static String withoutLinks(String name) {
+        return LINK.matcher(name).replaceAll("…");
     }
 
     static void put(Map<String, String> values, String name, String text) {

@@ -133,8 +133,18 @@ class RoomMessagesTest extends WithCourier {
     void invitationMadeByStaffNamesTheHost() {
         does(Actor.SYSTEM, new SeatCommand.Reserve(ANN, SEAT, time, false, WITH_BEN));
 
-        assertThat(MessageText.of(letter(BEN, Kind.INVITED)).subject())
-                .startsWith(letter(ANN, Kind.RESERVED).reader().name());
+        assertThat(MessageText.of(letter(BEN, Kind.INVITED)).details())
+                .contains("Invited by: " + letter(ANN, Kind.RESERVED).reader().name());
+    }
+
+    @Test
+    void hostsNameIsNotInTheSubjectAndCarriesNoLink() {
+        var host = new Actor(ANN, Role.STUDENT, "Dr. J.R. Prize at https://a.example/x or prize.example");
+        does(host, new SeatCommand.Reserve(ANN, SEAT, time, false, WITH_BEN));
+        MessageText text = MessageText.of(letter(BEN, Kind.INVITED));
+
+        assertThat(text.subject()).doesNotContain("Prize");
+        assertThat(text.details()).contains("Invited by: Dr. J.R. Prize at … or …");
     }
 
     @Test
