@@ -5,7 +5,6 @@ import dlsms.server.ExitCode;
 import dlsms.server.FatalCondition;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.ApiKey;
-import dlsms.wire.v1.Branches;
 import dlsms.wire.v1.CreateApiKeyRequest;
 import dlsms.wire.v1.CreateCodeRequest;
 import dlsms.wire.v1.EraseUserRequest;
@@ -17,6 +16,7 @@ import dlsms.wire.v1.Notice;
 import dlsms.wire.v1.NoticeServiceGrpc;
 import dlsms.wire.v1.OneTimeCode;
 import dlsms.wire.v1.SignOutEverywhereRequest;
+import dlsms.wire.v1.StaffRole;
 import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
 import java.nio.file.Path;
@@ -98,14 +98,11 @@ final class UserCommand {
         @Option(
                 names = "--blocked",
                 paramLabel = "yes|no",
-                description = "whether the user is blocked from reserving seats")
+                description = "whether the user is blocked from reserving seats and from using staff rights")
         private String blocked;
 
-        @Option(
-                names = "--staff-of",
-                paramLabel = "BRANCH",
-                description = "a branch in which the user has staff rights; can be repeated, '' for none")
-        private List<String> branches;
+        @Mixin
+        private StaffRoleOptions staffRole;
 
         @Option(names = "--forgive", description = "forgive the user's no-shows")
         private boolean forgive;
@@ -138,12 +135,7 @@ final class UserCommand {
             Optional.ofNullable(email).ifPresent(request::setEmail);
             Optional.ofNullable(language).ifPresent(request::setLanguage);
             Optional.ofNullable(messages).ifPresent(request::setMessages);
-            Optional.ofNullable(branches)
-                    .map(names -> Branches.newBuilder()
-                            .addAllBranches(names.stream()
-                                    .filter(name -> !name.isEmpty())
-                                    .toList()))
-                    .ifPresent(request::setStaffOf);
+            staffRole.given().ifPresent(request::setStaffOf);
             Optional.ofNullable(blocked)
                     .map(text -> parseChoice(text, Map.of("yes", true, "no", false)))
                     .ifPresent(request::setBlocked);
@@ -152,13 +144,6 @@ final class UserCommand {
 
         private static final Map<String, User.Role> ROLES =
                 Map.of("student", User.Role.STUDENT, "operator", User.Role.OPERATOR, "staff", User.Role.STAFF);
-
-        private static <T> T parseChoice(String text, Map<String, T> known) {
-            return Optional.ofNullable(known.get(text.toLowerCase(Locale.ROOT)))
-                    .orElseThrow(() -> new FatalCondition(
-                            ExitCode.USAGE,
-                            "'" + text + "' is none of " + String.join(", ", new TreeSet<>(known.keySet()))));
-        }
     }
 
     @Command(name = "change", description = "Changes the given properties of an account.")
@@ -277,6 +262,7 @@ final class UserCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin Rights rights,
+            @Mixin StaffRoleOptions staffRole,
             @Option(
                             names = "--days",
                             paramLabel = "DAYS",
@@ -288,6 +274,7 @@ final class UserCommand {
                 .setName(name)
                 .setRole(rights.role())
                 .setDays(days);
+        staffRole.given().ifPresent(request::setStaffOf);
         try (LibraryClient client = cluster.open()) {
             ApiKey key = client.call(AccountServiceGrpc.getCreateApiKeyMethod(), request.build());
             output.print(
@@ -346,9 +333,7 @@ final class UserCommand {
                 Integer.toString(user.getId()),
                 user.getStudentId(),
                 user.getName(),
-                user.getStaffBranchesCount() > 0
-                        ? "staff of " + String.join(", ", user.getStaffBranchesList())
-                        : user.getRole().name().toLowerCase(Locale.ROOT),
+                role(user),
                 user.getGroup().isEmpty() ? "-" : user.getGroup(),
                 TimeText.of(user.getCreateTime()),
                 mayReserve(user));
@@ -365,5 +350,22 @@ final class UserCommand {
                                         local.getArea().isEmpty() ? local.getBranch() : local.getArea(),
                                         TimeText.of(local.getEndTime())))
                         .collect(Collectors.joining());
+    }
+
+    static <T> T parseChoice(String text, Map<String, T> known) {
+        return Optional.ofNullable(known.get(text.toLowerCase(Locale.ROOT)))
+                .orElseThrow(() -> new FatalCondition(
+                        ExitCode.USAGE,
+                        "'" + text + "' is none of " + String.join(", ", new TreeSet<>(known.keySet()))));
+    }
+
+    private static String role(User user) {
+        String job = user.getStaffRole().name().toLowerCase(Locale.ROOT);
+        if (user.getStaffBranchesCount() == 0) {
+            return user.getStaffOfAllBranches() ? job : user.getRole().name().toLowerCase(Locale.ROOT);
+        }
+        // Older nodes send no staff role, and scripts know managers as "staff of".
+        boolean isNamed = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
+        return (isNamed ? job : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
     }
 }

@@ -78,7 +78,7 @@ public record HttpBinding(MethodDescriptor method, HttpMethod verb, String path,
     boolean takesRequestId() {
         boolean changes =
                 rule().getEffect() == MethodRule.Effect.WRITES || rule().getEffect() == MethodRule.Effect.OPERATES;
-        return changes && verb != HttpMethod.GET && rule().getCallers() != MethodRule.Callers.OPERATOR;
+        return changes && verb != HttpMethod.GET && rule().getPermission() != MethodRule.Permission.OPERATE;
     }
 
     /** Returns whether a call may take longer than a minute. */

@@ -1,11 +1,13 @@
 package dlsms.server;
 
+import dlsms.integration.auth.RoleGroups;
 import dlsms.integration.ldap.DirectorySettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the options for the university's directory. */
 final class DirectoryOptions {
@@ -22,6 +24,7 @@ final class DirectoryOptions {
             NodeOption.LDAP_GROUP,
             NodeOption.LDAP_STAFF,
             NodeOption.LDAP_OPERATOR,
+            NodeOption.LDAP_ROLES,
             NodeOption.LDAP_NESTED_GROUPS,
             NodeOption.LDAP_CA,
             NodeOption.LDAP_STARTTLS,
@@ -83,7 +86,22 @@ final class DirectoryOptions {
                 reader.given(NodeOption.LDAP_GROUP),
                 reader.given(NodeOption.LDAP_STAFF),
                 reader.given(NodeOption.LDAP_OPERATOR),
-                reader.isOn(NodeOption.LDAP_NESTED_GROUPS));
+                reader.isOn(NodeOption.LDAP_NESTED_GROUPS),
+                roles());
+    }
+
+    private RoleGroups roles() {
+        return new RoleGroups(reader.given(NodeOption.LDAP_ROLES).stream()
+                .flatMap(text -> Stream.of(text.split(";")))
+                .map(DirectoryOptions::group)
+                .toList());
+    }
+
+    private static RoleGroups.Group group(String text) {
+        String form = "ROLE=DN or ROLE@BRANCH=DN with the role desk, analyst, manager or administrator";
+        return RoleGroups.Group.parse(text)
+                .orElseThrow(
+                        () -> FatalCondition.usage(NodeOption.LDAP_ROLES.flag() + ": '" + text + "' is not " + form));
     }
 
     private DirectorySettings.Budget budget() {

@@ -91,8 +91,9 @@ public enum NodeOption {
             "with --oidc: claims that contain the student ID and the name. Optional: domain=DOMAIN to"
                     + " strip @DOMAIN from the student ID, group=CLAIM for the group with its own booking rules,"
                     + " email=CLAIM for the email address, staff=CLAIM:VALUE for staff, operator=CLAIM:VALUE for"
-                    + " operators, and subject=CLAIM if a claim other than sub identifies users permanently. a.b is"
-                    + " the claim b inside a"),
+                    + " operators, desk=CLAIM:VALUE or desk@BRANCH=CLAIM:VALUE for a staff role (also analyst, manager"
+                    + " and administrator), and subject=CLAIM if a claim other than sub identifies users permanently. "
+                    + "a.b is the claim b inside a"),
     OIDC_SCOPES(
             "SCOPE ...",
             UniversityClient.USUAL_SCOPES,
@@ -161,6 +162,11 @@ public enum NodeOption {
     LDAP_GROUP("ATTRIBUTE", "", "with --ldap: attribute with the group that has its own booking rules"),
     LDAP_STAFF("DN", "", "with --ldap: group of the library's staff"),
     LDAP_OPERATOR("DN", "", "with --ldap: group of the operators, who administer the servers"),
+    LDAP_ROLES(
+            "ROLE=DN;...",
+            "",
+            "with --ldap: groups of the staff roles desk, analyst, manager and administrator. ROLE@BRANCH=DN"
+                    + " gives the role in one branch"),
     LDAP_NESTED_GROUPS("", "false", "also counts the members of groups nested in these groups. For Active Directory"),
     LDAP_CA("FILE", "", "CA certificate for the directory, if Java doesn't trust its CA"),
     LDAP_STARTTLS("", "false", "requires StartTLS for an ldap:// directory. By default StartTLS is used if it works"),

@@ -3,8 +3,10 @@ package dlsms.service;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.UserRoles;
 import dlsms.integration.auth.AttemptLimiter;
 import dlsms.integration.auth.TokenStatus;
 import dlsms.integration.auth.Tokens;
@@ -12,8 +14,10 @@ import dlsms.net.gate.CallerAddress;
 import dlsms.net.gate.Limit;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRule.Callers;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Admits, authenticates and authorizes every gRPC and HTTP call before its method runs. Thread-safe. */
@@ -38,8 +42,13 @@ public final class CallGuard {
         this.allowUnauthenticated = allowUnauthenticated;
     }
 
-    /** The authenticated caller and the options of an admitted call. */
-    public record Admitted(Actor actor, CallTerms terms) {}
+    /**
+     * The authenticated caller and the options of an admitted call.
+     *
+     * @param actor the caller, with the rights that apply to the method
+     * @param isRevoked returns whether the caller was signed out after the call was admitted
+     */
+    public record Admitted(Actor actor, CallTerms terms, BooleanSupplier isRevoked) {}
 
     /**
      * Returns a failure if the node is too busy for another call. Call this before any other check, so that refusing a
@@ -72,18 +81,24 @@ public final class CallGuard {
         return actor(method, metadata.apply(AUTHORIZATION), from)
                 .flatMap(actor -> Inputs.check(flaw)
                         .flatMap(fine -> CallTerms.read(metadata))
-                        .flatMap(
-                                terms -> Inputs.check(mayCall(method, actor)).map(fine -> new Admitted(actor, terms))));
+                        .flatMap(terms -> Inputs.check(mayCall(method, actor))
+                                .map(fine -> new Admitted(actor, terms, revocation(method, actor.user())))));
     }
 
     private static Optional<Failure> mayCall(MethodRule method, Actor actor) {
-        boolean may = switch (method.callers()) {
-            case ANYBODY, SIGNED_IN, SIGNED_IN_BEFORE -> true;
-            case BRANCH_STAFF -> actor.role().worksInLibrary();
-            case OPERATOR -> actor.operates();
-            case STAFF -> actor.staff();
-        };
+        boolean may = method.callers() != Callers.PERMITTED || !actor.rights().isNone();
         return may ? Optional.empty() : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
+    }
+
+    /** Watches for a sign-out during a stream. Other calls end too soon for that to matter. */
+    private BooleanSupplier revocation(MethodRule method, UserId user) {
+        if (method.time() != MethodRule.Time.ENDLESS) {
+            return () -> false;
+        }
+        UserRoles roles = gateway.machine().roles();
+        Optional<Instant> before = roles.signedOut(user);
+        return () -> !roles.signedOut(user).equals(before)
+                || gateway.machine().accounts().isRemoved(user);
     }
 
     private Result<Actor> actor(MethodRule method, Optional<String> authorization, CallerAddress from) {
@@ -109,10 +124,10 @@ public final class CallGuard {
             case TokenStatus.Valid valid -> {
                 attempts.uses(valid.studentId(), from);
                 gateway.machine().accounts().use(valid.actor().user());
-                Actor actor = withCurrentRole(valid.actor());
-                yield isScreen(valid, actor) && method.effect() == MethodRule.Effect.WRITES
+                Rights rights = currentRights(valid.actor());
+                yield isScreen(valid, rights) && method.effect() == MethodRule.Effect.WRITES
                         ? Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()))
-                        : Result.ok(actor);
+                        : Result.ok(valid.actor().with(method.applicable(rights)));
             }
             case TokenStatus.Expired expired -> unauthenticated(Failure.Credentials.TOKEN_EXPIRED);
             case TokenStatus.Invalid invalid -> unauthenticated(Failure.Credentials.TOKEN_INVALID);
@@ -137,8 +152,8 @@ public final class CallGuard {
      * Returns whether the token belongs to a display screen. Screens have read-only access, because anybody may set up
      * a screen even if registration is disabled.
      */
-    private static boolean isScreen(TokenStatus.Valid valid, Actor actor) {
-        return actor.role() == Role.STUDENT && OwnIds.isScreen(valid.studentId());
+    private static boolean isScreen(TokenStatus.Valid valid, Rights rights) {
+        return rights.isNone() && OwnIds.isScreen(valid.studentId());
     }
 
     /**
@@ -150,14 +165,12 @@ public final class CallGuard {
                 && gateway.machine().roles().hasPassword(valid.actor().user());
     }
 
-    // Replaces the role in the token, which may be outdated, with the user's current role. Keeps the token's role for
-    // user id 0, which has no account, and for a user whom this node doesn't know yet.
-    private Actor withCurrentRole(Actor actor) {
-        return Optional.of(actor.user())
-                .filter(user -> user.value() != 0)
-                .flatMap(gateway.machine()::roleOf)
-                .map(role -> new Actor(actor.user(), role, actor.name()))
-                .orElse(actor);
+    // The role in the token may be outdated. It counts only for user id 0, which has no account, and for a user whom
+    // this node doesn't know yet.
+    private Rights currentRights(Actor actor) {
+        return actor.user().value() == 0
+                ? actor.rights()
+                : gateway.machine().rightsOf(actor.user()).orElse(actor.rights());
     }
 
     private static <T> Result<T> unauthenticated(Failure.Credentials why) {

@@ -4,10 +4,13 @@ import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
 import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.statemachine.SeatAnswer;
 import dlsms.core.statemachine.SeatMachine;
@@ -109,6 +112,33 @@ public final class Gateway implements AutoCloseable {
                 .thenCompose(result -> result.index() >= freshness.minIndex()
                         ? CompletableFuture.completedFuture(result)
                         : read(new ReadLevel.AtLeast(freshness.minIndex()), query, deadline));
+    }
+
+    /**
+     * Runs a query about a branch, if the caller's rights apply to it.
+     *
+     * @param query gets the state and the branch's stored name
+     */
+    public <R> CompletableFuture<Result<R>> readBranch(
+            Call call, String typed, BiFunction<SeatState, String, R> query) {
+        return read(
+                        call,
+                        state -> Result.of(state.places().namedBranch(typed), Refusal.BRANCH_UNKNOWN)
+                                .flatMap(name -> Inputs.check(Inputs.worksAt(call, name))
+                                        .map(valid -> query.apply(state, name))))
+                .thenApply(result -> result.flatMap(found -> found));
+    }
+
+    /** Runs a query about a seat, if the caller's rights apply to its branch. */
+    public <R> CompletableFuture<Result<R>> readSeat(
+            Call call, SeatId seat, BiFunction<SeatState, SeatSchedule, R> query) {
+        return read(
+                        call,
+                        state -> Result.of(state.schedule(seat), Refusal.SEAT_UNKNOWN)
+                                .flatMap(found -> Inputs.check(Inputs.worksAt(
+                                                call, found.seat().branch()))
+                                        .map(valid -> query.apply(state, found))))
+                .thenApply(result -> result.flatMap(found -> found));
     }
 
     /** Reads the data needed for the response to a write. The result keeps the write's log index and replay flag. */

@@ -65,9 +65,16 @@ public final class Inputs {
     }
 
     public static Optional<Failure> mayAskFor(Call call, UserId user) {
-        return call.actor().mayAskFor(user)
-                ? Optional.empty()
-                : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
+        return allowedIf(call.actor().mayAskFor(user));
+    }
+
+    /** Checks that the caller's rights apply to a branch, given by its stored name. */
+    public static Optional<Failure> worksAt(Call call, String branch) {
+        return allowedIf(call.actor().rights().applyTo(branch));
+    }
+
+    public static Optional<Failure> allowedIf(boolean isAllowed) {
+        return isAllowed ? Optional.empty() : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
     }
 
     /** Parses a required time. */

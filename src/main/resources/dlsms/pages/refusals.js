@@ -26,6 +26,7 @@ const minutesOfAnHour = 60;
  */
 const cases = {
   directoryFailuresMax: 'directory', emailCodesMax: 'code', wrongEmailCodesMax: 'code', wrongScreenCodesMax: 'screen',
+  invitationsMax: 'invitations',
   unknownGuestsMax: 'guests', guestsMax: 'guests', wishesMax: 'wishes', allocationPlacesMax: 'places',
 };
 

@@ -33,6 +33,7 @@ import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.StaffRole;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.Member;
 import dlsms.feature.seats.SeatTimes;
@@ -91,6 +92,7 @@ class StoredNamesTest {
             entry("seat-quantity", SeatQuantity.class),
             entry("seat-text", SeatText.class),
             entry("shape-kind", PlanShape.Kind.class),
+            entry("staff-role", StaffRole.class),
             entry("when-reserved", SeatCommand.WhenReserved.class));
 
     /** Enums that are stored by ordinal, so a new constant must go at the end. */

@@ -12,6 +12,7 @@ import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Slot;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -56,7 +57,16 @@ final class ChangeTexts {
                 .add(change.texts(), ProfileField::field)
                 .add(change.flags(), AccountFlag::field)
                 .add("forgive no-shows", Optional.of(true).filter(any -> change.forgive()))
-                .add("staff in", change.branches().map(all -> String.join(" and ", all)))
+                .add(
+                        "staff in",
+                        change.assignment()
+                                .map(given ->
+                                        given.everywhere() ? "all branches" : String.join(" and ", given.branches())))
+                .add(
+                        "as",
+                        change.assignment()
+                                .filter(given -> given.since() == Level.THREE)
+                                .map(given -> given.role().field()))
                 .add("student ID", change.studentId())
                 .add("unlink", Optional.of(true).filter(any -> change.unlink()))
                 .text();

@@ -60,4 +60,9 @@ public final class CommandCodec {
             case COMMAND -> CommandTexts.describe(decode(entry.command()));
         };
     }
+
+    /** Like {@link #describe}, but without anything that could identify a person other than by number. */
+    public static String describeAnonymously(Request request) {
+        return CommandTexts.describeAnonymously(request);
+    }
 }

@@ -5,6 +5,7 @@ import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.ReservationId;
@@ -138,6 +139,14 @@ final class CommandDecoder {
             body(
                     BodyCase.SET_UNUSED_MONTHS,
                     command -> new AccountCommand.SetUnusedMonths(command.getSetUnusedMonths())),
+            body(
+                    BodyCase.RENEW_CALENDAR,
+                    command -> new PrivacyCommand.RenewCalendar(
+                            AccountEndCodec.users(command.getRenewCalendar()).getFirst())),
+            body(
+                    BodyCase.NOTE_EXPORT,
+                    command -> new PrivacyCommand.NoteExport(AccountEndCodec.users(command.getNoteExport()).stream()
+                            .findFirst())),
             body(BodyCase.NOTE_USE, command -> new AccountCommand.NoteUse(AccountEndCodec.users(command.getNoteUse()))),
             body(
                     BodyCase.END_ACCOUNTS,

@@ -10,6 +10,7 @@ import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
@@ -93,6 +94,7 @@ final class CommandEncoder {
             case PresenceCommand presence -> PresenceCodec.put(target, presence);
             case PartyCommand party -> PartyCodec.put(target, party);
             case ImportReservations list -> target.setImportReservations(ReservationCodec.encode(list));
+            case PrivacyCommand privacy -> UserCodec.put(target, privacy);
             case AccountCommand accounts -> AccountEndCodec.put(target, accounts);
             case LendingCommand lending -> target.setLending(LendingCodec.encode(lending));
             case SeatCommand.SignOut(UserId user) ->

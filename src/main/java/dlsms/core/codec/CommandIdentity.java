@@ -10,6 +10,7 @@ import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.Found;
@@ -58,7 +59,7 @@ public final class CommandIdentity {
             case SeatCommand.SetCode _, SeatCommand.SignOut _, SeatCommand.EraseUser _, AccountCommand _ -> false;
             case SeatCommand.Tick _, SeatCommand.RenewTimeZone _, SeatCommand.RaiseLevel _ -> false;
             case SeatCommand.Operation _, SeatCommand.SetRetention _, SeatCommand.DropHistory _ -> false;
-            case PresenceCommand.SeeScreen _, PresenceCommand.SuspendPresence _ -> false;
+            case PresenceCommand.SeeScreen _, PresenceCommand.SuspendPresence _, PrivacyCommand _ -> false;
             case SeatCommand.OwnMessages _, MessagingCommand _, NamesCommand _, LendingCommand _ -> false;
         };
     }

@@ -1,6 +1,7 @@
 package dlsms.core.codec;
 
 import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.RuleTerms;
@@ -13,6 +14,7 @@ import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Passage;
@@ -33,11 +35,26 @@ final class CommandTexts {
     private CommandTexts() {}
 
     static String describe(Request request) {
-        String who = request.actor().user().value() == 0
-                ? line(request.actor().name())
-                : "user " + request.actor().user();
         String reason = request.actor().reason();
-        return describe(request.command()) + " by " + who + (reason.isEmpty() ? "" : ", because: " + line(reason));
+        return describe(request.command())
+                + by(request.actor())
+                + (reason.isEmpty() ? "" : ", because: " + line(reason));
+    }
+
+    /** Describes a request without the values and the reason that could identify a person. */
+    static String describeAnonymously(Request request) {
+        SeatCommand command = request.command();
+        String text = describe(command);
+        if (command instanceof SeatCommand.Register || command instanceof SeatCommand.LinkPerson) {
+            text = text.substring(0, text.indexOf(' ')) + " a former account";
+        } else if (command instanceof SeatCommand.ChangeUser || command instanceof SeatCommand.ChooseMessages) {
+            text = text.substring(0, text.indexOf(':'));
+        }
+        return text + by(request.actor());
+    }
+
+    private static String by(Actor actor) {
+        return " by " + (actor.user().value() == 0 ? line(actor.name()) : "user " + actor.user());
     }
 
     private static String describe(SeatCommand command) {
@@ -99,6 +116,9 @@ final class CommandTexts {
             case NamesCommand names -> NamesCodec.describe(names);
             case MessagingCommand messages -> describe(messages);
             case ImportReservations list -> "import " + list.rows().size() + " past reservations";
+            case PrivacyCommand.RenewCalendar(UserId user) -> "renew the calendar address of user " + user;
+            case PrivacyCommand.NoteExport(Optional<UserId> user) ->
+                user.map(id -> "export the data of user " + id).orElse("export all accounts");
             case AccountCommand accounts -> AccountEndCodec.describe(accounts);
             case LendingCommand lending -> LendingCodec.describe(lending);
             case PresenceCommand.Arrive arrive ->

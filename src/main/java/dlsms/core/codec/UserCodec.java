@@ -1,18 +1,25 @@
 package dlsms.core.codec;
 
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.StaffRole;
 import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.AccountList;
 import dlsms.wire.command.Branches;
 import dlsms.wire.command.ChangeUser;
 import dlsms.wire.command.ChooseMessages;
+import dlsms.wire.command.Command;
 import dlsms.wire.command.Identity;
 import dlsms.wire.command.ImportUsers;
 import dlsms.wire.command.ImportedUser;
@@ -59,7 +66,14 @@ public final class UserCodec {
     private static dlsms.wire.command.Standing encode(AccountStanding standing) {
         var record = dlsms.wire.command.Standing.newBuilder()
                 .addAllNoShows(standing.noShows().stream().map(Micros::of).toList())
-                .addAllBranches(standing.branches());
+                .setRightsBlocked(standing.access().rightsBlocked())
+                .setCalendarRenewals(standing.access().calendarRenewals());
+        Assignment assignment = standing.access().assignment();
+        if (assignment.since() == Level.THREE) {
+            record.setAssignment(encode(assignment));
+        } else {
+            record.addAllBranches(assignment.branches());
+        }
         NamedFieldCodec.write(standing, record);
         standing.profile().bounced().map(Micros::of).ifPresent(record::setBounced);
         HistoryCodec.write(standing.history(), record);
@@ -85,12 +99,33 @@ public final class UserCodec {
                         .filter(any -> standing.hasCode())
                         .map(code -> new OneTimeCode(code.getHash(), Micros.toInstant(code.getUntil()))),
                 ValueCodec.optional(standing.hasSignedOut(), standing.getSignedOut()),
-                standing.getBranchesList(),
+                new AccountAccess(
+                        standing.hasAssignment()
+                                ? decode(standing.getAssignment())
+                                : Assignment.managerOf(standing.getBranchesList()),
+                        standing.getRightsBlocked(),
+                        standing.getCalendarRenewals()),
                 HistoryCodec.read(standing),
                 standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
                 standing.getSubscriptionsList().stream()
                         .map(SubscriptionCodec::decode)
                         .toList());
+    }
+
+    private static Branches encode(Assignment assignment) {
+        return Branches.newBuilder()
+                .addAllNames(assignment.branches())
+                .setRole(
+                        assignment.role() == StaffRole.MANAGER
+                                ? ""
+                                : assignment.role().name())
+                .setEverywhere(assignment.everywhere())
+                .build();
+    }
+
+    private static Assignment decode(Branches record) {
+        StaffRole role = record.getRole().isEmpty() ? StaffRole.MANAGER : StaffRole.valueOf(record.getRole());
+        return new Assignment(role, record.getNamesList(), record.getEverywhere());
     }
 
     private static Identity encode(ExternalIdentity identity) {
@@ -129,8 +164,7 @@ public final class UserCodec {
         NamedFieldCodec.write(change.texts(), encoded);
         NamedFieldCodec.write(change.flags(), encoded);
         change.studentId().ifPresent(encoded::setStudentId);
-        change.branches()
-                .ifPresent(names -> encoded.setBranches(Branches.newBuilder().addAllNames(names)));
+        change.assignment().ifPresent(assignment -> encoded.setBranches(encode(assignment)));
         return encoded;
     }
 
@@ -145,7 +179,7 @@ public final class UserCodec {
                 NamedFieldCodec.read(ProfileField.values(), change),
                 NamedFieldCodec.flags(change),
                 change.getForgive(),
-                Optional.<List<String>>of(change.getBranches().getNamesList()).filter(any -> change.hasBranches()),
+                Optional.of(decode(change.getBranches())).filter(any -> change.hasBranches()),
                 Optional.of(change.getStudentId()).filter(any -> change.hasStudentId()),
                 change.getUnlink());
     }
@@ -221,5 +255,15 @@ public final class UserCodec {
                                 new SeatCommand.UserRow(row.getStudentId(), change(row.getChange()), row.getCodeHash()))
                         .toList(),
                 command.getCodeDays());
+    }
+
+    static Command.Builder put(Command.Builder target, PrivacyCommand command) {
+        return switch (command) {
+            case PrivacyCommand.RenewCalendar(UserId user) ->
+                target.setRenewCalendar(AccountList.newBuilder().addUserIds(user.value()));
+            case PrivacyCommand.NoteExport(Optional<UserId> user) ->
+                target.setNoteExport(AccountList.newBuilder()
+                        .addAllUserIds(user.map(UserId::value).stream().toList()));
+        };
     }
 }

@@ -18,6 +18,8 @@ import dlsms.core.seat.state.RuleBook;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Permission;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
@@ -51,8 +53,9 @@ public final class BookingRuleChecks {
     /** Returns a refusal if the rules forbid this slot in every part of a place. Staff of the branch are exempt. */
     public static Optional<Outcome.Rejected> refused(
             SeatState state, Scope place, Optional<User> user, Slot slot, Instant now) {
-        List<String> own = user.map(each -> each.standing().branches()).orElse(List.of());
-        if (own.contains(place.branch()) || !own.isEmpty() && place.branch().isEmpty()) {
+        Rights own = user.map(User::rights).orElse(Rights.NONE);
+        if (own.has(Permission.DESK)
+                && (own.applyTo(place.branch()) || place.branch().isEmpty())) {
             return Optional.empty();
         }
         String group = User.groupOf(user);

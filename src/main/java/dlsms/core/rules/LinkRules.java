@@ -8,8 +8,10 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.Capacity;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
@@ -34,7 +36,7 @@ final class LinkRules {
         SeatState state = context.state();
         Optional<User> linked = state.userByIdentity(command.identity());
         if (linked.isPresent()) {
-            return changed(Cause.USER_CHANGED, linked.get(), told(state, linked.get(), command));
+            return changed(Cause.USER_CHANGED, linked.get(), told(context, linked.get(), command));
         }
         Optional<User> known = state.userByStudentId(command.studentId());
         if (known.isEmpty()) {
@@ -43,7 +45,7 @@ final class LinkRules {
         boolean hasCode = hasCode(context, known.get(), command);
         return refused(known.get(), command, hasCode).map(Decision::of).orElseGet(() -> {
             User own = hasCode ? withoutPassword(context, known.get()) : known.get();
-            return changed(Cause.USER_LINKED, known.get(), linked(told(state, own, command), command.identity()));
+            return changed(Cause.USER_LINKED, known.get(), linked(told(context, own, command), command.identity()));
         });
     }
 
@@ -56,16 +58,17 @@ final class LinkRules {
             return Optional.of(Refusal.LINKED_TO_ANOTHER.rejected());
         }
         boolean isProven = user.passwordHash().isEmpty()
-                ? hasRightsOf(user, command.told().role())
+                ? hasRightsOf(user, command.told())
                 : user.passwordHash().equals(command.proof());
         return hasCode || isProven ? Optional.empty() : Optional.of(Refusal.LINK_NEEDS_PASSWORD.rejected());
     }
 
-    /** Returns whether the reported role includes every right that the account has. */
-    private static boolean hasRightsOf(User user, Optional<Role> told) {
-        return told.equals(Optional.of(Role.STAFF))
-                || user.standing().branches().isEmpty()
-                        && (user.role() == Role.STUDENT || told.equals(Optional.of(user.role())));
+    /** Returns whether the reported role includes every right that the account has, or replaces it. */
+    private static boolean hasRightsOf(User user, UserChange told) {
+        return told.role().equals(Optional.of(Role.STAFF))
+                || (!user.assignment().isGiven()
+                                || told.assignment().filter(Assignment::isGiven).isPresent())
+                        && (user.role() == Role.STUDENT || told.role().equals(Optional.of(user.role())));
     }
 
     private static boolean hasCode(RuleContext context, User user, SeatCommand.LinkPerson command) {
@@ -89,13 +92,17 @@ final class LinkRules {
     }
 
     /** Applies the attributes that the university reports. The name is kept, because the library may have set it. */
-    private static User told(SeatState state, User user, SeatCommand.LinkPerson command) {
+    private static User told(RuleContext context, User user, SeatCommand.LinkPerson command) {
+        SeatState state = context.state();
         Optional<String> studentId = Optional.of(TypedText.clean(command.studentId()))
                 .filter(next -> !TypedText.same(next, user.studentId()) && !state.isTaken(next, user.id()));
-        return command.told()
+        UserChange change = command.told()
+                .assigned(command.told()
+                        .assignment()
+                        .filter(any -> user.passwordHash().isEmpty()))
                 .role(command.told().role().filter(next -> mayHave(state, user, next)))
-                .studentId(studentId)
-                .of(user);
+                .studentId(studentId);
+        return UserRules.applied(context, change, user);
     }
 
     /**
@@ -123,7 +130,7 @@ final class LinkRules {
                 Role.STUDENT,
                 context.now(),
                 AccountStanding.NEW.with(command.identity()));
-        User told = command.told().of(user);
+        User told = UserRules.applied(context, command.told(), user);
         return Decision.of(new Outcome.Changed(told), SeatEvent.Changed.added(Cause.USER_REGISTERED, told));
     }
 

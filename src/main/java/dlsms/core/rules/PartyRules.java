@@ -168,7 +168,10 @@ final class PartyRules {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_CHANGE_PARTY, status -> !status.isOpen());
         return reservations.change(context, command.reservation(), wrong, found -> {
             List<Guest> guests = command.party().guests().stream()
-                    .map(named -> found.party().guest(named.user()).orElse(named))
+                    .map(named -> found.party()
+                            .guest(named.user())
+                            .map(known -> asNamed(context, known, named))
+                            .orElse(named))
                     .toList();
             var wish = new PartyWish(command.party().people(), guests);
             return refused(
@@ -179,6 +182,11 @@ final class PartyRules {
                     .map(Decision::of)
                     .orElseGet(() -> changed(context, Cause.PARTY_CHANGED, found, wish));
         });
+    }
+
+    /** Keeps a guest's answer. From level 3 on, the host sees the ID or address that they entered last. */
+    private static Guest asNamed(RuleContext context, Guest known, Guest named) {
+        return context.isFrom(Level.THREE) ? new Guest(known.user(), named.byMail(), known.accepted()) : known;
     }
 
     private Decision changed(RuleContext context, Cause cause, Reservation before, PartyWish wish) {

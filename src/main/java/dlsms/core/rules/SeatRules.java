@@ -12,6 +12,7 @@ import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.ReservationId;
@@ -37,7 +38,7 @@ public final class SeatRules {
     private final ReservationImport pastImport;
     private final EraseRules erasing;
     private final LinkRules linking;
-    private final BranchStaff branchStaff;
+    private final StaffRights staffRights;
     private final PresenceRules presence;
     private final PartyRules parties;
     private final LoanRules loans;
@@ -71,7 +72,7 @@ public final class SeatRules {
         this.pastImport = new ReservationImport(policy, past);
         this.erasing = new EraseRules(policy);
         this.linking = new LinkRules(policy);
-        this.branchStaff = new BranchStaff(past);
+        this.staffRights = new StaffRights(past);
         this.presence = new PresenceRules(new ArrivalRules(policy, reservations, deadlines));
         this.parties = new PartyRules(reservations, ticks, deadlines);
         this.loans = new LoanRules(policy);
@@ -106,10 +107,10 @@ public final class SeatRules {
     }
 
     /**
-     * Returns the actor with the rights for this command. Branch staff have staff rights only in their own branches.
+     * Returns the actor with the rights for this command. A staff role counts only in its own branches.
      */
     public Actor withRights(SeatState state, Actor actor, SeatCommand command) {
-        return branchStaff.withRights(state, actor, command);
+        return staffRights.withRights(state, actor, command);
     }
 
     private Decision decide(RuleContext context, SeatCommand command) {
@@ -166,6 +167,7 @@ public final class SeatRules {
             case PresenceCommand present -> presence.decide(context, present);
             case PartyCommand party -> parties.decide(context, party);
             case ImportReservations list -> pastImport.decide(context, list);
+            case PrivacyCommand privacy -> PrivacyRules.decide(context, privacy);
             case AccountCommand accounts -> AccountEndRules.decide(context, accounts);
             case LoanCommand loan -> loans.decide(context, loan);
             case AllocationCommand allocation -> allocations.decide(context, allocation);

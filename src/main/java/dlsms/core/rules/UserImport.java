@@ -4,18 +4,24 @@ import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
+import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.Capacity;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The import of one list of users. */
 final class UserImport {
@@ -24,6 +30,8 @@ final class UserImport {
     private final Policy policy;
     private final int codeDays;
     private final Map<String, User> seen = new TreeMap<>(); // keyed by the normalized student ID
+    private final Map<String, String> givenCards = new TreeMap<>(); // the keys of seen, by card
+    private final Map<UserId, User> withoutCard = new TreeMap<>();
     private final ImportedChanges changes = new ImportedChanges();
 
     UserImport(RuleContext context, Policy policy, int codeDays) {
@@ -40,12 +48,15 @@ final class UserImport {
     Optional<Outcome.Rejected> take(SeatCommand.UserRow row) {
         SeatState state = context.state();
         String key = TypedText.key(row.studentId());
-        Optional<User> before = Optional.ofNullable(seen.get(key)).or(() -> state.userByStudentId(row.studentId()));
+        Optional<User> before = Optional.ofNullable(seen.get(key))
+                .or(() ->
+                        state.userByStudentId(row.studentId()).map(user -> withoutCard.getOrDefault(user.id(), user)));
         if (before.isPresent()) {
             if (context.actor().user().equals(before.get().id()) && row.change().isHarsh()) {
                 return Optional.of(Refusal.OWN_ACCOUNT.rejected());
             }
-            User after = row.change().of(before.get());
+            takeCard(before.get(), row.change());
+            User after = UserRules.applied(context, row.change(), before.get());
             if (after.life().endedByStaff()) {
                 after = after.with(after.life().kept()); // The person is on the university's list again.
             }
@@ -65,13 +76,41 @@ final class UserImport {
         return Optional.empty();
     }
 
+    /** Takes the card that a row gives to the user from whoever had it, because the university's list is decisive. */
+    private void takeCard(User user, UserChange change) {
+        String card = change.texts().getOrDefault(ProfileField.CARD, "");
+        if (!context.isFrom(Level.THREE)
+                || TypedText.key(card).isEmpty()
+                || TypedText.same(card, user.standing().card())) {
+            return;
+        }
+        Stream<User> holders = Stream.concat(
+                UserRules.holdersOfNewCard(context, user, change).stream(),
+                Stream.ofNullable(givenCards.put(TypedText.key(card), TypedText.key(user.studentId())))
+                        .map(seen::get));
+        for (User known : holders.toList()) {
+            String key = TypedText.key(known.studentId());
+            User holder = Optional.ofNullable(seen.get(key))
+                    .filter(same -> same.id().equals(known.id()))
+                    .orElse(withoutCard.getOrDefault(known.id(), known));
+            if (TypedText.same(holder.standing().card(), card)) {
+                User after =
+                        UserChange.NONE.with(ProfileField.CARD, Optional.of("")).of(holder);
+                changes.addEvents(List.of(SeatEvent.Changed.updated(Cause.USER_CHANGED, holder, after)));
+                withoutCard.put(after.id(), after);
+                seen.replace(key, holder, after);
+            }
+        }
+    }
+
     private User user(SeatCommand.UserRow row) {
         Optional<OneTimeCode> code = Optional.of(row.codeHash())
                 .filter(hash -> !hash.isEmpty())
                 .map(hash -> ImportRules.code(context, hash, codeDays));
         String id = TypedText.clean(row.studentId());
         var number = new UserId(context.state().lastIds().user() + 1 + changes.added());
-        return row.change()
-                .of(new User(number, id, id, "", Role.STUDENT, context.now(), AccountStanding.NEW.with(code)));
+        var blank = new User(number, id, id, "", Role.STUDENT, context.now(), AccountStanding.NEW.with(code));
+        takeCard(blank, row.change());
+        return UserRules.applied(context, row.change(), blank);
     }
 }

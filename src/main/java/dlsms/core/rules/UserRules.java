@@ -13,7 +13,8 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.state.PlaceNames;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,25 +49,54 @@ final class UserRules {
                 .isPresent()) {
             return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        Optional<List<String>> branches = command.change().branches();
-        PlaceNames places = context.state().places();
-        if (branches.stream()
-                .flatMap(List::stream)
-                .anyMatch(each -> places.namedBranch(each).isEmpty())) {
+        UserChange change = command.change();
+        if (change.assignment().stream()
+                .flatMap(given -> given.branches().stream())
+                .anyMatch(each -> context.state().places().namedBranch(each).isEmpty())) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
-        Optional<List<String>> names = branches.map(
-                all -> all.stream().map(places::branch).distinct().sorted().toList());
-        UserChange change = command.change().at(names);
+        if (context.state().user(command.user()).stream()
+                .anyMatch(user -> !holdersOfNewCard(context, user, change).isEmpty())) {
+            return Decision.of(Refusal.CARD_TAKEN.rejected());
+        }
         // Unlinking ends all sessions, because the person who was linked by mistake may be signed in.
         Decision changed = changed(
                 context,
                 command.user(),
                 Cause.USER_CHANGED,
-                before -> change.unlink() ? context.signedOut(change.of(before)) : change.of(before));
+                before -> change.unlink()
+                        ? context.signedOut(applied(context, change, before))
+                        : applied(context, change, before));
         List<SeatEvent> events = new ArrayList<>(changed.events());
         changed.events().forEach(event -> events.addAll(offersOver(context, event)));
         return new Decision(changed.outcome(), List.copyOf(events));
+    }
+
+    /**
+     * Applies a change to an account. From level 3 on, a block withholds the account's rights, unless it had both the
+     * block and its rights before.
+     */
+    static User applied(RuleContext context, UserChange change, User before) {
+        User after = change.assigned(change.assignment()
+                        .map(given -> given.renamed(context.state().places()::branch)))
+                .of(before);
+        boolean isOldBlock =
+                isBlockedStaff(before) && !before.standing().access().rightsBlocked();
+        boolean withholds = context.isFrom(Level.THREE) && isBlockedStaff(after) && !isOldBlock;
+        return after.with(after.standing().with(after.standing().access().withRightsBlocked(withholds)));
+    }
+
+    private static boolean isBlockedStaff(User user) {
+        return user.standing().blocked() && user.isPrivileged();
+    }
+
+    /** Returns the other accounts that have the card which the change gives to the user. Empty below level 3. */
+    static List<User> holdersOfNewCard(RuleContext context, User user, UserChange change) {
+        String card = change.texts().getOrDefault(ProfileField.CARD, "");
+        return context.isFrom(Level.THREE)
+                        && !TypedText.same(card, user.standing().card())
+                ? context.state().accounts().withCard(card)
+                : List.of();
     }
 
     /** Ends the offers of a user who was blocked, and offers the seats to the next waiting users. */

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * @param pausedUntil the end of a suspension for too many no-shows
  * @param code a one-time code with which the user can set a password
  * @param signedOut tokens issued before this time are invalid
- * @param branches the names of the branches in which the user has staff rights
  * @param identities the user's identity at each of the university's sign-in services
  * @param subscriptions the browsers that receive push notifications, oldest first
  */
@@ -26,7 +25,7 @@ public record AccountStanding(
         Optional<Instant> pausedUntil,
         Optional<OneTimeCode> code,
         Optional<Instant> signedOut,
-        List<String> branches,
+        AccountAccess access,
         AccountHistory history,
         List<ExternalIdentity> identities,
         List<PushSubscription> subscriptions) {
@@ -44,7 +43,7 @@ public record AccountStanding(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            List.of(),
+            AccountAccess.NONE,
             AccountHistory.NONE,
             List.of(),
             List.of());
@@ -52,7 +51,6 @@ public record AccountStanding(
     public AccountStanding {
         flags = List.copyOf(flags);
         noShows = List.copyOf(noShows);
-        branches = List.copyOf(branches);
         identities = List.copyOf(identities);
         subscriptions = List.copyOf(subscriptions);
     }
@@ -107,12 +105,12 @@ public record AccountStanding(
     /** Returns a copy with the given no-shows and suspension end time. */
     public AccountStanding with(List<Instant> counted, Optional<Instant> paused) {
         return new AccountStanding(
-                profile, flags, counted, paused, code, signedOut, branches, history, identities, subscriptions);
+                profile, flags, counted, paused, code, signedOut, access, history, identities, subscriptions);
     }
 
     public AccountStanding with(Optional<OneTimeCode> next) {
         return new AccountStanding(
-                profile, flags, noShows, pausedUntil, next, signedOut, branches, history, identities, subscriptions);
+                profile, flags, noShows, pausedUntil, next, signedOut, access, history, identities, subscriptions);
     }
 
     /**
@@ -126,15 +124,20 @@ public record AccountStanding(
                 pausedUntil,
                 code,
                 Optional.of(moment),
-                branches,
+                access,
                 history,
                 identities,
                 List.of());
     }
 
+    public AccountStanding with(AccountAccess next) {
+        return new AccountStanding(
+                profile, flags, noShows, pausedUntil, code, signedOut, next, history, identities, subscriptions);
+    }
+
     public AccountStanding with(AccountHistory next) {
         return new AccountStanding(
-                profile, flags, noShows, pausedUntil, code, signedOut, branches, next, identities, subscriptions);
+                profile, flags, noShows, pausedUntil, code, signedOut, access, next, identities, subscriptions);
     }
 
     /** Adds an identity. Beyond {@link #IDENTITIES_MAX} the oldest one is dropped. */
@@ -147,7 +150,7 @@ public record AccountStanding(
 
     private AccountStanding withIdentities(List<ExternalIdentity> next) {
         return new AccountStanding(
-                profile, flags, noShows, pausedUntil, code, signedOut, branches, history, next, subscriptions);
+                profile, flags, noShows, pausedUntil, code, signedOut, access, history, next, subscriptions);
     }
 
     /** Adds a push subscription or replaces its keys. Beyond {@link #SUBSCRIPTIONS_MAX} the oldest one is dropped. */
@@ -163,7 +166,7 @@ public record AccountStanding(
 
     public AccountStanding withSubscriptions(List<PushSubscription> next) {
         return new AccountStanding(
-                profile, flags, noShows, pausedUntil, code, signedOut, branches, history, identities, next);
+                profile, flags, noShows, pausedUntil, code, signedOut, access, history, identities, next);
     }
 
     /**
@@ -179,7 +182,7 @@ public record AccountStanding(
                 pausedUntil,
                 code,
                 signedOut,
-                branches,
+                access,
                 history,
                 identities,
                 subscriptions);

@@ -63,6 +63,10 @@ public enum Cause {
     SIGNED_OUT,
     /** A user's personal data was erased. */
     USER_ERASED,
+    /** The address of the user's calendar was renewed. */
+    CALENDAR_RENEWED,
+    /** Staff exported the user's personal data. The account is unchanged. */
+    DATA_EXPORTED,
     /** A reservation was counted towards the user's weekly, monthly or term limit. */
     USE_COUNTED,
     /** Staff changed the details of a branch or an area. */

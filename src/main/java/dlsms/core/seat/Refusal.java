@@ -12,6 +12,8 @@ import java.util.Optional;
 public enum Refusal {
     /** Another account has this student ID. */
     STUDENT_ID_TAKEN(Kind.EXISTS, "Student ID already exists"),
+    /** Another account has this card number. */
+    CARD_TAKEN(Kind.EXISTS, "Another account has this card"),
     /** No user has this number. */
     USER_UNKNOWN(Kind.PRECONDITION, "User not found"),
     /** The requested account doesn't exist. */

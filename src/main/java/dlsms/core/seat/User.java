@@ -1,6 +1,8 @@
 package dlsms.core.seat;
 
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
@@ -39,7 +41,7 @@ public record User(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(erased),
-                List.of(),
+                AccountAccess.NONE,
                 AccountHistory.NONE,
                 List.of(),
                 List.of());
@@ -58,11 +60,7 @@ public record User(
 
     /** Returns whether the account can expire. Accounts of staff, operators, programs and screens can't. */
     public boolean canEnd() {
-        return role == Role.STUDENT
-                && standing.branches().isEmpty()
-                && !OwnIds.isProgram(studentId)
-                && !OwnIds.isScreen(studentId)
-                && !isNobody();
+        return !isPrivileged() && !OwnIds.isProgram(studentId) && !OwnIds.isScreen(studentId) && !isNobody();
     }
 
     public AccountLife life() {
@@ -82,19 +80,26 @@ public record User(
         return role == Role.STAFF;
     }
 
-    /** Returns whether the user has staff rights in a branch. */
-    public boolean worksAt(String branch) {
-        return staff() || standing.branches().contains(branch);
+    public Assignment assignment() {
+        return standing.access().assignment();
+    }
+
+    /** Returns whether the account has a role other than student, even if a block withholds its rights. */
+    public boolean isPrivileged() {
+        return role != Role.STUDENT || assignment().isGiven();
+    }
+
+    /** Returns the rights that the user has now. */
+    public Rights rights() {
+        return standing.access().rightsBlocked() ? Rights.NONE : Rights.of(role, assignment());
     }
 
     /**
-     * Returns whether this is a privileged account (staff, branch staff or operator) that has a password and is not
+     * Returns whether this is a privileged account that has a password and is not
      * linked to a university identity.
      */
     public boolean isStaffWithPassword() {
-        return !passwordHash.isEmpty()
-                && standing.identities().isEmpty()
-                && (role != Role.STUDENT || !standing.branches().isEmpty());
+        return !passwordHash.isEmpty() && standing.identities().isEmpty() && isPrivileged();
     }
 
     /** Returns a copy with a new password hash. Any one-time code is removed. */

@@ -1,6 +1,7 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
 import dlsms.engine.node.LogStore;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogReadRequest;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Describes the newest entries of this node's log as text. Reads the disk, so it must not run on the main loop. */
 public final class LogTail {
@@ -25,8 +27,9 @@ public final class LogTail {
      *
      * @param chain the rolling hash of this entry and all earlier ones
      * @param text a summary that never contains secrets or password hashes
+     * @param request the entry's request, or empty for Raft's own entries
      */
-    public record Line(long index, long term, Instant stamp, String text, long chain) {}
+    public record Line(long index, long term, Instant stamp, String text, long chain, Optional<Request> request) {}
 
     /**
      * Returns the {@code count} lines that end at {@code lastIndex}, oldest first. Returns fewer if the log is shorter
@@ -52,6 +55,9 @@ public final class LogTail {
 
     private static Line line(LogEntry entry) {
         Instant stamp = Instant.EPOCH.plus(entry.stampMicros(), ChronoUnit.MICROS);
-        return new Line(entry.index(), entry.term(), stamp, CommandCodec.describe(entry), entry.chain());
+        Optional<Request> request = Optional.of(entry)
+                .filter(any -> entry.kind() == LogEntry.Kind.COMMAND)
+                .map(any -> CommandCodec.decode(entry.command()));
+        return new Line(entry.index(), entry.term(), stamp, CommandCodec.describe(entry), entry.chain(), request);
     }
 }

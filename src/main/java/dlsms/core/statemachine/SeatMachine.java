@@ -18,7 +18,7 @@ import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.AppliedState;
 import dlsms.core.storage.LatestTimeReset;
@@ -379,8 +379,8 @@ public final class SeatMachine implements StateMachine {
         return published.webhooks().stream().filter(each -> !each.isOn()).count();
     }
 
-    /** Returns the user's current role, or empty if this node doesn't know the user yet. Thread-safe. */
-    public Optional<Role> roleOf(UserId user) {
+    /** Returns the user's current rights, or empty if this node doesn't know the user yet. Thread-safe. */
+    public Optional<Rights> rightsOf(UserId user) {
         return user.value() <= published.applied().lastIds().user() ? Optional.of(roles.of(user)) : Optional.empty();
     }
 

@@ -3,7 +3,7 @@ package dlsms.core.statemachine;
 import dlsms.core.seat.MessageChoices;
 import dlsms.core.seat.SeatEvent.Changed;
 import dlsms.core.seat.User;
-import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.Collection;
@@ -17,14 +17,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Publishes each user's role and last global sign-out to other threads, so that requests can be authorized without the
- * main loop. Also tracks who wants messages about their own reservations, which the message thread checks for every
+ * Publishes each user's rights and last global sign-out to other threads, so that requests can be authorized without
+ * the main loop. Also tracks who wants messages about their own reservations, which the message thread checks for every
  * reservation. Written only by the main loop's thread.
  */
 public final class UserRoles {
 
-    /** The roles of all users except students, by user number. Copy-on-write, because changes are rare. */
-    private volatile Map<Integer, Role> roles = Map.of();
+    /** The rights of all users who have any, by user number. Copy-on-write, because changes are rare. */
+    private volatile Map<Integer, Rights> roles = Map.of();
 
     private volatile Map<Integer, Instant> signedOut = new ConcurrentHashMap<>();
 
@@ -36,11 +36,11 @@ public final class UserRoles {
     UserRoles() {}
 
     void load(Collection<User> users) {
-        var known = new HashMap<Integer, Role>();
+        var known = new HashMap<Integer, Rights>();
         var out = new ConcurrentHashMap<Integer, Instant>();
         for (User user : users) {
-            if (of(user) != Role.STUDENT) {
-                known.put(user.number(), of(user));
+            if (!user.rights().isNone()) {
+                known.put(user.number(), user.rights());
             }
             user.standing().signedOut().ifPresent(moment -> out.put(user.number(), moment));
         }
@@ -60,11 +60,11 @@ public final class UserRoles {
 
     void happens(Changed change) {
         if (change.record() instanceof User user) {
-            Role role = change.after().isPresent() ? of(user) : Role.STUDENT;
-            if (role != of(user.id())) {
+            Rights rights = change.after().isPresent() ? user.rights() : Rights.NONE;
+            if (!rights.equals(of(user.id()))) {
                 var changed = new HashMap<>(roles);
-                changed.put(user.number(), role);
-                changed.remove(user.number(), Role.STUDENT);
+                changed.put(user.number(), rights);
+                changed.remove(user.number(), Rights.NONE);
                 roles = changed;
             }
             boolean isThere = change.after().isPresent();
@@ -90,14 +90,8 @@ public final class UserRoles {
         return changed;
     }
 
-    private static Role of(User user) {
-        boolean isBranchStaff =
-                user.role() == Role.STUDENT && !user.standing().branches().isEmpty();
-        return isBranchStaff ? Role.BRANCH_STAFF : user.role();
-    }
-
-    Role of(UserId user) {
-        return roles.getOrDefault(user.value(), Role.STUDENT);
+    Rights of(UserId user) {
+        return roles.getOrDefault(user.value(), Rights.NONE);
     }
 
     /** Returns whether the user is privileged and signs in with a password; see {@link User#isStaffWithPassword}. */

@@ -5,7 +5,9 @@ import dlsms.core.codec.NamedFieldCodec;
 import dlsms.core.seat.Penalties;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.StaffRole;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.TokenStatus;
@@ -17,6 +19,7 @@ import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.ApiKey;
+import dlsms.wire.v1.Branches;
 import dlsms.wire.v1.CreateApiKeyRequest;
 import dlsms.wire.v1.CreateCodeRequest;
 import dlsms.wire.v1.CreateSessionRequest;
@@ -39,6 +42,7 @@ import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -129,11 +133,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     @Override
     public void getUser(GetUserRequest request, StreamObserver<User> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(id -> accounts.get(incoming.read(), id))),
-                AccountApi::user);
+        Replies.send(to, incoming -> accounts.lookUp(incoming.read(), request.getUser()), AccountApi::user);
     }
 
     @Override
@@ -142,20 +142,42 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 to,
                 incoming -> Masks.applied(request)
                         .then(changed -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user -> accounts.change(
-                                        incoming.call("").because(request.getReason()), user, change(changed))))),
+                                .thenCompose(result -> result.then(user -> assignment(incoming, user, changed)
+                                        .thenCompose(given -> given.then(assignment -> accounts.change(
+                                                incoming.call("").because(request.getReason()),
+                                                user,
+                                                change(changed, assignment))))))),
                 AccountApi::user);
     }
 
-    private static UserChange change(UpdateUserRequest request) {
+    /** Returns the requested assignment. A client that knows only branches must not promote anybody by accident. */
+    private CompletableFuture<Result<Optional<Assignment>>> assignment(
+            CallContext incoming, UserId user, UpdateUserRequest request) {
+        if (!request.hasStaffOf()) {
+            return CompletableFuture.completedFuture(Result.ok(Optional.empty()));
+        }
+        return accounts.get(incoming.read(), user)
+                .thenApply(result -> result.map(known -> {
+                    StaffRole before = known.assignment().role();
+                    return Optional.of(assignment(
+                            request.getStaffOf(), before == StaffRole.ADMINISTRATOR ? StaffRole.MANAGER : before));
+                }));
+    }
+
+    private static Assignment assignment(Branches given, StaffRole usual) {
+        StaffRole role =
+                StaffRole.named(given.getRole().name().toLowerCase(Locale.ROOT)).orElse(usual);
+        return new Assignment(role, given.getBranchesList(), given.getAllBranches());
+    }
+
+    private static UserChange change(UpdateUserRequest request, Optional<Assignment> assignment) {
         return new UserChange(
                 Optional.of(request.getName()).filter(any -> request.hasName()),
                 role(request.getRole()),
                 NamedFieldCodec.read(ProfileField.values(), request),
                 NamedFieldCodec.flags(request),
                 request.getForgiveNoShows(),
-                Optional.<List<String>>of(request.getStaffOf().getBranchesList())
-                        .filter(any -> request.hasStaffOf()),
+                assignment,
                 Optional.of(request.getStudentId()).filter(any -> request.hasStudentId()),
                 request.getUnlink());
     }
@@ -208,9 +230,11 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     @Override
     public void createApiKey(CreateApiKeyRequest request, StreamObserver<ApiKey> to) {
         Role role = role(request.getRole()).orElse(Role.STUDENT);
+        Optional<Assignment> assignment =
+                Optional.of(assignment(request.getStaffOf(), StaffRole.MANAGER)).filter(any -> request.hasStaffOf());
         Replies.send(
                 to,
-                incoming -> keys.create(incoming.call(""), request.getName(), role, request.getDays()),
+                incoming -> keys.create(incoming.call(""), request.getName(), role, assignment, request.getDays()),
                 made -> ApiKey.newBuilder()
                         .setUser(user(made.user()))
                         .setToken(made.token())
@@ -237,8 +261,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 to,
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
                         .then(page -> page.afterNumber()
-                                .then(after -> accounts.find(
-                                                incoming.read(), request.getQuery(), new UserId(after), page.size() + 1)
+                                .then(after -> (request.getSharedCards()
+                                                ? accounts.withSharedCard(
+                                                        incoming.read(), new UserId(after), page.size() + 1)
+                                                : accounts.find(
+                                                        incoming.read(),
+                                                        request.getQuery(),
+                                                        new UserId(after),
+                                                        page.size() + 1))
                                         .thenApply(result -> result.map(found -> users(page, found))))),
                 response -> response);
     }
@@ -257,10 +287,19 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .setName(user.name())
                 .setRole(role(user.role()))
                 .setCreateTime(Convert.timestamp(user.created()))
-                .addAllStaffBranches(user.standing().branches())
+                .addAllStaffBranches(user.assignment().branches())
+                .setStaffOfAllBranches(user.assignment().everywhere())
+                .setPermissionsBlocked(user.standing().access().rightsBlocked())
                 .addAllNoShowTimes(user.standing().allNoShows().stream()
                         .map(Convert::timestamp)
                         .toList());
+        if (user.assignment().isGiven()) {
+            message.setStaffRole(
+                    dlsms.wire.v1.StaffRole.valueOf(user.assignment().role().name()));
+        }
+        user.rights()
+                .permissions()
+                .forEach(each -> message.addPermissions(each.name().toLowerCase(Locale.ROOT)));
         user.standing().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
         NamedFieldCodec.write(user.standing(), message);
         user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
@@ -278,7 +317,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     private static User.Role role(Role role) {
         return switch (role) {
-            case STUDENT, BRANCH_STAFF -> User.Role.STUDENT;
+            case STUDENT -> User.Role.STUDENT;
             case OPERATOR -> User.Role.OPERATOR;
             case STAFF -> User.Role.STAFF;
         };

@@ -1,11 +1,15 @@
 package dlsms.feature.account;
 
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import dlsms.service.PlainText;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,14 +33,34 @@ final class AccountSearch {
         }
     }
 
-    /** @param query words that must all match, in any order; an empty query matches every user */
-    List<User> find(Collection<User> users, String query, UserId after, int max) {
+    /**
+     * @param query words that must all match, in any order; an empty query matches every user
+     * @param cardHolder a user who matches in any case
+     */
+    List<User> find(Collection<User> users, String query, Optional<User> cardHolder, UserId after, int max) {
         List<String> words = Stream.of(PlainText.of(query).split(" "))
                 .filter(word -> !word.isEmpty())
                 .toList();
         return users.stream()
                 .filter(user -> user.id().compareTo(after) > 0)
-                .filter(user -> words.isEmpty() || words.stream().allMatch(text(user)::contains))
+                .filter(user -> words.isEmpty()
+                        || cardHolder.orElse(null) == user
+                        || words.stream().allMatch(text(user)::contains))
+                .limit(max)
+                .toList();
+    }
+
+    static List<User> withSharedCard(List<User> users, UserId after, int max) {
+        return users.stream()
+                .filter(user -> !user.standing().card().isEmpty())
+                .collect(Collectors.groupingBy(
+                        user -> TypedText.key(user.standing().card())))
+                .values()
+                .stream()
+                .filter(holders -> holders.size() > 1)
+                .flatMap(List::stream)
+                .filter(user -> user.id().compareTo(after) > 0)
+                .sorted(Comparator.comparing(User::id))
                 .limit(max)
                 .toList();
     }

@@ -1,14 +1,17 @@
 package dlsms.feature.account;
 
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.OneTimeCode;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.UserId;
@@ -69,6 +72,16 @@ public final class Accounts {
                 .thenApply(result -> result.flatMap(user -> early && user.isEmpty() ? TOO_EARLY : Result.ok(user)));
     }
 
+    /** Returns a failure if the cluster can't store the assignment yet. */
+    Optional<Failure> tooNew(Assignment assignment) {
+        return gateway.tooNew(assignment.since());
+    }
+
+    /** Returns whether the university may assign staff roles. */
+    boolean canAssign() {
+        return gateway.tooNew(Level.THREE).isEmpty();
+    }
+
     /** Returns whether accounts can be linked to university identities. Nodes below level 2 would lose the link. */
     boolean canLink() {
         return gateway.machine().level().compareTo(Level.TWO) >= 0;
@@ -112,7 +125,7 @@ public final class Accounts {
                                 .map(User::id)
                                 .filter(call.actor()::mayAskFor))
                 .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
-                        .orElseGet(() -> call.actor().role().worksInLibrary()
+                        .orElseGet(() -> !call.actor().rights().isNone()
                                 ? unknown()
                                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())))));
     }
@@ -145,15 +158,54 @@ public final class Accounts {
     }
 
     /**
-     * Returns the matching accounts, ordered by number.
+     * Returns the account that a reference names. Desk staff must know its student ID, because numbers can be guessed.
+     */
+    public CompletableFuture<Result<User>> lookUp(Call call, String reference) {
+        return resolve(call, reference)
+                .thenCompose(result -> result.then(id -> Inputs.check(Inputs.allowedIf(mayBrowse(call)
+                                || reference.startsWith(STUDENT)
+                                || call.actor().user().equals(id)))
+                        .then(valid -> get(call, id))));
+    }
+
+    private static boolean mayBrowse(Call call) {
+        return call.actor().rights().has(Permission.MANAGE);
+    }
+
+    /**
+     * Returns the matching accounts, ordered by number. Desk staff find only the account with this ID or card.
      *
      * @param query parts of a student ID, card number or name, in any case; an empty query matches all accounts
      * @param after only accounts with a higher number are returned
      */
     public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId after, int max) {
-        return gateway.read(call, state -> List.copyOf(state.users()))
+        if (!mayBrowse(call)) {
+            return gateway.read(
+                    call,
+                    state -> state
+                            .userByStudentId(query)
+                            .or(() -> cardHolder(state, query))
+                            .filter(user -> user.id().compareTo(after) > 0)
+                            .stream()
+                            .toList());
+        }
+        return gateway.read(call, state -> new Candidates(List.copyOf(state.users()), cardHolder(state, query)))
+                .thenCompose(result -> result.then(found -> gateway.runAsync(() -> new Result.Ok<>(
+                        search.find(found.all(), query, found.cardHolder(), after, max), result.basis()))));
+    }
+
+    private record Candidates(List<User> all, Optional<User> cardHolder) {}
+
+    private static Optional<User> cardHolder(SeatState state, String card) {
+        return state.userWith(ProfileField.CARD, card);
+    }
+
+    /** Returns the accounts whose card another account has too, ordered by number. Gates don't know these cards. */
+    public CompletableFuture<Result<List<User>>> withSharedCard(Call call, UserId after, int max) {
+        return Inputs.check(Inputs.allowedIf(mayBrowse(call)))
+                .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
                 .thenCompose(result -> result.then(users -> gateway.runAsync(
-                        () -> new Result.Ok<>(search.find(users, query, after, max), result.basis()))));
+                        () -> new Result.Ok<>(AccountSearch.withSharedCard(users, after, max), result.basis()))));
     }
 
     /** Creates a staff account. */

@@ -2,6 +2,7 @@ package dlsms.feature.account;
 
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TextRule;
@@ -42,9 +43,17 @@ public final class ApiKeys {
         }
     }
 
-    /** @param days the key's lifetime in days; 0 for one year */
-    public CompletableFuture<Result<ApiKey>> create(Call call, String name, Role role, int days) {
-        return account(call, name, Optional.of(role), days)
+    /**
+     * @param assignment the program's staff role; empty to leave it unchanged
+     * @param days the key's lifetime in days; 0 for one year
+     */
+    public CompletableFuture<Result<ApiKey>> create(
+            Call call, String name, Role role, Optional<Assignment> assignment, int days) {
+        return Inputs.check(assignment.flatMap(accounts::tooNew))
+                .then(valid -> account(call, name, Optional.of(role), days))
+                .thenCompose(result -> result.then(user -> assignment.isEmpty()
+                        ? CompletableFuture.completedFuture(result)
+                        : accounts.change(call.as(""), user.id(), UserChange.NONE.assigned(assignment))))
                 .thenApply(result -> result.flatMap(user -> tokens.issue(user, lifetime(days))
                         .map(key -> Result.ok(new ApiKey(user, key.text(), key.until())))
                         .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET))));

@@ -3,9 +3,11 @@ package dlsms.feature.account;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
 import dlsms.integration.auth.Person;
 import dlsms.service.Call;
 import dlsms.service.CallOrigin;
@@ -50,7 +52,8 @@ final class ConfirmedPeople {
      * @param proof checks that the person owns the existing account with their ID; some accounts require this before
      *     they are linked
      */
-    CompletableFuture<Result<User>> account(Call call, CallOrigin from, Person person, LinkedPeople.Proof proof) {
+    CompletableFuture<Result<User>> account(Call call, CallOrigin from, Person reported, LinkedPeople.Proof proof) {
+        Person person = reported.assigned(reported.assignment().filter(any -> accounts.canAssign()));
         return Inputs.check(
                         Inputs.required(TextRule.STUDENT_ID, person.studentId()),
                         Inputs.required(TextRule.NAME, person.name()),
@@ -113,7 +116,8 @@ final class ConfirmedPeople {
                                                     .filter(group -> !group.equals(
                                                             user.standing().group()))
                                                     .isEmpty()
-                                            && email.isEmpty())
+                                            && email.isEmpty()
+                                            && newAssignment(person, known).isEmpty())
                             .isPresent();
                     return isUpToDate
                             ? CompletableFuture.completedFuture(Result.ok(known.orElseThrow()))
@@ -121,7 +125,8 @@ final class ConfirmedPeople {
                                             call,
                                             person.studentId(),
                                             UserChange.described(name, role, person.group())
-                                                    .with(ProfileField.EMAIL, email))
+                                                    .with(ProfileField.EMAIL, email)
+                                                    .assigned(newAssignment(person, known)))
                                     .thenCompose(done -> done.then(after -> role.isPresent()
                                             ? revertedIfUnsafe(
                                                     call, known.map(User::role).orElse(Role.STUDENT), after)
@@ -137,6 +142,15 @@ final class ConfirmedPeople {
                                 .get(ProfileField.EMAIL)
                                 .isEmpty())
                         .isEmpty());
+    }
+
+    /** Returns the staff role that the university reports, unless the account has it already or has a password. */
+    static Optional<Assignment> newAssignment(Person person, Optional<User> known) {
+        return person.assignment()
+                .filter(next -> known.stream()
+                        .allMatch(user -> user.passwordHash().isEmpty()
+                                && !next.renamed(TypedText::key)
+                                        .equals(user.assignment().renamed(TypedText::key))));
     }
 
     private CompletableFuture<Result<User>> put(Call call, String studentId, UserChange change) {

@@ -65,7 +65,8 @@ final class LinkedPeople {
                 && person.group()
                         .filter(group -> !group.equals(user.standing().group()))
                         .isEmpty()
-                && ConfirmedPeople.newEmail(person, Optional.of(user)).isEmpty();
+                && ConfirmedPeople.newEmail(person, Optional.of(user)).isEmpty()
+                && ConfirmedPeople.newAssignment(person, Optional.of(user)).isEmpty();
         return isUpToDate
                 ? CompletableFuture.completedFuture(Result.ok(user))
                 : accounts.link(call, command(person, identity, Optional.of(user), ""))
@@ -91,7 +92,8 @@ final class LinkedPeople {
     private static SeatCommand.LinkPerson command(
             Person person, ExternalIdentity identity, Optional<User> known, String proof) {
         var reported = UserChange.described(Optional.empty(), person.role(), person.group())
-                .with(ProfileField.EMAIL, ConfirmedPeople.newEmail(person, known));
+                .with(ProfileField.EMAIL, ConfirmedPeople.newEmail(person, known))
+                .assigned(person.assignment());
         return new SeatCommand.LinkPerson(identity, person.studentId(), person.name(), reported, proof);
     }
 

@@ -2,6 +2,7 @@ package dlsms.feature.account;
 
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.UserId;
@@ -152,9 +153,7 @@ public final class LogIns {
         boolean may = OwnIds.isScreen(user.studentId())
                 || switch (signIn.passwords()) {
                     case EVERYBODY, KNOWN -> true;
-                    case STAFF ->
-                        user.role() != Role.STUDENT
-                                || !user.standing().branches().isEmpty();
+                    case STAFF -> user.isPrivileged();
                     case NOBODY -> false;
                 };
         return may ? Result.ok(user) : Result.failed(new Failure.SwitchedOff(Failure.Feature.PASSWORDS));
@@ -235,7 +234,8 @@ public final class LogIns {
      */
     public CompletableFuture<Result<User>> setPassword(
             Call call, CallOrigin from, UserId user, String oldPassword, String password) {
-        if (call.actor().staff() && !call.actor().user().equals(user)) {
+        if (call.actor().rights().has(Permission.ADMINISTER)
+                && !call.actor().user().equals(user)) {
             return accounts.setPassword(call, user, password);
         }
         return accounts.get(call, user)

@@ -1,7 +1,5 @@
 package dlsms.feature.audit;
 
-import dlsms.core.seat.Actor;
-import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
@@ -52,8 +50,11 @@ public final class SeatVisitors {
 
     public CompletableFuture<Result<Visitors>> of(Call call, SeatId seat, Slot period) {
         return Inputs.check(tooLong(period))
-                .then(valid -> gateway.read(call, state -> known(state, call.actor(), seat)))
-                .thenApply(result -> result.flatMap(known -> known))
+                .then(valid -> gateway.readSeat(
+                        call,
+                        seat,
+                        (state, schedule) ->
+                                new SeatData(schedule, state.lastIds().reservation())))
                 .thenCompose(result -> result.then(known -> gateway.runAsync(() -> search(known, period))
                         .thenCompose(
                                 search -> gateway.read(call.here(result.index()), state -> visitors(state, search)))));
@@ -64,16 +65,6 @@ public final class SeatVisitors {
         return period.length().compareTo(PERIOD_MAX) > 0
                 ? Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "end_time", text))
                 : Optional.empty();
-    }
-
-    private static Result<SeatData> known(SeatState state, Actor actor, SeatId seat) {
-        List<String> own =
-                state.user(actor.user()).map(user -> user.standing().branches()).orElse(List.of());
-        return Result.of(state.schedule(seat), Refusal.SEAT_UNKNOWN)
-                .flatMap(schedule -> actor.staff()
-                                || own.contains(schedule.seat().branch())
-                        ? Result.ok(new SeatData(schedule, state.lastIds().reservation()))
-                        : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())));
     }
 
     private Search search(SeatData known, Slot period) {

@@ -1,5 +1,7 @@
 package dlsms.feature.cluster;
 
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.statemachine.LogTail;
 import dlsms.engine.node.Deadline;
@@ -10,6 +12,7 @@ import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Gives operators a node's status and log, and transfers leadership. Only transfers need a leader. Thread-safe. */
 public final class ClusterView {
@@ -26,6 +31,7 @@ public final class ClusterView {
     public static final int LINES_MAX = 1_000;
 
     private static final int LINES_DEFAULT = 20;
+    private static final Duration STATE_WAIT = Duration.ofSeconds(2);
 
     private final Gateway gateway;
     private final LogTail log;
@@ -68,7 +74,8 @@ public final class ClusterView {
      */
     public CompletableFuture<Result<List<LogLine>>> tail(int count) {
         return Inputs.check(lines(count))
-                .then(valid -> gateway.runAsync(() -> newest(count == 0 ? LINES_DEFAULT : count)));
+                .then(valid -> gateway.runAsync(() -> newest(count == 0 ? LINES_DEFAULT : count))
+                        .thenCompose(lines -> lines));
     }
 
     /**
@@ -102,12 +109,33 @@ public final class ClusterView {
                 projections.status());
     }
 
-    private Result<List<LogLine>> newest(int count) {
+    /** Reads from disk. If the state can't be read in time, all lines are anonymous. */
+    private CompletableFuture<Result<List<LogLine>>> newest(int count) {
         NodeView node = gateway.node().view();
-        List<LogLine> lines = log.upTo(node.lastIndex(), count).stream()
-                .map(line -> new LogLine(line.index(), line.term(), line.stamp(), line.text(), line.chain()))
+        List<LogTail.Line> lines = log.upTo(node.lastIndex(), count);
+        List<Predicate<SeatState>> checks = lines.stream()
+                .map(line -> line.request()
+                        .map(request -> ErasedInLog.check(request, gateway.machine()::past))
+                        .orElse(state -> false))
                 .toList();
-        return new Result.Ok<>(lines, node.appliedIndex());
+        return gateway.read(
+                        Call.bySystem("", STATE_WAIT).here(0),
+                        state -> checks.stream().map(check -> check.test(state)).toList())
+                .thenApply(read -> IntStream.range(0, lines.size())
+                        .mapToObj(at -> line(
+                                lines.get(at),
+                                !(read instanceof Result.Ok<List<Boolean>> erased)
+                                        || erased.value().get(at)))
+                        .toList())
+                .thenApply(shown -> new Result.Ok<>(shown, node.appliedIndex()));
+    }
+
+    private static LogLine line(LogTail.Line line, boolean isAnonymous) {
+        String text = line.request()
+                .filter(any -> isAnonymous)
+                .map(CommandCodec::describeAnonymously)
+                .orElse(line.text());
+        return new LogLine(line.index(), line.term(), line.stamp(), text, line.chain());
     }
 
     private static Optional<Failure> lines(int count) {

@@ -13,6 +13,7 @@ import dlsms.integration.auth.OneTimeCodes;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
+import dlsms.service.Exports;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -175,7 +176,10 @@ public final class Imports {
      * @param excel true for an Excel workbook, false for CSV
      */
     public CompletableFuture<Result<byte[]>> export(Call call, Kind kind, boolean excel) {
-        return export(call, kind.table, excel);
+        return export(call, kind.table, excel)
+                .thenCompose(file -> kind == Kind.PEOPLE
+                        ? Exports.recorded(gateway, call, Optional.empty(), file)
+                        : CompletableFuture.completedFuture(file));
     }
 
     private record ExportData<R>(List<R> records, Calendars calendars) {}

@@ -106,6 +106,18 @@ public final class Allocations {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ALLOCATION_UNKNOWN)));
     }
 
+    /** Runs a query about an allocation, if the caller's rights apply to its branch. */
+    private <R> CompletableFuture<Result<R>> readAsStaff(
+            Call call, int allocation, BiFunction<SeatState, Allocation, R> query) {
+        return read(
+                        call,
+                        allocation,
+                        (state, found) -> Inputs.check(
+                                        Inputs.worksAt(call, found.terms().branch()))
+                                .map(valid -> query.apply(state, found)))
+                .thenApply(result -> result.flatMap(found -> found));
+    }
+
     public CompletableFuture<Result<ApplicationView>> apply(
             Call call, int allocation, List<Integer> wishes, boolean anyOther) {
         byte[] bytes = new byte[Ticket.CODE_BYTES];
@@ -152,13 +164,14 @@ public final class Allocations {
                 .filter(each -> state.loans()
                         .allocation(each.allocation())
                         .filter(allocation -> !allocation.archived()
-                                && (allocation.isDrawn() || reader.user().equals(user)))
+                                && (allocation.isDrawn() || reader.user().equals(user))
+                                && reader.maySee(user, allocation.terms().branch()))
                         .isPresent());
     }
 
     /** Lists applications in the order of the draw. */
     public CompletableFuture<Result<List<ApplicationView>>> list(Call call, Query query) {
-        return read(
+        return readAsStaff(
                         call,
                         query.allocation(),
                         (state, found) ->
@@ -214,7 +227,7 @@ public final class Allocations {
     }
 
     public CompletableFuture<Result<Entries>> entries(Call call, int allocation) {
-        return read(call, allocation, (state, found) -> entries(call, state, found));
+        return readAsStaff(call, allocation, (state, found) -> entries(call, state, found));
     }
 
     private Entries entries(Call call, SeatState state, Allocation allocation) {

@@ -1,6 +1,7 @@
 package dlsms.feature.loans;
 
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.CardNumber;
 import dlsms.core.seat.value.TypedText;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,16 +10,20 @@ import java.util.stream.Stream;
 final class DeskSearch {
 
     private final String key;
+    private final String card;
 
     DeskSearch(String typed) {
         this.key = TypedText.key(typed);
+        this.card = CardNumber.key(typed);
     }
 
     boolean finds(Optional<User> user, String... labels) {
         return key.isEmpty()
                 || Stream.of(labels).anyMatch(this::is)
                 || user.filter(known -> is(known.studentId())
-                                || is(known.standing().card())
+                                || !card.isEmpty()
+                                        && CardNumber.key(known.standing().card())
+                                                .equals(card)
                                 || TypedText.key(known.name()).contains(key))
                         .isPresent();
     }

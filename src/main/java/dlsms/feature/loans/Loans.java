@@ -5,7 +5,6 @@ import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanLimits;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.Outcome;
-import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.LoanCommand;
@@ -24,7 +23,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,7 +112,7 @@ public final class Loans {
 
     public CompletableFuture<Result<List<PlaceView>>> places(Call call, String branch) {
         Instant now = gateway.now();
-        return inBranch(call, branch, (state, name) -> {
+        return gateway.readBranch(call, branch, (state, name) -> {
             LoanBook book = state.loans();
             List<Allocation> running =
                     book.recentAllocations().filter(each -> each.isRunning(now)).toList();
@@ -132,12 +130,6 @@ public final class Loans {
                                     .toList()))
                     .toList();
         });
-    }
-
-    private <R> CompletableFuture<Result<R>> inBranch(
-            Call call, String branch, BiFunction<SeatState, String, R> query) {
-        return gateway.read(call, state -> state.places().namedBranch(branch).map(name -> query.apply(state, name)))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
     public CompletableFuture<Result<LoanPlace>> setOutOfOrder(Call call, int place, boolean outOfOrder) {
@@ -199,7 +191,7 @@ public final class Loans {
     public CompletableFuture<Result<List<LoanView>>> list(Call call, Query query) {
         Instant now = gateway.now();
         var search = new DeskSearch(query.typed());
-        return inBranch(
+        return gateway.readBranch(
                 call,
                 query.branch(),
                 (state, name) -> state.loans().loans().stream()
@@ -224,6 +216,8 @@ public final class Loans {
                         state -> state.loans()
                                 .loansOf(user)
                                 .map(loan -> LoanView.of(state, loan, now))
+                                .filter(view ->
+                                        call.actor().maySee(user, view.place().branch()))
                                 .toList()
                                 .reversed()));
     }

@@ -12,6 +12,7 @@ import dlsms.core.seat.state.MessageQueue;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.SeatId;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,7 +100,7 @@ final class MessageMaker {
                 .computeIfAbsent(
                         branch,
                         any -> state.users().stream()
-                                .filter(user -> user.worksAt(branch))
+                                .filter(user -> user.rights().has(Permission.MANAGE, branch))
                                 .toList())
                 .stream()
                 .flatMap(user -> of(user, notice.to(user.id()), id + "-" + user.id()));

@@ -1,10 +1,14 @@
 package dlsms.feature.notices;
 
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.PersonalNotices;
@@ -68,9 +72,8 @@ public final class NoticeList {
                                 .filter(notice -> !namesRemovedHost(notice))
                                 .toList(),
                         result.basis()))))
-                .thenCompose(result -> result.then(found -> found.stream().noneMatch(PersonalNotice::lacksHostName)
-                        ? CompletableFuture.completedFuture(result)
-                        : gateway.readAfter(call, result, NoticeList::withHostNames)));
+                .thenCompose(result ->
+                        gateway.readAfter(call, result, (state, found) -> shown(state, call.actor(), user, found)));
     }
 
     /** @param applied the index of the last log entry to search */
@@ -80,14 +83,36 @@ public final class NoticeList {
             return notice.isForStaff()
                     ? notice.seat()
                             .flatMap(seats::seat)
-                            .filter(found -> user.worksAt(found.seat().branch()))
+                            .filter(found -> user.rights()
+                                    .has(Permission.MANAGE, found.seat().branch()))
                             .isPresent()
                     : notice.user().equals(user.id());
         }
     }
 
-    private static List<PersonalNotice> withHostNames(SeatState state, List<PersonalNotice> found) {
-        return found.stream().map(notice -> notice.withHostName(state::user)).toList();
+    /** Returns the notices that the reader may see. Invitations get the host's current name, which may be erased. */
+    private static List<PersonalNotice> shown(SeatState state, Actor reader, UserId user, List<PersonalNotice> found) {
+        return found.stream()
+                .filter(notice -> reader.maySee(user, branchOf(state, notice)))
+                .map(notice -> notice.kind() == PersonalNotice.Kind.INVITED
+                        ? notice.because("").withHostName(state::user)
+                        : notice)
+                .toList();
+    }
+
+    /** Returns the branch that a notice concerns, or an empty string for the whole library. */
+    private static String branchOf(SeatState state, PersonalNotice notice) {
+        return notice.seat()
+                .flatMap(state::seat)
+                .map(Seat::branch)
+                .or(() -> notice.loan()
+                        .flatMap(news -> state.loans()
+                                .place(news.place())
+                                .map(LoanPlace::branch)
+                                .or(() -> state.loans()
+                                        .allocation(news.allocation())
+                                        .map(found -> found.terms().branch()))))
+                .orElse("");
     }
 
     private boolean namesRemovedHost(PersonalNotice notice) {

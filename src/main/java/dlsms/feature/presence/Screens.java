@@ -167,19 +167,17 @@ public final class Screens {
 
     /** Returns the presence status of each area of a branch, ordered by area id. */
     public CompletableFuture<Result<List<Area>>> status(Call call, String branch) {
-        return gateway.read(
-                        call,
-                        state -> state.places()
-                                .namedBranch(branch)
-                                .map(name -> state.seats().stream()
-                                        .filter(seat -> seat.branch().equals(name)
-                                                && !seat.details().retired())
-                                        .map(Scope::of)
-                                        .distinct()
-                                        .sorted()
-                                        .map(area -> area(state, area, call.from()))
-                                        .toList()))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+        return gateway.readBranch(
+                call,
+                branch,
+                (state, name) -> state.seats().stream()
+                        .filter(seat ->
+                                seat.branch().equals(name) && !seat.details().retired())
+                        .map(Scope::of)
+                        .distinct()
+                        .sorted()
+                        .map(area -> area(state, area, call.from()))
+                        .toList());
     }
 
     private Area area(SeatState state, Scope area, CallerAddress from) {

@@ -1,10 +1,12 @@
 package dlsms.feature.privacy;
 
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.audit.AuditLog;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -36,8 +38,8 @@ public final class PersonalFiles {
     public record File(StoredData.Found found, AuditLog.PersonalRows audit) {}
 
     public CompletableFuture<Result<File>> of(Call call, UserId user) {
-        Semaphore permits = call.actor().staff() ? forStaff : forPeople;
-        return StoredData.permitted(call, user).then(valid -> {
+        Semaphore permits = call.actor().rights().has(Permission.ADMINISTER) ? forStaff : forPeople;
+        return Inputs.check(Inputs.mayAskFor(call, user)).then(valid -> {
             if (!permits.tryAcquire()) {
                 return CompletableFuture.completedFuture(
                         Result.failed(new Failure.Busy("personalFilesMax", RETRY_MILLIS)));

@@ -3,6 +3,7 @@ package dlsms.feature.privacy;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.audit.AuditLog;
 import dlsms.feature.notices.NoticeList;
+import dlsms.service.Exports;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import dlsms.service.grpc.Replies;
@@ -12,6 +13,7 @@ import dlsms.wire.v1.PersonalData;
 import dlsms.wire.v1.PrivacyRecord;
 import dlsms.wire.v1.PrivacyServiceGrpc;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -36,7 +38,9 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
         Replies.send(
                 to,
                 incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> files.of(incoming.read(), user)))
+                        .thenCompose(result -> result.then(user -> files.of(incoming.read(), user)
+                                .thenCompose(
+                                        file -> Exports.recorded(gateway, incoming.read(), Optional.of(user), file))))
                         .thenCompose(
                                 result -> buildAsync(result, file -> PersonalDataMessages.of(file, gateway.now()))),
                 data -> data);

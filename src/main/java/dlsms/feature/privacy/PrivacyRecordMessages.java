@@ -1,6 +1,7 @@
 package dlsms.feature.privacy;
 
 import dlsms.core.seat.LibraryDetail;
+import dlsms.core.seat.User;
 import dlsms.core.seat.value.Role;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.DataReader;
@@ -44,15 +45,15 @@ final class PrivacyRecordMessages {
     private List<DataReader> readers() {
         List<DataReader> all = new ArrayList<>();
         all.add(reader("students", "Students and other users")
-                .setAccounts(held.people(user -> user.role() == Role.STUDENT
-                        && user.standing().branches().isEmpty()))
+                .setAccounts(held.people(user -> !user.isPrivileged()))
                 .setSees("They see their own data, and which seats are taken, but never by whom. A guest sees the"
                         + " host's name, and the host sees the name of a guest who has confirmed.")
                 .build());
         all.add(reader("branch_staff", "Staff of single branches")
-                .setAccounts(held.people(
-                        user -> !user.staff() && !user.standing().branches().isEmpty()))
-                .setSees("They can look up accounts, reservations, waitlist entries and notices.")
+                .setAccounts(
+                        held.people(user -> !user.staff() && user.assignment().isGiven()))
+                .setSees("They can look up accounts, reservations, waitlist entries and notices."
+                        + " Their role may limit this to some branches, or to reports without names.")
                 .build());
         all.add(reader("staff", "Staff of the whole library")
                 .setAccounts(held.people(user -> user.role() == Role.STAFF))
@@ -63,8 +64,7 @@ final class PrivacyRecordMessages {
                 .setSees("They can read the log of changes and make backups, which contain all data.")
                 .build());
         all.add(reader("programs", "Programs with the rights of staff or operators")
-                .setAccounts(held.programs(user -> user.role() != Role.STUDENT
-                        || !user.standing().branches().isEmpty()))
+                .setAccounts(held.programs(User::isPrivileged))
                 .setSees("They see what people with the same role see.")
                 .build());
         all.removeIf(group -> group.getAccounts() == 0);

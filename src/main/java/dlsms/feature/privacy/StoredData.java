@@ -8,6 +8,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.loans.Allocations;
 import dlsms.feature.loans.ApplicationView;
@@ -16,7 +17,6 @@ import dlsms.feature.notices.NoticeList;
 import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.service.Call;
-import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
@@ -91,20 +91,13 @@ public final class StoredData {
     /** The reservations from memory and disk, before their seats and people are looked up. */
     private record Searched(List<Reservation> own, List<Reservation> invitations, boolean hasSeenAll) {}
 
-    /** Checks that the caller may read the user's data. Branch staff may not, because the data covers all branches. */
-    public static Result<Inputs.Success> permitted(Call call, UserId user) {
-        return call.actor().mayActFor(user)
-                ? Inputs.check()
-                : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
-    }
-
     /** Returns the maximum number of records to scan for this caller. */
     public static int searchedMax(Call call) {
-        return call.actor().staff() ? SEARCHED_FOR_STAFF_MAX : SEARCHED_MAX;
+        return call.actor().rights().has(Permission.ADMINISTER) ? SEARCHED_FOR_STAFF_MAX : SEARCHED_MAX;
     }
 
     public CompletableFuture<Result<Found>> of(Call call, UserId user) {
-        return permitted(call, user)
+        return Inputs.check(Inputs.mayAskFor(call, user))
                 .then(valid -> gateway.read(call, state -> live(state, user)))
                 .thenCompose(read -> read.flatMap(live -> Result.of(live, Refusal.ACCOUNT_UNKNOWN))
                         .then(live -> gateway.runAsync(() -> search(user, live, searchedMax(call)))

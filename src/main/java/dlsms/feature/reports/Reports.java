@@ -2,7 +2,6 @@ package dlsms.feature.reports;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.seat.DayTotals;
-import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
@@ -114,7 +113,7 @@ public final class Reports {
     private CompletableFuture<Result<Report>> of(Call call, String branch, Days days, int repeats) {
         Instant now = gateway.now();
         History history = gateway.machine().history();
-        return gateway.read(call, state -> ReportInput.of(state, branch, history.version(), now))
+        return gateway.readBranch(call, branch, (state, name) -> ReportInput.of(state, name, history.version(), now))
                 .thenCompose(result -> result.flatMap(moment -> moment.period(days, now))
                         .then(period -> gateway.runAsync(() -> report(period, now))
                                 .thenCompose(report -> repeats > 0
@@ -127,13 +126,12 @@ public final class Reports {
     /**
      * The parts of the state that a report needs.
      *
-     * @param branch empty if the branch is unknown
      * @param last the newest reservation's number
      * @param retentionDays 0 if history is kept for ever
      * @param version see {@link History#version}
      */
     private record ReportInput(
-            Optional<String> branch,
+            String branch,
             Timetable seats,
             Calendars calendars,
             int last,
@@ -142,24 +140,21 @@ public final class Reports {
             int retentionDays,
             long version) {
 
-        static ReportInput of(SeatState state, String typed, long version, Instant now) {
-            Optional<String> branch = state.places().namedBranch(typed);
+        static ReportInput of(SeatState state, String branch, long version, Instant now) {
             return new ReportInput(
                     branch,
                     state.timetable(),
                     state.calendars(),
                     state.lastIds().reservation(),
                     List.copyOf(state.users()),
-                    LoanFigures.of(state.loans(), branch.orElse(typed), now),
+                    LoanFigures.of(state.loans(), branch, now),
                     state.retention().days(),
                     version);
         }
 
         Result<Period> period(Days days, Instant now) {
-            if (branch.isEmpty()) {
-                return Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected()));
-            }
-            Calendar calendar = calendars.at(new Scope(branch.get(), ""));
+
+            Calendar calendar = calendars.at(new Scope(branch, ""));
             LocalDate last = days.last().orElseGet(() -> calendar.day(now));
             LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_DEFAULT - 1L));
             return first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)
@@ -167,7 +162,7 @@ public final class Reports {
                             Failure.Flaw.BAD_VALUE,
                             "first_day",
                             "first_day is not after last_day, and at most " + DAYS_MAX + " days before it"))
-                    : Result.ok(new Period(this, branch.get(), first, last));
+                    : Result.ok(new Period(this, branch, first, last));
         }
     }
 

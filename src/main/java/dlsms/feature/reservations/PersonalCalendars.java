@@ -7,6 +7,7 @@ import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.settings.Places;
 import dlsms.integration.auth.CalendarAddresses;
@@ -59,6 +60,12 @@ public final class PersonalCalendars {
                 .then(valid -> gateway.read(call, state -> state.user(id)))
                 .thenApply(result -> result.flatMap(PersonalCalendars::known)
                         .map(user -> addresses().of(user)));
+    }
+
+    /** Invalidates the address of a user's calendar feed, and returns the new one. */
+    public CompletableFuture<Result<String>> renew(Call call, UserId id) {
+        return gateway.change(call, new PrivacyCommand.RenewCalendar(id), User.class)
+                .thenApply(result -> result.map(user -> addresses().of(user)));
     }
 
     /**

@@ -2,10 +2,12 @@ package dlsms.feature.reservations;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.account.Accounts;
 import dlsms.service.Failure;
@@ -89,18 +91,33 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     @Override
     public void createReservation(CreateReservationRequest request, StreamObserver<Reservation> to) {
-        var seat = new SeatId(request.getSeatId());
-        write(
+        Replies.send(
                 to,
                 incoming -> Convert.slot(request.getStartTime(), request.getEndTime())
                         .then(slot -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user -> rooms.wish(
-                                                incoming.read(), user, request.getPeople(), request.getGuestsList())
-                                        .thenApply(wish -> wish.map(
-                                                party -> new SeatCommand.Reserve(user, seat, slot, false, party))))))
-                        .thenCompose(result -> result.then(command -> request.getValidateOnly()
-                                ? reservations.tryToReserve(incoming.read(), command)
-                                : reservations.reserve(incoming.call("").because(request.getReason()), command))));
+                                .thenCompose(result -> result.then(user -> reserve(incoming, user, slot, request))))
+                        .thenCompose(written -> reservations.detailed(incoming.read(), written)),
+                detail -> request.getValidateOnly()
+                        ? ReservationMessages.ofTrial(detail, Rooms.entered(request.getGuestsList()))
+                        : ReservationMessages.of(detail));
+    }
+
+    private CompletableFuture<Result<dlsms.core.seat.Reservation>> reserve(
+            CallContext incoming, UserId user, Slot slot, CreateReservationRequest request) {
+        Function<PartyWish, SeatCommand.Reserve> command =
+                party -> new SeatCommand.Reserve(user, new SeatId(request.getSeatId()), slot, false, party);
+        if (request.getValidateOnly()) {
+            return rooms.trial(incoming.read(), user, request.getPeople(), request.getGuestsList())
+                    .thenCompose(result ->
+                            result.then(party -> reservations.tryToReserve(incoming.read(), command.apply(party))));
+        }
+        return rooms.wish(incoming.read(), user, request.getPeople(), request.getGuestsList())
+                .thenCompose(result -> result.then(party -> rooms.inviting(
+                        incoming.read(),
+                        user,
+                        party,
+                        () -> reservations.reserve(
+                                incoming.call("").because(request.getReason()), command.apply(party)))));
     }
 
     @Override
@@ -126,8 +143,11 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             BatchCreateReservationsRequest request) {
         int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
         return rooms.wish(incoming.read(), user, request.getPeople(), request.getGuestsList())
-                .thenCompose(
-                        result -> result.then(party -> several.reserve(incoming.call(""), user, wanted, weeks, party)));
+                .thenCompose(result -> result.then(party -> rooms.inviting(
+                        incoming.read(),
+                        user,
+                        party,
+                        () -> several.reserve(incoming.call(""), user, wanted, weeks, party))));
     }
 
     private static Result<SeatCommand.SeatTime> seatTime(SeatTime wanted) {
@@ -354,9 +374,20 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 to,
                 incoming -> accounts.resolve(incoming.read(), request.getUser())
                         .thenCompose(result -> result.then(user -> calendars.address(incoming.read(), user))),
-                name -> CalendarAddress.newBuilder()
-                        .setPath("/v1/calendars/" + name)
-                        .build());
+                ReservationApi::calendarAddress);
+    }
+
+    @Override
+    public void renewCalendarAddress(GetCalendarAddressRequest request, StreamObserver<CalendarAddress> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> calendars.renew(incoming.call(""), user))),
+                ReservationApi::calendarAddress);
+    }
+
+    private static CalendarAddress calendarAddress(String name) {
+        return CalendarAddress.newBuilder().setPath("/v1/calendars/" + name).build();
     }
 
     @Override

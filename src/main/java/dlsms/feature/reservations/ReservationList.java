@@ -1,6 +1,5 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
@@ -63,12 +62,8 @@ public final class ReservationList {
 
     /** Returns a branch's reservations in a period, for staff. */
     public CompletableFuture<Result<List<Reservations.Detail>>> ofBranch(Call call, OfBranch wanted) {
-        return gateway.read(
-                        call,
-                        state -> state.places()
-                                .namedBranch(wanted.branch())
-                                .map(branch -> new BranchInput(branch, ListInput.of(state))))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)))
+        return gateway.readBranch(
+                        call, wanted.branch(), (state, branch) -> new BranchInput(branch, ListInput.of(state)))
                 .thenCompose(result ->
                         result.then(there -> gateway.runAsync(() -> ofBranch(there.moment(), there.branch(), wanted))
                                 .thenCompose(found -> detailed(call.here(result.index()), found, 0))));

@@ -10,6 +10,7 @@ import dlsms.wire.v1.Guest;
 import dlsms.wire.v1.Party;
 import dlsms.wire.v1.Reservation;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Function;
 
 /** Converts reservations to API messages. */
@@ -65,7 +66,20 @@ public final class ReservationMessages {
 
     /** Converts a reservation for a caller who may be one of its guests. */
     public static Reservation forCaller(Reservations.Detail detail, Actor caller) {
-        return caller.mayAskFor(detail.reservation().user()) ? of(detail) : forGuest(detail, caller.user());
+        return detail.isVisibleTo(caller) ? of(detail) : forGuest(detail, caller.user());
+    }
+
+    /** Converts the result of a dry run. Its guests are exactly as the host entered them; see {@link Rooms#trial}. */
+    static Reservation ofTrial(Reservations.Detail detail, List<String> guests) {
+        Reservation.Builder message = of(detail).toBuilder();
+        if (message.hasParty()) {
+            message.getPartyBuilder().clearGuests();
+            guests.forEach(typed -> message.getPartyBuilder()
+                    .addGuestsBuilder()
+                    .setInvitedAs(typed)
+                    .setAnswer(Guest.Answer.INVITED));
+        }
+        return message.build();
     }
 
     /** Converts a reservation for a guest, who sees the host's name but not the student ID or the other guests. */

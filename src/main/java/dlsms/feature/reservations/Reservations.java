@@ -1,6 +1,7 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.rules.SeatRules;
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
@@ -19,7 +20,6 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
-import dlsms.feature.seats.Seats;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -63,6 +63,10 @@ public final class Reservations {
      * @param guests the guests' accounts; may be empty if the reservation ended long ago
      */
     public record Detail(Reservation reservation, Seat seat, User user, List<User> guests) {
+
+        public boolean isVisibleTo(Actor reader) {
+            return reader.maySee(reservation.user(), seat.branch());
+        }
 
         /** Returns when the seat is released unless the user checks in, or empty if there is no such deadline. */
         public Optional<Instant> releasedAt() {
@@ -246,15 +250,14 @@ public final class Reservations {
     public CompletableFuture<Result<List<Detail>>> ofSeat(Call call, SeatId seat, Instant after, int max) {
         Instant now = gateway.now();
         Instant from = after.isAfter(now) ? after : now;
-        return gateway.read(
-                        call,
-                        state -> state.schedule(seat)
-                                .map(schedule -> schedule.after(from, Integer.MAX_VALUE).stream()
-                                        .filter(each -> each.status().isOpen())
-                                        .limit(max)
-                                        .map(each -> detail(state, each))
-                                        .toList()))
-                .thenApply(result -> result.flatMap(Seats::known));
+        return gateway.readSeat(
+                call,
+                seat,
+                (state, schedule) -> schedule.after(from, Integer.MAX_VALUE).stream()
+                        .filter(each -> each.status().isOpen())
+                        .limit(max)
+                        .map(each -> detail(state, each))
+                        .toList());
     }
 
     /**
@@ -288,7 +291,7 @@ public final class Reservations {
         return gateway.read(call, state -> OfUser.of(state, user))
                 .thenCompose(result -> result.then(found -> withPast(user, found.held())
                         .thenApply(all -> shown(all, wanted, order))
-                        .thenApply(shown -> new Result.Ok<>(found.details(shown), result.index()))));
+                        .thenApply(shown -> new Result.Ok<>(found.details(call.actor(), shown), result.index()))));
     }
 
     /**
@@ -304,10 +307,11 @@ public final class Reservations {
             return new OfUser(held, state.accounts().orErased(user), state.timetable(), guests);
         }
 
-        List<Detail> details(List<Reservation> shown) {
+        List<Detail> details(Actor reader, List<Reservation> shown) {
             return shown.stream()
                     .map(each -> new Detail(
                             each, seats.seat(each.seat()).orElseThrow().seat(), user, guests))
+                    .filter(each -> each.isVisibleTo(reader))
                     .toList();
         }
     }
@@ -376,7 +380,8 @@ public final class Reservations {
         if (found.isEmpty()) {
             return Result.failed(new Failure.Rejected(Refusal.RESERVATION_UNKNOWN.rejected()));
         }
-        return Inputs.check(Inputs.mayAskFor(call, found.get().user().id())).map(valid -> found.get());
+        return Inputs.check(Inputs.allowedIf(found.get().isVisibleTo(call.actor())))
+                .map(valid -> found.get());
     }
 
     /** @param text the name of a status; empty for any status */

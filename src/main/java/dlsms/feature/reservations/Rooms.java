@@ -13,6 +13,7 @@ import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.RateLimiter;
 import dlsms.service.Call;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Manages the guests of reservations and the approval of reservations by staff. Thread-safe. */
 public final class Rooms {
@@ -46,8 +48,11 @@ public final class Rooms {
     private final RateLimiter<UserId> unknownGuests =
             new RateLimiter<>(System::nanoTime, UNKNOWN_AT_ONCE, UNKNOWN_EACH, ACCOUNTS_MAX);
 
+    private final InvitationLimit invitations;
+
     public Rooms(Gateway gateway) {
         this.gateway = gateway;
+        this.invitations = new InvitationLimit(gateway);
     }
 
     /**
@@ -57,14 +62,47 @@ public final class Rooms {
      * @param named the guests' student IDs or email addresses
      */
     public CompletableFuture<Result<PartyWish>> wish(Call call, UserId host, int people, List<String> named) {
-        List<String> typed = named.stream()
+        return guests(call, host, people, named)
+                .thenApply(result -> result.map(all -> {
+                    var once = new LinkedHashMap<UserId, Guest>();
+                    all.forEach(guest -> once.putIfAbsent(guest.user(), guest));
+                    return new PartyWish(people, List.copyOf(once.values()));
+                }));
+    }
+
+    /**
+     * Like {@link #wish}, for a dry run, of which nobody is notified. Its result must not reveal that an ID and an
+     * address belong to one person, so other accounts stand in for all guests.
+     */
+    public CompletableFuture<Result<PartyWish>> trial(Call call, UserId host, int people, List<String> named) {
+        return guests(call, host, people, named)
+                .thenCompose(result -> result.then(all -> all.isEmpty()
+                        ? CompletableFuture.completedFuture(Result.ok(new PartyWish(people, all)))
+                        : gateway.read(
+                                call.here(result.index()),
+                                state -> new PartyWish(
+                                        people,
+                                        state.users().stream()
+                                                .filter(user -> !user.id().equals(host))
+                                                .limit(all.size())
+                                                .map(user -> Guest.invited(user.id(), false))
+                                                .toList()))));
+    }
+
+    /** Returns the guests as the host entered them, without blanks and repetitions. */
+    static List<String> entered(List<String> named) {
+        var once = new LinkedHashMap<String, String>();
+        named.stream()
                 .map(String::strip)
                 .filter(each -> !each.isEmpty())
-                .toList();
-        return Inputs.check(validate(people, typed))
-                .then(valid -> typed.isEmpty()
-                        ? CompletableFuture.completedFuture(Result.ok(new PartyWish(people, List.of())))
-                        : guests(call, host, typed).thenApply(result -> result.map(all -> new PartyWish(people, all))));
+                .forEach(each -> once.putIfAbsent(TypedText.key(each), each));
+        return List.copyOf(once.values());
+    }
+
+    /** Runs a write that invites the party's guests, unless the host has invited one of them too often. */
+    <T> CompletableFuture<Result<T>> inviting(
+            Call call, UserId host, PartyWish party, Supplier<CompletableFuture<Result<T>>> write) {
+        return invitations.limit(call, host, party.guests(), write);
     }
 
     private static Optional<Failure> validate(int people, List<String> typed) {
@@ -79,17 +117,21 @@ public final class Rooms {
                 .findFirst();
     }
 
-    private CompletableFuture<Result<List<Guest>>> guests(Call call, UserId host, List<String> typed) {
+    private CompletableFuture<Result<List<Guest>>> guests(Call call, UserId host, int people, List<String> named) {
+        List<String> typed = entered(named);
+        return Inputs.check(validate(people, typed))
+                .then(valid -> typed.isEmpty()
+                        ? CompletableFuture.completedFuture(Result.ok(List.of()))
+                        : find(call, host, typed));
+    }
+
+    private CompletableFuture<Result<List<Guest>>> find(Call call, UserId host, List<String> typed) {
         long waitMillis = unknownGuests.waitMillis(call.actor().user());
         if (waitMillis > 0) {
             return CompletableFuture.completedFuture(Result.failed(new Failure.Busy(UNKNOWN_GUESTS_MAX, waitMillis)));
         }
         return gateway.read(call, state -> Result.each(typed, each -> guest(call, state, host, each)))
-                .thenApply(result -> result.flatMap(found -> found).map(guests -> {
-                    var once = new LinkedHashMap<UserId, Guest>();
-                    guests.forEach(guest -> once.putIfAbsent(guest.user(), guest));
-                    return List.copyOf(once.values());
-                }));
+                .thenApply(result -> result.flatMap(found -> found));
     }
 
     private Result<Guest> guest(Call call, SeatState state, UserId host, String typed) {
@@ -113,21 +155,33 @@ public final class Rooms {
                     Party before = room.map(Reservation::party).orElse(Party.NONE);
                     return Inputs.check(Inputs.mayAskFor(call, host))
                             .then(valid -> wish(call, host, people, named))
-                            .thenApply(result -> result.map(wish -> withDeclines(people, wish.guests(), before)));
-                }))
-                .thenCompose(result -> result.then(
-                        wish -> gateway.change(call, new PartyCommand.ChangeParty(id, wish), Reservation.class)));
+                            .thenCompose(result -> result.then(wish -> invitations.limit(
+                                    call,
+                                    host,
+                                    wish.guests().stream()
+                                            .filter(guest ->
+                                                    before.guest(guest.user()).isEmpty())
+                                            .toList(),
+                                    () -> gateway.change(
+                                            call,
+                                            new PartyCommand.ChangeParty(
+                                                    id, withDeclines(people, wish.guests(), before)),
+                                            Reservation.class))));
+                }));
     }
 
-    /** Keeps the answers of guests who have declined, so that they don't count towards the number of people. */
+    /**
+     * Keeps the guests who have declined, so that they don't count towards the number of people and can't be invited
+     * again. Those whom the host leaves out are dropped only if the list is full.
+     */
     private static PartyWish withDeclines(int people, List<Guest> named, Party before) {
-        return new PartyWish(
-                people,
-                named.stream()
-                        .map(guest -> before.guest(guest.user())
-                                .filter(Guest::hasDeclined)
-                                .orElse(guest))
-                        .toList());
+        var all = new LinkedHashMap<UserId, Guest>();
+        named.forEach(guest -> all.put(guest.user(), guest));
+        before.guests().stream()
+                .filter(guest ->
+                        guest.hasDeclined() && (all.containsKey(guest.user()) || all.size() < PartyWish.GUESTS_MAX))
+                .forEach(guest -> all.put(guest.user(), guest));
+        return new PartyWish(people, List.copyOf(all.values()));
     }
 
     /** Returns the open reservations to which a user is invited, ordered by start. */
@@ -137,8 +191,10 @@ public final class Rooms {
                         call,
                         state -> state.parties().invitationsOf(guest).stream()
                                 .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
-                                .limit(INVITATIONS_SHOWN_MAX)
                                 .map(each -> Reservations.detail(state, each))
+                                .filter(each ->
+                                        call.actor().maySee(guest, each.seat().branch()))
+                                .limit(INVITATIONS_SHOWN_MAX)
                                 .toList()));
     }
 
@@ -150,17 +206,15 @@ public final class Rooms {
 
     /** Returns the reservations of a branch that await approval, ordered by deadline. */
     public CompletableFuture<Result<List<Reservations.Detail>>> approvals(Call call, String branch) {
-        return gateway.read(
-                        call,
-                        state -> state.places()
-                                .namedBranch(branch)
-                                .map(name -> state.parties()
-                                        .awaitingApproval()
-                                        .map(each -> Reservations.detail(state, each))
-                                        .filter(each -> each.seat().branch().equals(name))
-                                        .limit(APPROVALS_SHOWN_MAX)
-                                        .toList()))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+        return gateway.readBranch(
+                call,
+                branch,
+                (state, name) -> state.parties()
+                        .awaitingApproval()
+                        .map(each -> Reservations.detail(state, each))
+                        .filter(each -> each.seat().branch().equals(name))
+                        .limit(APPROVALS_SHOWN_MAX)
+                        .toList());
     }
 
     public CompletableFuture<Result<Reservation>> decide(

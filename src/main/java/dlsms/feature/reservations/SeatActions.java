@@ -12,7 +12,6 @@ import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
-import dlsms.net.gate.CallerAddress;
 import dlsms.service.Attempt;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -74,24 +73,27 @@ public final class SeatActions {
     public CompletableFuture<Result<Actions>> at(Call call, UserId user, SeatId seat) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(valid -> gateway.read(call, state -> evaluate(state, call.from(), user, seat, now)))
+                .then(valid -> gateway.read(call, state -> evaluate(state, call, user, seat, now)))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
-    private Result<Actions> evaluate(SeatState state, CallerAddress from, UserId id, SeatId seat, Instant now) {
+    private Result<Actions> evaluate(SeatState state, Call call, UserId id, SeatId seat, Instant now) {
         Optional<User> user = state.user(id);
         if (user.isEmpty() || state.seat(seat).isEmpty()) {
             Refusal unknown = user.isEmpty() ? Refusal.USER_UNKNOWN : Refusal.SEAT_UNKNOWN;
             return Result.failed(new Failure.Rejected(unknown.rejected()));
+        }
+        if (!call.actor().maySee(id, state.seat(seat).orElseThrow().branch())) {
+            return Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
         }
         Optional<Reservation> own = state.schedule(seat).stream()
                 .flatMap(schedule -> schedule.after(now, Integer.MAX_VALUE).stream())
                 .filter(each -> each.user().equals(id) && each.status().isOpen())
                 .findFirst();
         // Evaluate with the user's rights, because staff who ask on a user's behalf want to know what that user can do.
-        var actor = new Actor(id, user.get().role(), user.get().name());
+        Actor actor = Actor.of(user.get());
         Proofs.Target target = Proofs.Target.of(state, seat, id, now).orElseThrow();
-        Optional<Proof> proof = target.byAddress(from);
+        Optional<Proof> proof = target.byAddress(call.from());
         Map<Action, List<? extends SeatCommand>> attempts =
                 own.map(each -> attempts(state, each, proof)).orElseGet(LinkedHashMap::new);
         if (own.filter(each -> !each.slot().start().isAfter(now)).isEmpty()) {

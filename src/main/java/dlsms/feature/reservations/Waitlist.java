@@ -1,7 +1,9 @@
 package dlsms.feature.reservations;
 
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
@@ -21,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The service layer for the waitlist. Thread-safe. */
 public final class Waitlist {
@@ -103,14 +106,12 @@ public final class Waitlist {
      * @param after only later entries are returned
      */
     public CompletableFuture<Result<List<Waiting>>> inBranch(Call call, String typed, WaitlistId after, int max) {
-        return gateway.read(
-                        call,
-                        state -> state.places()
-                                .namedBranch(typed)
-                                .map(branch -> state.waitlistIn(branch, after, max).stream()
-                                        .map(entry -> Waiting.of(state, entry))
-                                        .toList()))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+        return gateway.readBranch(
+                call,
+                typed,
+                (state, branch) -> state.waitlistIn(branch, after, max).stream()
+                        .map(entry -> Waiting.of(state, entry))
+                        .toList());
     }
 
     /** Adds the user to an entry that was just removed from the waitlist. */
@@ -135,8 +136,7 @@ public final class Waitlist {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 .then(valid -> gateway.read(
                         call,
-                        state -> state.waitlistOf(user).stream()
-                                .sorted(NEWEST_FIRST)
+                        state -> visible(state, call.actor(), user)
                                 .map(entry -> Waiting.of(state, entry))
                                 .toList()));
     }
@@ -145,10 +145,15 @@ public final class Waitlist {
     public CompletableFuture<Result<List<WaitlistEntry>>> ofUser(Call call, UserId user) {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 .then(valid -> gateway.read(
-                        call,
-                        state -> state.waitlistOf(user).stream()
-                                .sorted(NEWEST_FIRST)
-                                .toList()));
+                        call, state -> visible(state, call.actor(), user).toList()));
+    }
+
+    private static Stream<WaitlistEntry> visible(SeatState state, Actor reader, UserId user) {
+        return state.waitlistOf(user).stream()
+                .filter(entry -> reader.maySee(
+                        user,
+                        entry.seat().flatMap(state::seat).map(Seat::branch).orElse(entry.branch())))
+                .sorted(NEWEST_FIRST);
     }
 
     public CompletableFuture<Result<WaitlistEntry>> leave(Call call, WaitlistId id) {

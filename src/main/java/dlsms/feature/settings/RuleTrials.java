@@ -2,6 +2,7 @@ package dlsms.feature.settings;
 
 import dlsms.core.rules.RuleTrial;
 import dlsms.core.rules.SeatRules;
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
@@ -90,8 +91,8 @@ public final class RuleTrials {
                 .flatMap(checked ->
                         Inputs.check(tooMany(checked), outOfRange(days)).map(valid -> checked))
                 .then(checked -> gateway.read(call, TrialInput::of)
-                        .thenCompose(
-                                result -> result.then(moment -> gateway.runAsync(() -> run(moment, checked, days)))));
+                        .thenCompose(result ->
+                                result.then(moment -> gateway.runAsync(() -> run(call, moment, checked, days)))));
     }
 
     private static Optional<Failure> tooMany(List<SeatCommand.SetBookingRules> proposals) {
@@ -129,7 +130,7 @@ public final class RuleTrials {
         }
     }
 
-    private Result<Trial> run(TrialInput moment, List<SeatCommand.SetBookingRules> proposals, int days) {
+    private Result<Trial> run(Call call, TrialInput moment, List<SeatCommand.SetBookingRules> proposals, int days) {
         var state = new SeatState(gateway.machine().policy());
         state.restore(moment.level());
         moment.seats().seats().forEach(seat -> state.restore(seat.seat()));
@@ -146,6 +147,10 @@ public final class RuleTrials {
             }
             decision.events().forEach(state::apply);
             tried.add((BookingRules) ((Outcome.Changed) decision.outcome()).record());
+        }
+        if (tried.stream()
+                .anyMatch(each -> !call.actor().rights().applyTo(each.scope().branch()))) {
+            return Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
         }
         return Result.ok(run(state, tried, made(moment, since), since));
     }
@@ -181,7 +186,7 @@ public final class RuleTrials {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of(),
+                AccountAccess.NONE,
                 AccountHistory.NONE,
                 List.of(),
                 List.of());

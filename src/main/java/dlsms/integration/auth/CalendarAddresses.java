@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Creates the secret file names in users' calendar URLs. The name changes when the user signs out everywhere or sets a
- * new password, so that a leaked URL stops working.
+ * Creates the secret file names in users' calendar URLs. The name changes when the user renews it, signs out everywhere
+ * or sets a new password, so that a leaked URL stops working.
  */
 public final class CalendarAddresses {
 
@@ -29,7 +29,9 @@ public final class CalendarAddresses {
     /** Returns the user's secret calendar file name. */
     public String of(User user) {
         long since = user.standing().signedOut().map(Micros::of).orElse(0L);
-        byte[] key = Hmac.of(secret, "calendar\n" + user.number() + "\n" + since);
+        int renewals = user.standing().access().calendarRenewals();
+        byte[] key =
+                Hmac.of(secret, "calendar\n" + user.number() + "\n" + since + (renewals == 0 ? "" : "\n" + renewals));
         return user.number() + "-" + HexFormat.of().formatHex(key, 0, KEY_BYTES) + ".ics";
     }
 

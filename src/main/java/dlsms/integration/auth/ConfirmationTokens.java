@@ -7,8 +7,10 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.StaffRole;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,6 +42,9 @@ public final class ConfirmationTokens {
     private static final String NAME = "name";
     private static final String GROUP = "group";
     private static final String ROLE = "role";
+    private static final String STAFF_ROLE = "staff_role";
+    private static final String BRANCHES = "branches";
+    private static final String EVERYWHERE = "everywhere";
     private static final String EMAIL = "email";
 
     private final Supplier<List<byte[]>> secrets;
@@ -66,6 +71,10 @@ public final class ConfirmationTokens {
                 .ifPresent(identity -> claims.claim(ISSUER, identity.issuer()).claim(SUBJECT, identity.subject()));
         person.group().ifPresent(group -> claims.claim(GROUP, group));
         person.role().ifPresent(role -> claims.claim(ROLE, role.name()));
+        person.assignment()
+                .ifPresent(given -> claims.claim(STAFF_ROLE, given.role().name())
+                        .claim(BRANCHES, given.branches())
+                        .claim(EVERYWHERE, given.everywhere()));
         person.email().ifPresent(email -> claims.claim(EMAIL, email));
         return secrets.get().stream().findFirst().map(secret -> signed(claims.build(), secret));
     }
@@ -122,6 +131,17 @@ public final class ConfirmationTokens {
                 claims.getStringClaim(NAME),
                 Optional.ofNullable(claims.getStringClaim(GROUP)),
                 Optional.ofNullable(claims.getStringClaim(ROLE)).map(Role::valueOf),
-                Optional.ofNullable(claims.getStringClaim(EMAIL)));
+                Optional.ofNullable(claims.getStringClaim(EMAIL)),
+                assignment(claims));
+    }
+
+    private static Optional<Assignment> assignment(JWTClaimsSet claims) throws ParseException {
+        String role = claims.getStringClaim(STAFF_ROLE);
+        return role == null
+                ? Optional.empty()
+                : Optional.of(new Assignment(
+                        StaffRole.valueOf(role),
+                        claims.getStringListClaim(BRANCHES),
+                        claims.getBooleanClaim(EVERYWHERE)));
     }
 }

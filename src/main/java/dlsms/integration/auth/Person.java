@@ -1,6 +1,7 @@
 package dlsms.integration.auth;
 
 import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Role;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param group the group for booking rules, or empty if the service doesn't provide one
  * @param role the role in the library, or empty if the service doesn't provide one
  * @param email the email address, or empty if the service doesn't provide a valid one
+ * @param assignment the staff role, or empty if the service doesn't provide one
  */
 public record Person(
         Optional<ExternalIdentity> identity,
@@ -19,12 +21,24 @@ public record Person(
         String name,
         Optional<String> group,
         Optional<Role> role,
-        Optional<String> email) {
+        Optional<String> email,
+        Optional<Assignment> assignment) {
 
     public Person {
         email = email.map(String::strip)
                 .filter(text ->
                         !text.isEmpty() && ProfileField.EMAIL.problem(text).isEmpty());
+    }
+
+    /** Creates a person without a staff role. */
+    public Person(
+            Optional<ExternalIdentity> identity,
+            String studentId,
+            String name,
+            Optional<String> group,
+            Optional<Role> role,
+            Optional<String> email) {
+        this(identity, studentId, name, group, role, email, Optional.empty());
     }
 
     /** Creates a person without an email address. */
@@ -48,6 +62,11 @@ public record Person(
                 name.equals(studentId) ? known.name() : name,
                 group.or(known::group),
                 role.or(known::role),
-                email.or(known::email));
+                email.or(known::email),
+                assignment.or(known::assignment));
+    }
+
+    public Person assigned(Optional<Assignment> other) {
+        return new Person(identity, studentId, name, group, role, email, other);
     }
 }

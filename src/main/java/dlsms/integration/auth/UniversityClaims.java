@@ -1,8 +1,10 @@
 package dlsms.integration.auth;
 
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Role;
 import dlsms.integration.auth.UniversityAccounts.Refused;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +40,11 @@ public final class UniversityClaims {
     private static final String USUAL_SUBJECT = "sub";
 
     private final Map<String, String> names;
+    private final RoleGroups roles;
     private final String options;
 
-    private UniversityClaims(Map<String, String> names, String options) {
+    private UniversityClaims(Map<String, String> names, RoleGroups roles, String options) {
+        this.roles = roles;
         this.names = Map.copyOf(names);
         this.options = options;
     }
@@ -63,19 +67,27 @@ public final class UniversityClaims {
      */
     public static UniversityClaims parse(String usual, String options, String text) {
         Map<String, String> names = new HashMap<>();
+        List<RoleGroups.Group> groups = new ArrayList<>();
         for (String each : (usual + "," + text).split(",")) {
+            Optional<RoleGroups.Group> group =
+                    RoleGroups.Group.parse(each).filter(found -> found.name().contains(":"));
+            if (group.isPresent()) {
+                groups.add(group.get());
+                continue;
+            }
             String[] parts = each.strip().split("=", 2);
             if (parts.length != 2 || !KEYS.contains(parts[0]) || parts[1].isBlank()) {
                 throw new IllegalArgumentException("'" + each + "' is none of student_id=CLAIM, domain=DOMAIN,"
                         + " name=CLAIM, subject=CLAIM, group=CLAIM, email=CLAIM, staff=CLAIM:VALUE,"
-                        + " operator=CLAIM:VALUE");
+                        + " operator=CLAIM:VALUE, or ROLE[@BRANCH]=CLAIM:VALUE for desk,"
+                        + " analyst, manager or administrator");
             }
             if (RIGHTS.contains(parts[0]) && !parts[1].contains(":")) {
                 throw new IllegalArgumentException(parts[0] + " must be CLAIM:VALUE, such as staff=groups:librarians");
             }
             names.put(parts[0], parts[1].strip());
         }
-        return new UniversityClaims(names, options);
+        return new UniversityClaims(names, new RoleGroups(List.copyOf(groups)), options);
     }
 
     /**
@@ -92,10 +104,15 @@ public final class UniversityClaims {
 
     /** Returns {@link #names} plus every possible name of the role claims. */
     Set<String> allNames() {
-        Stream<String> rights = RIGHTS.stream()
-                .map(right -> names.getOrDefault(right, ""))
-                .flatMap(text -> colons(text).mapToObj(colon -> text.substring(0, colon)));
+        Stream<String> rights = conditions().flatMap(text -> colons(text).mapToObj(colon -> text.substring(0, colon)));
         return Stream.concat(names().stream(), rights).collect(Collectors.toSet());
+    }
+
+    /** Returns the CLAIM:VALUE conditions of all configured roles. */
+    private Stream<String> conditions() {
+        return Stream.concat(
+                RIGHTS.stream().filter(names::containsKey).map(names::get),
+                roles.groups().stream().map(RoleGroups.Group::name));
     }
 
     /** Whether the service's claims grant a role. */
@@ -111,9 +128,8 @@ public final class UniversityClaims {
     /** Returns whether all mapped claims are present. */
     boolean areIn(Map<String, Object> claims) {
         return names().stream().allMatch(claim -> texts(claims, claim).isPresent())
-                && RIGHTS.stream()
-                        .filter(names::containsKey)
-                        .map(right -> grant(claims, right))
+                && conditions()
+                        .map(condition -> grant(claims, condition))
                         .allMatch(grant -> grant == Grant.YES || grant == Grant.NO);
     }
 
@@ -148,7 +164,20 @@ public final class UniversityClaims {
                 name.isEmpty() ? studentId : name,
                 group(claims, studentId),
                 role(claims, studentId),
-                Optional.ofNullable(names.get(EMAIL)).map(claim -> first(claims, claim)));
+                Optional.ofNullable(names.get(EMAIL)).map(claim -> first(claims, claim)),
+                assignment(claims, studentId));
+    }
+
+    /** Returns the staff role that the claims grant, or empty if a claim that could grant one is missing. */
+    private Optional<Assignment> assignment(Map<String, Object> claims, String studentId) {
+        List<Grant> grants = roles.groups().stream()
+                .map(group -> grant(claims, group.name()))
+                .toList();
+        if (grants.contains(Grant.LEFT_OUT) || grants.contains(Grant.NOTHING) && !grants.contains(Grant.YES)) {
+            logUnchanged("staff_role", grants.contains(Grant.LEFT_OUT), studentId);
+            return Optional.empty();
+        }
+        return roles.assignment(group -> grant(claims, group.name()) == Grant.YES);
     }
 
     private String required(Map<String, Object> claims, String claim) throws Refused {
@@ -192,8 +221,8 @@ public final class UniversityClaims {
         if (RIGHTS.stream().noneMatch(names::containsKey)) {
             return Optional.empty();
         }
-        Grant staff = grant(claims, STAFF);
-        Grant operator = grant(claims, OPERATOR);
+        Grant staff = grant(claims, names.getOrDefault(STAFF, ""));
+        Grant operator = grant(claims, names.getOrDefault(OPERATOR, ""));
         if (staff == Grant.YES) {
             return Optional.of(Role.STAFF);
         }
@@ -220,8 +249,7 @@ public final class UniversityClaims {
     }
 
     /** Returns whether the claims grant a role. A role without a configured claim is never granted. */
-    private Grant grant(Map<String, Object> claims, String right) {
-        String text = names.getOrDefault(right, "");
+    private Grant grant(Map<String, Object> claims, String text) {
         if (text.isEmpty()) {
             return Grant.NO;
         }

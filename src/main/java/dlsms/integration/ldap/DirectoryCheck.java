@@ -8,6 +8,7 @@ import com.unboundid.ldap.sdk.RootDSE;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
+import dlsms.integration.auth.RoleGroups;
 import dlsms.integration.auth.SignInCheck;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,9 +72,10 @@ public final class DirectoryCheck implements SignInCheck {
                     .add("no name can be found: below '" + settings.servers().base() + "' the search account sees no"
                             + " entry for " + bySearch.filter() + ". Check --ldap-filter, --ldap-id and its rights");
         }
-        for (String group : Stream.of(
-                        settings.details().staff(), settings.details().operator())
-                .flatMap(Optional::stream)
+        for (String group : Stream.concat(
+                        Stream.of(settings.details().staff(), settings.details().operator())
+                                .flatMap(Optional::stream),
+                        settings.details().roles().groups().stream().map(RoleGroups.Group::name))
                 .toList()) {
             if (entry(connection, group).isEmpty()) {
                 found.problems().add("the group '" + group + "' doesn't exist, or may not be read");

@@ -5,6 +5,7 @@ import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.LDAPURL;
+import dlsms.integration.auth.RoleGroups;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -143,13 +144,25 @@ public record DirectorySettings(Servers servers, People people, Details details,
      * @param staff the staff group's DN
      * @param operator the operator group's DN
      * @param nested whether members of nested groups count too; only Active Directory supports this
+     * @param roles the groups of the staff roles, named by DN
      */
     public record Details(
             Optional<String> id,
             Optional<String> group,
             Optional<String> staff,
             Optional<String> operator,
-            boolean nested) {}
+            boolean nested,
+            RoleGroups roles) {
+
+        public Details(
+                Optional<String> id,
+                Optional<String> group,
+                Optional<String> staff,
+                Optional<String> operator,
+                boolean nested) {
+            this(id, group, staff, operator, nested, RoleGroups.NONE);
+        }
+    }
 
     /**
      * The per-account limit on wrong passwords sent to the directory, which prevents account lockouts.

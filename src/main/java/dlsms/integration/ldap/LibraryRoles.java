@@ -8,7 +8,9 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Role;
+import dlsms.integration.auth.RoleGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +60,22 @@ final class LibraryRoles {
             LOG.warn("event=directory-group-unclear why=\"{}\"", e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** Returns the person's staff role, or empty if none is configured or the directory gives no clear answer. */
+    Optional<Assignment> assignment(LDAPConnection connection, SearchResultEntry own) {
+        List<RoleGroups.Group> joined = new ArrayList<>();
+        try {
+            for (RoleGroups.Group group : details.roles().groups()) {
+                if (isMember(connection, own, Optional.of(group.name()))) {
+                    joined.add(group);
+                }
+            }
+        } catch (LDAPException | UnclearException e) {
+            LOG.warn("event=directory-group-unclear why=\"{}\"", e.getMessage());
+            return Optional.empty();
+        }
+        return details.roles().assignment(joined::contains);
     }
 
     private boolean isMember(LDAPConnection connection, SearchResultEntry own, Optional<String> group)

@@ -170,7 +170,8 @@ public final class UniversityDirectory {
     /** @param reader a connection that may read the groups */
     private DirectoryAnswer confirmed(LDAPConnection reader, SearchResultEntry own)
             throws LDAPException, UnclearException {
-        return new DirectoryAnswer.Confirmed(people.person(own, roles.role(reader, own)));
+        return new DirectoryAnswer.Confirmed(
+                people.person(own, roles.role(reader, own)).assigned(roles.assignment(reader, own)));
     }
 
     @Override

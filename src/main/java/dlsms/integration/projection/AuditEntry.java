@@ -31,7 +31,8 @@ public record AuditEntry(
         int otherSeat) {
 
     /** The account fields that erasure removes from the audit log, with or without PostgreSQL. */
-    static final List<String> PERSONAL = List.of("student_id", "name", "card", "email", "language", "messages");
+    static final List<String> PERSONAL =
+            List.of("student_id", "name", "user_group", "card", "email", "language", "messages");
 
     /** Returns the changed record's number. */
     public Optional<Integer> record() {

@@ -28,6 +28,7 @@ import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
@@ -61,7 +62,14 @@ final class RecordColumns {
                                     : local.place().area())
                             .collect(Collectors.joining(", "))),
             optionalTime("ends_at", user -> user.life().ends()),
-            text("staff_branches", user -> String.join("\n", user.standing().branches()))));
+            text("staff_branches", user -> String.join("\n", user.assignment().branches())),
+            // Empty for managers of single branches, whose rows older releases write too.
+            text(
+                    "staff_role",
+                    user -> user.assignment().since() == Level.THREE
+                            ? user.assignment().role().field()
+                            : ""),
+            flag("staff_everywhere", user -> user.assignment().everywhere())));
 
     static final List<Column<Seat>> SEATS = withDetails(List.of(
             text("branch", Seat::branch),

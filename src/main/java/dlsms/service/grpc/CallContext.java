@@ -54,6 +54,11 @@ public final class CallContext {
         return new Call(admitted.actor(), id, left, terms.freshness(), context::isCancelled, origin.address());
     }
 
+    /** Returns whether the caller was signed out after the call began. */
+    boolean isRevoked() {
+        return admitted.isRevoked().getAsBoolean();
+    }
+
     public Actor actor() {
         return admitted.actor();
     }

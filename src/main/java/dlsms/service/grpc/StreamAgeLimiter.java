@@ -1,5 +1,6 @@
 package dlsms.service.grpc;
 
+import dlsms.service.Failure;
 import dlsms.service.Problem;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRules;
@@ -11,12 +12,16 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Closes open-ended streams when they reach their maximum age. The status tells the client to open a new stream. */
+/**
+ * Closes open-ended streams when they reach their maximum age, with a status that tells the client to open a new
+ * stream. A stream whose caller has been signed out is closed instead of sending its next message.
+ */
 final class StreamAgeLimiter implements ServerInterceptor {
 
     /**
@@ -41,27 +46,30 @@ final class StreamAgeLimiter implements ServerInterceptor {
         if (methods.of(call.getMethodDescriptor().getFullMethodName()).time() != MethodRule.Time.ENDLESS) {
             return next.startCall(call, headers);
         }
-        var aging = new Aging<>(call);
+        var aging = new Aging<>(call, Optional.ofNullable(CallContext.current()));
         var listener = next.startCall(aging, headers);
         long nanos = (long)
                 (max.toNanos() * (1 + JITTER_MAX * ThreadLocalRandom.current().nextDouble()));
-        return new Ending<>(listener, aging, timer.schedule(aging::end, nanos, TimeUnit.NANOSECONDS));
+        return new Ending<>(
+                listener, aging, timer.schedule(() -> aging.end(Problem.STREAM_TOO_OLD), nanos, TimeUnit.NANOSECONDS));
     }
 
     /** Synchronizes the service's responses with the stream's expiry, because they come from different threads. */
     private static final class Aging<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
+        private final Optional<CallContext> caller;
         private boolean isOld;
         private boolean isClosed;
 
-        Aging(ServerCall<Q, R> call) {
+        Aging(ServerCall<Q, R> call, Optional<CallContext> caller) {
             super(call);
+            this.caller = caller;
         }
 
-        synchronized void end() {
-            if (!isClosed) {
+        synchronized void end(Problem why) {
+            if (!isClosed && !isOld) {
                 isOld = true;
-                super.close(Errors.statusOf(Problem.STREAM_TOO_OLD), Errors.trailersOf(Problem.STREAM_TOO_OLD));
+                super.close(Errors.statusOf(why), Errors.trailersOf(why));
             }
         }
 
@@ -78,6 +86,9 @@ final class StreamAgeLimiter implements ServerInterceptor {
 
         @Override
         public synchronized void sendMessage(R message) {
+            if (caller.filter(CallContext::isRevoked).isPresent()) {
+                end(Problem.of(new Failure.Unauthenticated(Failure.Credentials.TOKEN_EXPIRED)));
+            }
             if (!isOld) {
                 super.sendMessage(message);
             }

@@ -1,10 +1,26 @@
 package dlsms.service.methods;
 
+import dlsms.core.seat.value.Permission;
+import dlsms.core.seat.value.Rights;
+import java.util.Optional;
+
 /**
  * The properties of an API method that apply to all its calls, over both gRPC and HTTP. They come from the method's
  * {@code rule} option in proto/, where the constants are documented.
+ *
+ * @param permission the permission needed for {@link Callers#PERMITTED}, and otherwise for another user's records
  */
-public record MethodRule(Effect effect, Callers callers, Time time) {
+public record MethodRule(Effect effect, Callers callers, Optional<Permission> permission, Time time) {
+
+    /** Creates the rule of a method that concerns only the caller's own records. */
+    public MethodRule(Effect effect, Callers callers, Time time) {
+        this(effect, callers, Optional.empty(), time);
+    }
+
+    /** Returns the part of a caller's rights that applies to this method: all of them or none. */
+    public Rights applicable(Rights rights) {
+        return rights.has(permission.orElse(Permission.FULL)) ? rights : Rights.NONE;
+    }
 
     /** The effect of a method, which determines when its calls are refused because of overload. */
     public enum Effect {
@@ -19,9 +35,7 @@ public record MethodRule(Effect effect, Callers callers, Time time) {
         ANYBODY,
         SIGNED_IN,
         SIGNED_IN_BEFORE,
-        BRANCH_STAFF,
-        OPERATOR,
-        STAFF
+        PERMITTED
     }
 
     /** How long a call may take. */

@@ -2,11 +2,13 @@ package dlsms.service.methods;
 
 import com.google.protobuf.DescriptorProtos.MethodOptions;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import dlsms.core.seat.value.Permission;
 import dlsms.wire.library.Library;
 import dlsms.wire.v1.MethodRuleProto;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules of all public methods, keyed by full method name such as "library.SeatService/GetSeats". The rules in
@@ -15,8 +17,11 @@ import java.util.stream.Collectors;
 public final class MethodRules {
 
     /** The default for methods without a rule, so that they are not open to everybody. */
-    private static final MethodRule STRICTEST =
-            new MethodRule(MethodRule.Effect.WRITES, MethodRule.Callers.STAFF, MethodRule.Time.USUAL);
+    private static final MethodRule STRICTEST = new MethodRule(
+            MethodRule.Effect.WRITES,
+            MethodRule.Callers.PERMITTED,
+            Optional.of(Permission.FULL),
+            MethodRule.Time.USUAL);
 
     private final Map<String, MethodRule> others;
 
@@ -58,24 +63,53 @@ public final class MethodRules {
         return method.getService().getFullName() + "/" + method.getName();
     }
 
-    // Reads a method's rule option. The original system's .proto files use a separate option with the same values.
+    // Reads a method's rule option. The original system's .proto files use a separate option, without permissions.
     private static Optional<MethodRule> ruleOf(MethodDescriptor method) {
         MethodOptions options = method.getOptions();
         if (options.hasExtension(MethodRuleProto.rule)) {
             var rule = options.getExtension(MethodRuleProto.rule);
-            return Optional.of(rule(rule.getEffect(), rule.getCallers(), rule.getTime()));
+            Optional<Permission> permission = Stream.of(Permission.values())
+                    .filter(each -> each.name().equals(rule.getPermission().name()))
+                    .findFirst();
+            return Optional.of(rule(
+                            rule.getEffect(),
+                            MethodRule.Callers.valueOf(rule.getCallers().name()),
+                            permission,
+                            rule.getTime()))
+                    .filter(read -> rule.hasPermission() || read.callers() == MethodRule.Callers.ANYBODY);
         }
         if (options.hasExtension(Library.rule)) {
             var rule = options.getExtension(Library.rule);
-            return Optional.of(rule(rule.getEffect(), rule.getCallers(), rule.getTime()));
+            return Optional.of(
+                    switch (rule.getCallers()) {
+                        case ANYBODY ->
+                            rule(rule.getEffect(), MethodRule.Callers.ANYBODY, Optional.empty(), rule.getTime());
+                        case SIGNED_IN ->
+                            rule(
+                                    rule.getEffect(),
+                                    MethodRule.Callers.SIGNED_IN,
+                                    Optional.of(Permission.DESK),
+                                    rule.getTime());
+                        case OPERATOR ->
+                            rule(
+                                    rule.getEffect(),
+                                    MethodRule.Callers.PERMITTED,
+                                    Optional.of(Permission.OPERATE),
+                                    rule.getTime());
+                        default ->
+                            rule(
+                                    rule.getEffect(),
+                                    MethodRule.Callers.PERMITTED,
+                                    Optional.of(Permission.FULL),
+                                    rule.getTime());
+                    });
         }
         return Optional.empty();
     }
 
-    private static MethodRule rule(Enum<?> effect, Enum<?> callers, Enum<?> time) {
+    private static MethodRule rule(
+            Enum<?> effect, MethodRule.Callers callers, Optional<Permission> permission, Enum<?> time) {
         return new MethodRule(
-                MethodRule.Effect.valueOf(effect.name()),
-                MethodRule.Callers.valueOf(callers.name()),
-                MethodRule.Time.valueOf(time.name()));
+                MethodRule.Effect.valueOf(effect.name()), callers, permission, MethodRule.Time.valueOf(time.name()));
     }
 }

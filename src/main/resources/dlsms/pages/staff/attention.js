@@ -6,7 +6,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { count, say } from '../words.js';
-import { desk, glance, isStaff, path } from './desk.js';
+import { desk, glance, may, path } from './desk.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
 
@@ -32,12 +32,13 @@ export const attention = () => (known.branch === desk.branch ? known : none);
 
 export async function loadAttention() {
   const { branch } = desk;
-  if (!branch || !isStaff(desk.user)) {
+  if (!branch || !may('desk')) {
     return;
   }
   const number = ++numbers.asked;
   /** @type {[{reservations: import('./desk.js').Reservation[]}, {booking_rules: Schemas['BookingRules'][]}]} */
-  const [{ reservations }, all] = await Promise.all([ask(`${path(branch)}/approvals`), ask('/v1/bookingRules')]);
+  const [{ reservations }, all] = await Promise.all([
+    may('manage') ? ask(`${path(branch)}/approvals`) : { reservations: [] }, ask('/v1/bookingRules')]);
   const rules = all.booking_rules.filter((each) => !each.branch || each.branch === branch);
   /** @type {Schemas['AreaPresence'][]} */
   const areas = rules.some((each) => each.presence === 'code') ? (await ask(`${path(branch)}/presence`)).areas : [];
@@ -60,7 +61,7 @@ const lending = { branch: '', asked: 0, awaited: /** @type {Schemas['Allocation'
 
 async function loadLending() {
   const { branch } = desk;
-  if (!branch || !isStaff(desk.user)) {
+  if (!branch || !may('desk')) {
     return;
   }
   const number = ++lending.asked;
@@ -69,7 +70,7 @@ async function loadLending() {
     ask('/v1/allocations'), ask(`${path(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`)]);
   if (number === lending.asked) {
     const awaited = allocations.filter((each) => each.stage === 'AWAITS_NUMBER' && each.terms.branch === branch);
-    Object.assign(lending, { branch, awaited, overdue: loans.length });
+    Object.assign(lending, { branch, awaited: may('manage') ? awaited : [], overdue: loans.length });
   }
 }
 

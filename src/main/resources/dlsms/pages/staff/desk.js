@@ -253,20 +253,32 @@ export function close() {
 
 // User and branch ----------------------------------------------------------------------------------------------------
 
-/** @param {User | undefined} user */
-export const isStaff = (user) => user?.role === 'STAFF' || Boolean(user?.staff_branches?.length);
+/** @typedef {'desk' | 'reports' | 'manage' | 'administer' | 'operate' | 'full'} Permission */
 
 /**
- * Whether the user is an operator. Operators manage the cluster and can't see library data.
- * @param {User | undefined} user
+ * Returns whether the signed-in user has a permission.
+ * @param {Permission} permission
  */
-export const isOperator = (user) => user?.role === 'OPERATOR';
+export function may(permission) {
+  const { permissions, permissions_blocked: isBlocked, role, staff_branches: branches } = desk.user ?? {};
+  if (permissions?.length || isBlocked) {
+    return Boolean(permissions?.includes(permission));
+  }
+  // During an upgrade, older nodes send no permissions.
+  return role === 'STAFF' || (role === 'OPERATOR' ? permission === 'operate'
+    : Boolean(branches?.length) && ['desk', 'reports', 'manage'].includes(permission));
+}
+
+/** Whether the signed-in user works in the library. Operators manage only the cluster. */
+export const isStaff = () => may('desk') || may('reports');
+
+export const worksEverywhere = () => may('full') || Boolean(desk.user?.staff_of_all_branches);
 
 /** @param {User | undefined} user */
 export async function enter(user) {
   desk.user = user;
   sessionBegins();
-  if (isStaff(user)) {
+  if (isStaff()) {
     await refreshBranches();
     const last = desk.branches.find((each) => each.id === localStorage.getItem(lastBranch));
     await choose(last?.id ?? desk.branches[0]?.id ?? '');
@@ -286,7 +298,7 @@ export function signedOut() {
 /** Loads the branches in which the user has rights. */
 export async function refreshBranches() {
   const { branches } = await ask('/v1/branches');
-  const own = desk.user?.role === 'STAFF' ? undefined : desk.user?.staff_branches;
+  const own = worksEverywhere() ? undefined : desk.user?.staff_branches;
   desk.branches = branches.filter((/** @type {Schemas['Branch']} */ each) => !own || own.includes(each.id ?? ''));
 }
 

@@ -11,7 +11,7 @@ import { languages, language, say, speak } from '../words.js';
 import { attention, refreshAttention } from './attention.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import {
-  attempt, branchName, choose, close, desk, drawWith, enter, isOperator, isStaff, looked, show, signedOut,
+  attempt, branchName, choose, close, desk, drawWith, enter, isStaff, looked, may, show, signedOut,
 } from './desk.js';
 import { openDialog } from './dialog.js';
 import { firstSteps, refreshSteps, stepList, stepsLink } from './settings/first-steps.js';
@@ -30,56 +30,56 @@ const root = /** @type {HTMLElement} */ (document.getElementById('app'));
  * @typedef {object} Entry
  * @property {import('../words.js').Text} title
  * @property {() => Page | Promise<Page>} page
- * @property {boolean} [isForAll] whether branch-level staff can open it too
+ * @property {import('./desk.js').Permission[]} needs the permissions of which the user must have one
  * @property {boolean} [isOfLibrary] whether the page needs at least one branch
- * @property {boolean} [isOfCluster] whether operators can open it; they see no other pages
  * @property {() => boolean} [isNeeded] whether the menu lists it; always listed if omitted
  * @property {() => number | undefined} [count]
  */
 
 /** @type {Record<string, Entry>} */
 const pages = {
-  start: { title: 'steps.title', page: () => firstSteps },
-  today: { title: 'staff.today', page: () => today, isForAll: true, isOfLibrary: true },
-  seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, isForAll: true,
+  start: { title: 'steps.title', page: () => firstSteps, needs: ['administer'] },
+  today: { title: 'staff.today', page: () => today, needs: ['desk'], isOfLibrary: true },
+  seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, needs: ['manage'],
     count: () => desk.live?.seats.size },
-  hours: { title: 'staff.hours', page: async () => (await import('./settings/hours.js')).hours, isForAll: true,
+  hours: { title: 'staff.hours', page: async () => (await import('./settings/hours.js')).hours, needs: ['manage'],
     isOfLibrary: true },
-  rules: { title: 'staff.rules', page: async () => (await import('./settings/rules.js')).rules, isForAll: true,
+  rules: { title: 'staff.rules', page: async () => (await import('./settings/rules.js')).rules, needs: ['manage'],
     isOfLibrary: true },
-  people: { title: 'staff.people', page: async () => (await import('./account/people.js')).people, isForAll: true },
+  people: { title: 'staff.people', page: async () => (await import('./account/people.js')).people, needs: ['manage'] },
   accounts: { title: 'ends.title', page: async () => (await import('./account/account-ends.js')).accountEnds,
-    isNeeded: () => false },
+    needs: ['administer'], isNeeded: () => false },
   waiting: { title: 'staff.waiting', page: async () => (await import('./reservations/waiting.js')).waiting,
-    isForAll: true, isOfLibrary: true, count: () => desk.waiting },
+    needs: ['desk'], isOfLibrary: true, count: () => desk.waiting },
   approvals: { title: 'staff.approvals', page: async () => (await import('./reservations/approvals.js')).approvals,
-    isForAll: true,
-    isOfLibrary: true, isNeeded: () => attention().needsApproval, count: () => attention().approvals?.length },
-  loans: { title: 'lending.title', page: async () => (await import('./loans/lending.js')).lending, isForAll: true,
+    needs: ['manage'], isOfLibrary: true, isNeeded: () => attention().needsApproval,
+    count: () => attention().approvals?.length },
+  loans: { title: 'lending.title', page: async () => (await import('./loans/lending.js')).lending, needs: ['desk'],
     isOfLibrary: true },
-  reports: { title: 'staff.reports', page: async () => (await import('./reports/reports.js')).reports, isForAll: true,
-    isOfLibrary: true },
-  library: { title: 'staff.library', page: async () => (await import('./settings/library.js')).library },
+  reports: { title: 'staff.reports', page: async () => (await import('./reports/reports.js')).reports,
+    needs: ['reports'], isOfLibrary: true },
+  library: { title: 'staff.library', page: async () => (await import('./settings/library.js')).library,
+    needs: ['administer'] },
   messages: { title: 'staff.messages', page: async () => (await import('./messages/messages.js')).messages,
-    isOfCluster: true },
-  log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, isOfCluster: true },
+    needs: ['operate'] },
+  log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, needs: ['administer', 'operate'] },
   cluster: { title: 'staff.cluster', page: async () => (await import('./cluster/cluster.js')).cluster,
-    isOfCluster: true },
+    needs: ['operate'] },
 };
 
 /** @param {Entry} page */
-const isOpen = (page) => (isOperator(desk.user) ? page.isOfCluster : page.isForAll || desk.user?.role === 'STAFF');
+const isOpen = (page) => page.needs.some(may);
 
 function chosen() {
   const name = location.hash.slice(1).split('/')[0];
   const isThere = name in pages && (isOpen(pages[name]) || !desk.user);
-  return isThere ? name : isOperator(desk.user) ? 'cluster' : 'today';
+  return isThere ? name : ['today', 'reports', 'cluster'].find((each) => isOpen(pages[each])) ?? 'today';
 }
 
 /** The name of the visible page. A newly selected page may still be loading. */
 let shown = chosen();
 
-const mayEnter = () => isStaff(desk.user) || isOperator(desk.user);
+const mayEnter = () => isStaff() || may('operate');
 
 async function turn() {
   const name = chosen();

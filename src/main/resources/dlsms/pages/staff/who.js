@@ -4,7 +4,7 @@
 
 import { html } from '../lib/lit-html.js';
 import { say } from '../words.js';
-import { show } from './desk.js';
+import { may, show } from './desk.js';
 import { findPeople, value } from './parts.js';
 
 /** @typedef {import('./desk.js').User} User */
@@ -46,7 +46,8 @@ export const who = () => (state.user ? html`
       say('staff.somebody-else')}</button></p>`
   : html`<div>
     <label class="field">${say('staff.for-whom')}
-      <input name="who" type="search" autocomplete="off" autofocus placeholder=${say('staff.who-hint')} @input=${typed}
+      <input name="who" type="search" autocomplete="off" autofocus
+        placeholder=${say(may('manage') ? 'staff.who-hint' : 'staff.who-hint-desk')} @input=${typed}
         @keydown=${(/** @type {KeyboardEvent} */ event) => {
           if (event.key === 'Enter' && state.people.length) {
             event.preventDefault();

@@ -74,7 +74,6 @@ export const texts = {
   'staff.new': 'neu',
   'staff.changed': 'geändert',
   'staff.rules': 'Regeln',
-  'staff.all-libraries': 'Alle Bibliotheken',
   'staff.everybody': 'alle',
   'staff.rules-how': 'Ein leeres Feld heißt: wie im größeren Bereich; dessen Wert steht grau darin. Ein Strich: '
     + 'keine Grenze. Das Personal ist an diese Regeln nicht gebunden.',
@@ -131,7 +130,7 @@ export const texts = {
   'staff.add-person': 'Person hinzufügen',
   'staff.standing': 'Stand',
   'staff.more': 'Mehr zeigen',
-  'staff.is-staff': 'arbeitet hier',
+  'staff.shared-cards': 'Einige Konten haben dieselbe Karte, daher erkennen Schranken sie nicht',
   'staff.blocked': 'darf nicht reservieren',
   'staff.paused': 'kann eine Weile nicht reservieren',
   'staff.is-there': 'Jemand hat die Kennung {id} schon.',

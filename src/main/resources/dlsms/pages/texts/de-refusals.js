@@ -38,6 +38,7 @@ export const texts = {
   WAITLIST_ENTRY_UNKNOWN: 'Auf diesen Platz wird nicht mehr gewartet. Bitte die Seite neu laden.',
   LINK_OVER: 'Dieser Link gilt nicht mehr. Bitte die Seite der Bibliothek öffnen und anmelden.',
   STUDENT_ID_TAKEN: 'Mit dieser Kennung gibt es schon ein Konto. Bitte damit anmelden oder die Kennung prüfen.',
+  CARD_TAKEN: 'Ein anderes Konto hat diese Karte. Bitte entfernen Sie sie zuerst dort.',
   SEAT_TAKEN: 'Der Platz ist von {start_time} bis {end_time} vergeben. Bitte anderen Platz oder andere Zeit wählen.',
   OFFERED: 'Der Platz ist bis {possible_from_time} für jemanden frei gehalten, der gewartet hat. '
     + 'Bitte einen anderen wählen.',
@@ -186,6 +187,7 @@ export const texts = {
     + 'Weitere könnten das Uni-Konto sperren.',
   'BUSY-code': 'Das waren zu viele Codes. Bitte {wait} noch einmal versuchen.',
   'BUSY-screen': 'Es gab zu viele falsche Codes. Bitte {wait} noch einmal versuchen oder an der Theke fragen.',
+  'BUSY-invitations': 'Sie haben eine dieser Personen zu oft eingeladen. Bitte versuchen Sie es {wait} wieder.',
   'BUSY-guests':
     'Sie haben zu viele Gäste ohne Konto genannt. Bitte die Kennungen prüfen und {wait} noch einmal versuchen.',
   'LIMIT_REACHED-guests': 'Sie können bis zu {max} Gäste einladen. Bitte weniger nennen.',

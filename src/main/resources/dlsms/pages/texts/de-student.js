@@ -224,6 +224,8 @@ export const texts = {
   'me.everywhere': 'Auf allen Geräten abmelden',
   'me.data': 'Meine Daten',
   'me.calendar': 'Meine Plätze im Kalender des Telefons',
+  'me.calendar-renew': 'Neue Adresse erzeugen',
+  'me.calendar-renewed': 'Die alte Adresse gilt nicht mehr. Abonnieren Sie die neue.',
   'me.calendar-how':
     'Abonnieren Sie diese Adresse im Kalender. Behalten Sie sie für sich: Wer sie hat, liest Ihre Reservierungen.',
 

@@ -73,7 +73,6 @@ export const texts = {
   'staff.new': 'new',
   'staff.changed': 'changed',
   'staff.rules': 'Rules',
-  'staff.all-libraries': 'All libraries',
   'staff.everybody': 'everybody',
   'staff.rules-how': 'An empty field means: as in the wider place, whose value stands there in grey. A dash: no '
     + 'limit. Staff are not bound by these rules.',
@@ -129,7 +128,7 @@ export const texts = {
   'staff.add-person': 'Add a person',
   'staff.standing': 'State',
   'staff.more': 'Show more',
-  'staff.is-staff': 'works here',
+  'staff.shared-cards': 'Some accounts share a card, so gates can’t identify them',
   'staff.blocked': 'may not reserve',
   'staff.paused': 'can\'t reserve for a while',
   'staff.is-there': 'Somebody has the ID {id} already.',

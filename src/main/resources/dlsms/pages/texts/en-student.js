@@ -219,6 +219,8 @@ export const texts = {
   'me.everywhere': 'Sign out on all devices',
   'me.data': 'My data',
   'me.calendar': 'My seats in my phone’s calendar',
+  'me.calendar-renew': 'Get a new address',
+  'me.calendar-renewed': 'The old address no longer works. Subscribe to the new one.',
   'me.calendar-how':
     'Subscribe to this address in your calendar. Keep it to yourself: whoever has it can read your reservations.',
 

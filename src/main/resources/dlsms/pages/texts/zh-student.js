@@ -219,6 +219,8 @@ export const texts = {
   'me.everywhere': '在所有设备上退出登录',
   'me.data': '我的数据',
   'me.calendar': '在手机日历中查看我的座位',
+  'me.calendar-renew': '生成新地址',
+  'me.calendar-renewed': '旧地址已失效，请订阅新地址。',
   'me.calendar-how': '请在您的日历中订阅此地址。请勿告诉他人：知道此地址的人可以看到您的预约。',
 
   // Email settings.

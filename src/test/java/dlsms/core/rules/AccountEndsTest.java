@@ -12,6 +12,7 @@ import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.Capacity;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
@@ -119,7 +120,8 @@ class AccountEndsTest {
         library.does(new SeatCommand.Register("L1", "Lea", "hash", Role.STAFF));
         register("api:gate");
         register("SCREEN-0123456789");
-        library.does(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(List.of("Main")))));
+        library.does(new SeatCommand.ChangeUser(
+                BEN, UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of("Main"))))));
         library.reserved(1, 1, hourAfter(300));
         library.does(new AccountCommand.SetUnusedMonths(3));
         reviewAfter(200);

@@ -29,6 +29,7 @@ import dlsms.core.seat.command.LoanCommand.SetOutOfOrder;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Role;
@@ -277,7 +278,8 @@ class AllocationRulesTest {
         library.does(new SeatCommand.AddSeat("Annex", "Hall", false, false, false));
         term.announce(1);
         Stream.of("Annex", "Main").forEach(branch -> {
-            library.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.at(Optional.of(List.of(branch)))));
+            library.does(new SeatCommand.ChangeUser(
+                    new UserId(1), UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of(branch))))));
             assertThat(said(library.does(Library.student(1).because("Closed"), new CancelAllocation(1))))
                     .isEqualTo(branch.equals("Main") ? "done" : "NOT_ALLOWED");
         });

@@ -11,6 +11,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import java.util.List;
@@ -36,7 +37,8 @@ class BranchStaffTest {
     }
 
     private Outcome worksAt(List<String> branches) {
-        return library.does(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(branches))));
+        return library.does(
+                new SeatCommand.ChangeUser(BEN, UserChange.NONE.assigned(Optional.of(Assignment.managerOf(branches)))));
     }
 
     private Outcome ben(SeatCommand command) {
@@ -80,14 +82,16 @@ class BranchStaffTest {
         first.does(new SeatCommand.AddSeat("", "Silent", true, false, false));
         first.raiseLevel();
         for (String typed : List.of("", " ")) {
-            assertThat(first.does(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(List.of(typed))))))
+            assertThat(first.does(new SeatCommand.ChangeUser(
+                            BEN, UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of(typed)))))))
                     .isEqualTo(Refusal.BRANCH_UNKNOWN.rejected());
         }
     }
 
     @Test
     void branchStaffCannotManageAccountsOrTheCluster() {
-        assertThat(ben(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(List.of("Science"))))))
+        assertThat(ben(new SeatCommand.ChangeUser(
+                        BEN, UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of("Science")))))))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(ben(new SeatCommand.SetPassword(ANN, "hash"))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(ben(new SeatCommand.EraseUser(ANN))).isEqualTo(Refusal.NOT_ALLOWED.rejected());

@@ -89,15 +89,19 @@ class LevelTest {
                 Step.Kind.OUTAGE,
                 Step.Kind.UNDO,
                 Step.Kind.REPORT_PROBLEM,
+                Step.Kind.ASSIGN_ROLE,
+                Step.Kind.RENEW_CALENDAR,
+                Step.Kind.NOTE_EXPORT,
                 Step.Kind.SET_LATEST_RULES);
         assertThat(commands(kind -> kind.weight == 0 && !others.contains(kind)))
                 .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));
     }
 
     @Test
-    void undoProblemReportsAndTheLatestRulesNeedLevelThree() {
+    void undoProblemReportsRolesAndTheLatestRulesNeedLevelThree() {
         assertThat(commands(kind -> kind == Step.Kind.UNDO
                         || kind == Step.Kind.REPORT_PROBLEM
+                        || kind.compareTo(Step.Kind.ASSIGN_ROLE) >= 0
                         || kind == Step.Kind.SET_LATEST_RULES))
                 .extracting(SeatCommand::since)
                 .containsOnly(Level.THREE);

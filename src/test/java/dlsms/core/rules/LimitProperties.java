@@ -7,6 +7,7 @@ import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
@@ -124,10 +125,7 @@ class LimitProperties {
     }
 
     private static boolean hasStaffRights(Library library, UserId id) {
-        return library.state
-                .user(id)
-                .filter(user -> user.staff() || !user.standing().branches().isEmpty())
-                .isPresent();
+        return library.state.user(id).filter(User::isPrivileged).isPresent();
     }
 
     private static void assertWithinLimits(List<Reservation> own, Instant now) {

@@ -12,7 +12,6 @@ import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.UnusedAccounts;
 import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,7 +138,7 @@ final class NaiveAccountEnds {
     }
 
     private static boolean isStudent(User user) {
-        return user.role() == Role.STUDENT && user.standing().branches().isEmpty() && !isErased(user);
+        return !user.isPrivileged() && !isErased(user);
     }
 
     static boolean isErased(User user) {

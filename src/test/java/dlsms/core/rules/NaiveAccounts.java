@@ -7,6 +7,7 @@ import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.PushSubscription;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.ExternalIdentity;
@@ -108,8 +109,7 @@ final class NaiveAccounts {
                 && user.standing().code().get().until().isAfter(now)
                 && user.standing().code().get().hash().equals(command.proof());
         boolean hasPassword = !user.passwordHash().isEmpty();
-        boolean isStaff =
-                user.role() != Role.STUDENT || !user.standing().branches().isEmpty();
+        boolean isStaff = user.isPrivileged();
         boolean isToldStaff = command.told().role().equals(Optional.of(Role.STAFF));
         if (!hasCode && (hasPassword ? !user.passwordHash().equals(command.proof()) : isStaff && !isToldStaff)) {
             return Refusal.LINK_NEEDS_PASSWORD.rejected();
@@ -128,7 +128,9 @@ final class NaiveAccounts {
 
     private User told(User user, SeatCommand.LinkPerson command) {
         List<User> others = new ArrayList<>(library.users);
-        others.removeIf(other -> other.id().equals(user.id()) || other.role() != Role.STAFF);
+        others.removeIf(other -> other.id().equals(user.id())
+                || other.role() != Role.STAFF
+                || other.standing().access().rightsBlocked());
         boolean keepsRole = !user.passwordHash().isEmpty()
                 || others.isEmpty() && !command.told().role().equals(Optional.of(Role.STAFF));
         boolean keepsId =
@@ -207,6 +209,50 @@ final class NaiveAccounts {
             all.removeFirst();
         }
         return changed(known.get().with(known.get().standing().withSubscriptions(all)));
+    }
+
+    Outcome privacy(Actor actor, PrivacyCommand command) {
+        Optional<UserId> id = switch (command) {
+            case PrivacyCommand.RenewCalendar renew -> Optional.of(renew.user());
+            case PrivacyCommand.NoteExport export -> export.user();
+        };
+        boolean renews = command instanceof PrivacyCommand.RenewCalendar;
+        if (!actor.staff() && !(renews && id.equals(Optional.of(actor.user())))) {
+            return Refusal.NOT_ALLOWED.rejected();
+        }
+        return id.isEmpty()
+                ? new Outcome.Done()
+                : library.user(id.get())
+                        .map(user -> changed(
+                                renews
+                                        ? user.with(user.standing()
+                                                .with(user.standing().access().withRenewedCalendar()))
+                                        : user))
+                        .orElse(Refusal.ACCOUNT_UNKNOWN.rejected());
+    }
+
+    /** Applies a change. From level 3 on, staff lose their rights when they become both blocked and staff. */
+    static User changed(NaiveLibrary library, User before, UserChange change) {
+        User after = change.assigned(change.assignment()
+                        .map(given -> given.renamed(
+                                typed -> library.book.branch(typed).orElse(typed.strip()))))
+                .of(before);
+        boolean was = before.standing().blocked() && before.isPrivileged();
+        boolean is = after.standing().blocked() && after.isPrivileged();
+        return !library.isAtLevelThree() || was == is
+                ? after
+                : after.with(after.standing().with(after.standing().access().withRightsBlocked(is)));
+    }
+
+    /** Returns the other users who have the card that a change gives to a user, from level 3 on. */
+    static List<User> holders(NaiveLibrary library, User user, UserChange change) {
+        String card = change.texts().getOrDefault(ProfileField.CARD, "");
+        return library.users.stream()
+                .filter(other -> library.isAtLevelThree()
+                        && !card.isEmpty()
+                        && !card.equals(user.standing().card()))
+                .filter(other -> other.standing().card().equals(card))
+                .toList();
     }
 
     private Outcome changed(User after) {

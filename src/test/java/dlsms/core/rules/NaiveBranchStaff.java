@@ -3,13 +3,19 @@ package dlsms.core.rules;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.StaffRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +30,36 @@ final class NaiveBranchStaff {
     }
 
     Actor withRights(Actor actor, SeatCommand command) {
-        List<String> own = library.user(actor.user())
-                .map(user -> user.standing().branches())
-                .orElse(List.of());
+        Assignment own = library.user(actor.user())
+                .filter(user ->
+                        user.role() == Role.STUDENT && !user.standing().access().rightsBlocked())
+                .map(User::assignment)
+                .orElse(Assignment.NONE);
         List<String> asked = branches(command);
-        return !asked.isEmpty() && own.containsAll(asked) ? new Actor(actor.user(), Role.STAFF, actor.name()) : actor;
+        boolean hasJob = switch (own.role()) {
+            case ANALYST -> false;
+            case DESK -> !(command instanceof SeatCommand.ForStaff) || command instanceof SeatCommand.Notify;
+            case MANAGER, ADMINISTRATOR -> true;
+        };
+        boolean may = asked.isEmpty()
+                ? own.role() == StaffRole.ADMINISTRATOR && administers(command)
+                : hasJob && (own.everywhere() || own.branches().containsAll(asked));
+        return may ? new Actor(actor.user(), Role.STAFF, actor.name()) : actor;
+    }
+
+    private boolean administers(SeatCommand command) {
+        return switch (command) {
+            case SeatCommand.ChangeUser each when each.change().role().orElse(Role.STUDENT) != Role.STUDENT -> false;
+            case SeatCommand.OfAccount each ->
+                library.user(each.user()).stream().allMatch(user -> user.role() == Role.STUDENT);
+            case SeatCommand.ImportUsers all ->
+                all.users().stream()
+                        .allMatch(row -> library.byStudentId(row.studentId()).stream()
+                                .allMatch(user -> user.role() == Role.STUDENT
+                                        || row.change().of(user).equals(user)));
+            case AccountCommand _, ImportReservations _, PrivacyCommand.NoteExport _ -> true;
+            default -> false;
+        };
     }
 
     private List<String> branches(SeatCommand command) {

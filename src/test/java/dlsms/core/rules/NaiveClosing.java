@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountFlag;
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountStanding;
@@ -199,7 +200,7 @@ final class NaiveClosing {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(now),
-                List.of(),
+                AccountAccess.NONE,
                 AccountHistory.NONE,
                 List.of(),
                 List.of());

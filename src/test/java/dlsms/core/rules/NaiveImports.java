@@ -3,12 +3,14 @@ package dlsms.core.rules;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
@@ -71,7 +73,7 @@ final class NaiveImports {
                     return Refusal.OWN_ACCOUNT.rejected().ofItem(number);
                 }
                 User listed = old.life().endedByStaff() ? old.with(old.life().kept()) : old;
-                changed += library.replace(row.change().of(listed)).equals(old) ? 0 : 1;
+                changed += library.replace(applied(listed, row.change())).equals(old) ? 0 : 1;
             } else if (library.users.stream().anyMatch(each -> library.areSame(each.studentId(), row.studentId()))) {
                 return Refusal.STUDENT_ID_TAKEN.rejected().ofItem(number);
             } else if (library.isFullOfUsers()) {
@@ -89,7 +91,14 @@ final class NaiveImports {
         String id = row.studentId().strip();
         AccountStanding standing =
                 row.codeHash().isEmpty() ? AccountStanding.NEW : AccountStanding.NEW.with(Optional.of(code));
-        return row.change().of(new User(library.nextUser(), id, id, "", Role.STUDENT, now, standing));
+        return applied(new User(library.nextUser(), id, id, "", Role.STUDENT, now, standing), row.change());
+    }
+
+    private User applied(User user, UserChange change) {
+        NaiveAccounts.holders(library, user, change)
+                .forEach(other -> library.replace(
+                        UserChange.NONE.with(ProfileField.CARD, Optional.of("")).of(other)));
+        return NaiveAccounts.changed(library, user, change);
     }
 
     Outcome seats(Actor actor, Instant now, SeatCommand.ImportSeats command) {

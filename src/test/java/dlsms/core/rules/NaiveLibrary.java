@@ -21,6 +21,7 @@ import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.Level;
@@ -153,6 +154,7 @@ final class NaiveLibrary {
             case PresenceCommand presence -> arrivals.decide(actor, now, presence);
             case PartyCommand party -> parties.decide(actor, now, party);
             case ImportReservations list -> history.take(actor, now, list);
+            case PrivacyCommand privacy -> new NaiveAccounts(this).privacy(actor, privacy);
             case AccountCommand ends -> new NaiveAccountEnds(this, now).decide(actor, ends);
             case LendingCommand lending -> throw new IllegalArgumentException("LendingProperties checks " + lending);
         };

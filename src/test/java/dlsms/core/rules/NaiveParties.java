@@ -167,7 +167,10 @@ final class NaiveParties {
             return Refusal.CANNOT_CHANGE_PARTY.rejected(found.status());
         }
         List<Guest> guests = asked.guests().stream()
-                .map(named -> guest(found, named.user()).orElse(named))
+                .map(named -> guest(found, named.user())
+                        .map(old ->
+                                library.isAtLevelThree() ? new Guest(old.user(), named.byMail(), old.accepted()) : old)
+                        .orElse(named))
                 .toList();
         SeatCommand.Reserve wanted = with(found, new PartyWish(asked.people(), guests));
         return refused(actor, wanted, NaiveWay.CHANGES).orElseGet(() -> changed(actor, now, found, wanted));

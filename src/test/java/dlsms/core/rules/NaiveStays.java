@@ -8,13 +8,13 @@ import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -143,18 +143,17 @@ final class NaiveStays {
                         .anyMatch(other -> !other.id().equals(id) && library.areSame(other.studentId(), wanted)))) {
             return Refusal.STUDENT_ID_TAKEN.rejected();
         }
-        List<String> branches = new ArrayList<>();
-        for (String typed : change.branches().orElse(List.of())) {
-            Optional<String> branch = library.book.branch(typed).filter(name -> !name.isEmpty());
-            if (branch.isEmpty()) {
+        for (String typed : change.assignment().orElse(Assignment.NONE).branches()) {
+            if (library.book.branch(typed).filter(name -> !name.isEmpty()).isEmpty()) {
                 return Refusal.BRANCH_UNKNOWN.rejected();
             }
-            branches.add(branch.get());
         }
-        UserChange named = change.at(change.branches().map(any -> branches));
         return library.user(id)
                 .<Outcome>map(user -> {
-                    User changed = named.of(user);
+                    if (!NaiveAccounts.holders(library, user, change).isEmpty()) {
+                        return Refusal.CARD_TAKEN.rejected();
+                    }
+                    User changed = NaiveAccounts.changed(library, user, change);
                     User after = library.replace(
                             change.unlink() ? changed.with(changed.standing().signedOutAt(now)) : changed);
                     if (after.standing().blocked() && !user.standing().blocked()) {

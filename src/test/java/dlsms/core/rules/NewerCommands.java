@@ -10,13 +10,17 @@ import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.StaffRole;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,6 +75,10 @@ final class NewerCommands {
             case IMPORT_RESERVATIONS -> new ImportReservations(List.of(past(step, now, 0), past(step, now, 1)), 0);
             case SET_UNUSED_MONTHS -> new AccountCommand.SetUnusedMonths(step.length() % 4 == 0 ? 0 : 3);
             case NOTE_USE -> new AccountCommand.NoteUse(List.of(user, user));
+            case ASSIGN_ROLE ->
+                new SeatCommand.ChangeUser(user, UserChange.NONE.assigned(Optional.of(assignment(step))));
+            case RENEW_CALENDAR -> new PrivacyCommand.RenewCalendar(user);
+            case NOTE_EXPORT -> new PrivacyCommand.NoteExport(Optional.of(user).filter(any -> step.length() % 3 > 0));
             case END_ACCOUNTS -> new AccountCommand.EndAccounts(List.of(user), 1 + Math.floorMod(step.length(), 3));
             case REVIEW_ACCOUNTS ->
                 new AccountCommand.ReviewAccounts(IntStream.rangeClosed(0, step.length() == 0 ? 200 : 8)
@@ -78,6 +86,12 @@ final class NewerCommands {
                         .toList());
             default -> throw new IllegalStateException("no command for " + step.kind());
         };
+    }
+
+    /** Returns a role that needs level 3. Half are analysts, because other staff are exempt from the rules. */
+    private static Assignment assignment(Step step) {
+        StaffRole role = StaffRole.values()[Math.max(0, step.length() % 7 - 3)];
+        return new Assignment(role, List.of(branch(step)), role == StaffRole.MANAGER);
     }
 
     private static Slot anyTime(Step step, Instant now) {

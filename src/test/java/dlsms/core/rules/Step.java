@@ -18,6 +18,7 @@ import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.LastIds;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Proof;
@@ -128,7 +129,10 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         SET_UNUSED_MONTHS(0),
         NOTE_USE(0),
         END_ACCOUNTS(0),
-        REVIEW_ACCOUNTS(0);
+        REVIEW_ACCOUNTS(0),
+        ASSIGN_ROLE(0),
+        RENEW_CALENDAR(0),
+        NOTE_EXPORT(0);
 
         final int weight;
 
@@ -327,7 +331,9 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 texts(),
                 new TreeMap<>(from % 4 == 0 ? Map.of(AccountFlag.BLOCKED, length % 4 == 0) : Map.of()),
                 length % 3 == 0,
-                length % 2 == 0 ? Optional.of(from % 4 == 3 ? List.of() : List.of(branch())) : Optional.empty(),
+                length % 2 == 0
+                        ? Optional.of(Assignment.managerOf(from % 4 == 3 ? List.of() : List.of(branch())))
+                        : Optional.empty(),
                 kind == Kind.CHANGE_USER && length % 5 == 0
                         ? Optional.of("S" + (user + from)) // imports match users by this ID
                         : Optional.empty(),

@@ -8,6 +8,7 @@ import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.SeatEvent.Changed;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
@@ -28,11 +29,11 @@ class UserRolesTest {
     @Test
     void roleReflectsTheLatestUserUpdate() {
         roles.happens(Changed.added(Cause.USER_REGISTERED, AS_STAFF));
-        assertThat(roles.of(DESK)).isEqualTo(Role.STAFF);
-        assertThat(roles.of(new UserId(8))).isEqualTo(Role.STUDENT);
+        assertThat(roles.of(DESK)).isEqualTo(Rights.of(Role.STAFF));
+        assertThat(roles.of(new UserId(8))).isEqualTo(Rights.of(Role.STUDENT));
 
         roles.happens(Changed.updated(Cause.USER_REGISTERED, AS_STAFF, AS_STUDENT));
-        assertThat(roles.of(DESK)).isEqualTo(Role.STUDENT);
+        assertThat(roles.of(DESK)).isEqualTo(Rights.of(Role.STUDENT));
     }
 
     @Test
@@ -53,9 +54,9 @@ class UserRolesTest {
     @Test
     void removedUserLosesTheStaffRole() {
         roles.load(List.of(AS_STAFF));
-        assertThat(roles.of(DESK)).isEqualTo(Role.STAFF);
+        assertThat(roles.of(DESK)).isEqualTo(Rights.of(Role.STAFF));
 
         roles.happens(Changed.removed(Cause.USER_REGISTERED, AS_STAFF));
-        assertThat(roles.of(DESK)).isEqualTo(Role.STUDENT);
+        assertThat(roles.of(DESK)).isEqualTo(Rights.of(Role.STUDENT));
     }
 }

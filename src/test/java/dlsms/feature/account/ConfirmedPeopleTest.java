@@ -10,6 +10,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.integration.auth.Passwords;
@@ -99,7 +100,7 @@ class ConfirmedPeopleTest {
     }
 
     private static UserChange staffOf(String branch) {
-        return UserChange.NONE.at(Optional.of(List.of(branch)));
+        return UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of(branch))));
     }
 
     private Result<User> signIn(String id, Optional<Role> role) {
@@ -139,7 +140,8 @@ class ConfirmedPeopleTest {
     @Test
     void lastAdministratorIsNotDemoted() {
         assertThat(signIn("l7", Optional.of(Role.STAFF))).isInstanceOf(Result.Ok.class);
-        ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, 1)); // an API key doesn't count as an administrator
+        ok(new ApiKeys(access)
+                .create(CALL, "sync", Role.STAFF, Optional.empty(), 1)); // an API key doesn't count as an administrator
 
         assertThat(signIn("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STAFF));
         assertLogged("event=role-kept", "l7", "last administrator");
@@ -177,7 +179,7 @@ class ConfirmedPeopleTest {
 
     @Test
     void nobodyCanClaimAnApiKeyOrScreenAccount() {
-        ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, 1));
+        ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, Optional.empty(), 1));
         for (String id : List.of("api:sync", "API:sync", "api:not-made-yet", "screen-0123456789")) {
             assertRefused(id, Optional.empty());
         }

@@ -7,8 +7,12 @@ import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Permission;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.StaffRole;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Person;
 import dlsms.integration.auth.QuickPasswords;
@@ -92,7 +96,8 @@ class TakeOverTest {
         User linked = ok(signIn(Optional.of(at(CAMPUS, "ann")), "ann", NOTHING));
         User boss = withRole(imported("boss"), Role.STAFF);
         User operator = withRole(imported("runs-servers"), Role.OPERATOR);
-        User desk = changed(imported("desk"), UserChange.NONE.at(Optional.of(List.of("Main Library"))));
+        User desk = changed(
+                imported("desk"), UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of("Main Library")))));
         User erased = ok(access.accounts().erase(CALL, imported("gone").id()));
         return Stream.of(
                         new Case("an ID that was given again", linked, thief, NOTHING, another),
@@ -129,6 +134,27 @@ class TakeOverTest {
 
     private static Optional<Role> role(Role role) {
         return Optional.of(role);
+    }
+
+    @Test
+    void universityGivesAndRemovesAStaffRoleUnlessTheAccountHasAPassword() {
+        var desk = new Assignment(StaffRole.DESK, List.of("main library"), false);
+        for (Optional<ExternalIdentity> who :
+                List.of(Optional.of(at(CAMPUS, "assistant")), Optional.<ExternalIdentity>empty())) {
+            var person = new Person(who, "assistant" + who.isPresent(), "Ada", Optional.empty(), NOTHING);
+            assertThat(ok(people.account(CALL, HERE, person.assigned(Optional.of(desk))))
+                            .rights()
+                            .has(Permission.DESK, "Main Library"))
+                    .isTrue();
+            assertThat(ok(people.account(CALL, HERE, person.assigned(Optional.of(Assignment.NONE))))
+                            .rights())
+                    .isEqualTo(Rights.NONE);
+        }
+        var known =
+                new Person(Optional.empty(), registered("has-password").studentId(), "Ben", Optional.empty(), NOTHING);
+        assertThat(ok(people.account(CALL, HERE, known.assigned(Optional.of(desk))))
+                        .rights())
+                .isEqualTo(Rights.NONE);
     }
 
     private static ExternalIdentity at(String issuer, String subject) {
@@ -172,7 +198,10 @@ class TakeOverTest {
     }
 
     private static Result<User> key(String name) {
-        return new ApiKeys(access).create(CALL, name, Role.STAFF, 1).join().map(made -> account(made.user()));
+        return new ApiKeys(access)
+                .create(CALL, name, Role.STAFF, Optional.empty(), 1)
+                .join()
+                .map(made -> account(made.user()));
     }
 
     private static User changed(User user, UserChange change) {

@@ -1,5 +1,6 @@
 package dlsms.feature.messages;
 
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.PersonalNotice;
@@ -67,7 +68,7 @@ public final class SampleLetters {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of(),
+                AccountAccess.NONE,
                 AccountHistory.NONE,
                 List.of(),
                 List.of());

@@ -3,8 +3,13 @@ package dlsms.integration.ldap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.unboundid.ldap.sdk.LDAPException;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.StaffRole;
+import dlsms.integration.auth.RoleGroups;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +51,24 @@ class LibraryRolesTest {
         assertThat(role(others, campus.addGroup("byName", "memberUid: ada"), false))
                 .contains(Role.OPERATOR);
         assertThat(role(others, others, false)).contains(Role.STUDENT);
+    }
+
+    @Test
+    void groupGivesAStaffRoleInItsBranch() throws LDAPException {
+        String own = campus.addGroup("law", "member: " + campus.entry("s77", "Ada"));
+        String other = campus.addGroup("heads", "member: cn=Bob," + CampusDirectory.BASE);
+        var roles = new RoleGroups(Stream.of("desk@Law=" + own, "manager=" + other)
+                .map(text -> RoleGroups.Group.parse(text).orElseThrow())
+                .toList());
+        var details = new DirectorySettings.Details(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, roles);
+        var answer = new UniversityDirectory(
+                        campus.settings(new DirectorySettings.ByLogin("{}@example.org"), details), new LocalCounts())
+                .ask(new UniversityDirectory.Attempt("s77", CampusDirectory.PASSWORD, true))
+                .join();
+
+        assertThat(((DirectoryAnswer.Confirmed) answer).person().assignment())
+                .contains(new Assignment(StaffRole.DESK, List.of("Law"), false));
     }
 
     @Test

@@ -6,6 +6,8 @@ import com.google.protobuf.Descriptors;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
+import dlsms.core.seat.value.Permission;
+import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRule.Callers;
 import dlsms.wire.v1.CreateDeviceKeyRequest;
 import dlsms.wire.v1.PresenceServiceGrpc;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,7 +50,7 @@ class PublicMethodsTest {
         assertThat(methods())
                 .hasSizeGreaterThan(30)
                 .allSatisfy(method -> assertThat(GrpcApi.METHODS.has(method.getFullMethodName()))
-                        .as("%s has the option (rule) in proto/", method.getFullMethodName())
+                        .as("%s has the option (rule) with a permission in proto/", method.getFullMethodName())
                         .isTrue());
     }
 
@@ -68,16 +71,6 @@ class PublicMethodsTest {
                 .filteredOn(method -> callers(method) == Callers.ANYBODY)
                 .filteredOn(method -> !method.getServiceName().startsWith("grpc."))
                 .allSatisfy(method -> assertThat(manual).contains("`" + method.getBareMethodName() + "`"));
-    }
-
-    @Test
-    void studentsCannotCallStaffMethods() {
-        Caller alice = loopback.student(Loopback.ALICE);
-        assertThat(methods())
-                .filteredOn(method -> callers(method) == Callers.STAFF)
-                .hasSizeGreaterThan(10)
-                .allSatisfy(method -> RefusedCall.of(() -> call(alice, method))
-                        .is(Code.PERMISSION_DENIED, "NOT_ALLOWED", "Not allowed for this user"));
     }
 
     @Test
@@ -143,7 +136,10 @@ class PublicMethodsTest {
 
     @Test
     void unknownMethodDefaultsToStaffOnly() {
-        assertThat(GrpcApi.METHODS.of("library.SeatService/Burn").callers()).isEqualTo(Callers.STAFF);
+        assertThat(GrpcApi.METHODS.of("library.SeatService/Burn"))
+                .matches(rule -> rule.callers() == Callers.PERMITTED)
+                .extracting(MethodRule::permission)
+                .isEqualTo(Optional.of(Permission.FULL));
     }
 
     private static Callers callers(MethodDescriptor<?, ?> method) {

@@ -49,7 +49,8 @@ class RepliesTest {
         return new CallContext(
                 new CallGuard.Admitted(
                         new Actor(new UserId(1), Role.STUDENT, "alice"),
-                        new CallTerms("", Call.Freshness.LINEARIZABLE)),
+                        new CallTerms("", Call.Freshness.LINEARIZABLE),
+                        () -> false),
                 new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty()),
                 Deadline.after(20, TimeUnit.SECONDS),
                 Context.current());

@@ -66,6 +66,7 @@ public sealed interface SeatCommand {
                     ImportReservations,
                     NamesCommand,
                     AccountCommand,
+                    PrivacyCommand,
                     LendingCommand {
 
         @Override
@@ -83,6 +84,11 @@ public sealed interface SeatCommand {
     /** A command about one reservation. */
     interface OfReservation {
         ReservationId reservation();
+    }
+
+    /** A command that changes one account, which an administrator may issue too. */
+    interface OfAccount {
+        UserId user();
     }
 
     /** A command about one seat. */
@@ -407,12 +413,12 @@ public sealed interface SeatCommand {
 
         @Override
         public Level since() {
-            return Level.TWO;
+            return told.assignment().isPresent() ? Level.THREE : Level.TWO;
         }
     }
 
     /** Changes an account. */
-    record ChangeUser(UserId user, UserChange change) implements SinceOne, ForStaff {
+    record ChangeUser(UserId user, UserChange change) implements SinceOne, ForStaff, OfAccount {
 
         @Override
         public Level since() {
@@ -425,16 +431,16 @@ public sealed interface SeatCommand {
      *
      * @param passwordHash the bcrypt hash of the password
      */
-    record SetPassword(UserId user, String passwordHash) implements SinceOne {}
+    record SetPassword(UserId user, String passwordHash) implements SinceOne, OfAccount {}
 
     /** Issues a one-time code with which the user can set a password, valid for the given number of days. */
-    record SetCode(UserId user, String codeHash, int days) implements SinceOne, ForStaff {}
+    record SetCode(UserId user, String codeHash, int days) implements SinceOne, ForStaff, OfAccount {}
 
     /** Invalidates all tokens of the user. */
-    record SignOut(UserId user) implements SinceOne {}
+    record SignOut(UserId user) implements SinceOne, OfAccount {}
 
     /** Erases a user's personal data. The user's reservations still count in reports. */
-    record EraseUser(UserId user) implements SinceOne, ForStaff {}
+    record EraseUser(UserId user) implements SinceOne, ForStaff, OfAccount {}
 
     /**
      * Creates and updates accounts atomically.
@@ -475,7 +481,7 @@ public sealed interface SeatCommand {
      * @param texts values for the fields in {@link ProfileField#WRITING}. Channel preferences are merged with the
      *     existing ones
      */
-    record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) implements OwnMessages {}
+    record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) implements OwnMessages, OfAccount {}
 
     /**
      * Subscribes a browser to a user's push notifications.
@@ -485,7 +491,7 @@ public sealed interface SeatCommand {
     record Subscribe(UserId user, String endpoint, Optional<PushSubscription.Keys> keys) implements OwnMessages {}
 
     /** Stops or resumes email to a user. Does nothing if the user's address has changed in the meantime. */
-    record MarkAddress(UserId user, String email, boolean bounces) implements OwnMessages {}
+    record MarkAddress(UserId user, String email, boolean bounces) implements OwnMessages, OfAccount {}
 
     // --- Cluster administration
 

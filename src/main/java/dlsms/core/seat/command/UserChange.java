@@ -4,6 +4,7 @@ import dlsms.core.seat.AccountFlag;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.VersionedField;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * @param texts the new text field values; an empty string clears the field
  * @param flags the flags to set (true) or clear (false)
  * @param forgive whether to clear the user's no-shows and any resulting suspension
- * @param branches the branches in which the user has staff rights
+ * @param assignment the user's staff role and branches
  * @param studentId the user's sign-in ID
  * @param unlink whether to unlink all university identities, which also signs the user out
  */
@@ -30,7 +31,7 @@ public record UserChange(
         SortedMap<ProfileField, String> texts,
         SortedMap<AccountFlag, Boolean> flags,
         boolean forgive,
-        Optional<List<String>> branches,
+        Optional<Assignment> assignment,
         Optional<String> studentId,
         boolean unlink) {
 
@@ -63,7 +64,7 @@ public record UserChange(
 
     /** Returns a copy with different text fields. */
     public UserChange with(SortedMap<ProfileField, String> next) {
-        return new UserChange(name, role, next, flags, forgive, branches, studentId, unlink);
+        return new UserChange(name, role, next, flags, forgive, assignment, studentId, unlink);
     }
 
     /** Returns a copy that also sets or clears the flag, if {@code value} is present. */
@@ -74,7 +75,7 @@ public record UserChange(
     }
 
     private UserChange withFlags(SortedMap<AccountFlag, Boolean> next) {
-        return new UserChange(name, role, texts, next, forgive, branches, studentId, unlink);
+        return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink);
     }
 
     public UserChange blocked(Optional<Boolean> next) {
@@ -86,34 +87,38 @@ public record UserChange(
     }
 
     private UserChange name(Optional<String> next) {
-        return new UserChange(next, role, texts, flags, forgive, branches, studentId, unlink);
+        return new UserChange(next, role, texts, flags, forgive, assignment, studentId, unlink);
     }
 
     public UserChange role(Optional<Role> next) {
-        return new UserChange(name, next, texts, flags, forgive, branches, studentId, unlink);
+        return new UserChange(name, next, texts, flags, forgive, assignment, studentId, unlink);
     }
 
     public UserChange studentId(Optional<String> next) {
-        return new UserChange(name, role, texts, flags, forgive, branches, next, unlink);
+        return new UserChange(name, role, texts, flags, forgive, assignment, next, unlink);
     }
 
-    /** Returns a copy that sets the branches in which the user has staff rights. */
-    public UserChange at(Optional<List<String>> names) {
-        return new UserChange(name, role, texts, flags, forgive, names, studentId, unlink);
+    public UserChange assigned(Optional<Assignment> next) {
+        return new UserChange(name, role, texts, flags, forgive, next, studentId, unlink);
     }
 
     /** Returns a copy that also unlinks all university identities. */
     public UserChange unlinked() {
-        return new UserChange(name, role, texts, flags, forgive, branches, studentId, true);
+        return new UserChange(name, role, texts, flags, forgive, assignment, studentId, true);
     }
 
     /** Returns the part of the change that a cluster at this level can store. */
     UserChange storedAt(Level level) {
-        return with(VersionedField.storedAt(level, texts)).withFlags(VersionedField.storedAt(level, flags));
+        return with(VersionedField.storedAt(level, texts))
+                .withFlags(VersionedField.storedAt(level, flags))
+                .assigned(assignment.filter(next -> next.since().compareTo(level) <= 0));
     }
 
     /** Returns the lowest level at which a cluster can store the whole change. */
     Level since() {
+        if (assignment.filter(next -> next.since() == Level.THREE).isPresent()) {
+            return Level.THREE;
+        }
         return unlink
                 ? Level.TWO
                 : VersionedField.since(Stream.<VersionedField>concat(texts.keySet().stream(), flags.keySet().stream())
@@ -140,7 +145,7 @@ public record UserChange(
                                 ? Optional.empty() // the code was issued for the old ID
                                 : before.code(),
                         before.signedOut(),
-                        branches.orElse(before.branches()),
+                        assignment.map(before.access()::with).orElse(before.access()),
                         forgive ? before.history().forgiven() : before.history(),
                         unlink ? List.of() : before.identities(),
                         before.subscriptions()));

@@ -160,7 +160,7 @@ final class StateHash {
         count(standing.noShows()).forEach(moment -> hash.add(Micros.of(moment)));
         add(standing.pausedUntil());
         add(standing.signedOut());
-        standing.branches().forEach(hash::add);
+        standing.access().hashInto(hash);
         standing.history().hashInto(hash);
         standing.identities()
                 .forEach(identity -> hash.add("identity").add(identity.issuer()).add(identity.subject()));

@@ -2,9 +2,11 @@ package dlsms.core.seat.state;
 
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.CardNumber;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
@@ -79,8 +81,9 @@ public final class UserTable {
 
     boolean isLastAdministrator(User user) {
         return all().stream()
-                .noneMatch(other ->
-                        other.staff() && !other.id().equals(user.id()) && !OwnIds.isProgram(other.studentId()));
+                .noneMatch(other -> other.rights().has(Permission.FULL)
+                        && !other.id().equals(user.id())
+                        && !OwnIds.isProgram(other.studentId()));
     }
 
     boolean isTaken(String studentId, UserId own, Level level) {
@@ -99,20 +102,41 @@ public final class UserTable {
 
     private static Optional<Integer> hashOf(User user, ProfileField field) {
         String text = user.standing().profile().get(field);
-        return text.isEmpty()
-                ? Optional.empty()
-                : Optional.of(TypedText.key(text).hashCode());
+        return text.isEmpty() ? Optional.empty() : Optional.of(key(field, text).hashCode());
     }
 
-    /** Returns the user with this card number or email address, if exactly one has it. */
+    private static String key(ProfileField field, String text) {
+        return field == ProfileField.CARD ? CardNumber.key(text) : TypedText.key(text);
+    }
+
+    /**
+     * Returns the user with this card number or email address, if exactly one has it. Other ways of writing a card
+     * number count only if nobody has this one.
+     */
     Optional<User> with(ProfileField field, String text) {
-        int hash = TypedText.key(text).hashCode();
-        List<User> found = (field == ProfileField.CARD ? byCard : byEmail)
-                .values(hash, hash, Integer.MAX_VALUE).stream()
-                        .flatMap(id -> get(id).stream())
-                        .filter(user -> TypedText.same(user.standing().profile().get(field), text))
-                        .toList();
+        List<User> exact = withExactly(field, text);
+        List<User> found = exact.isEmpty() ? withAlike(field, text).toList() : exact;
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    /** Returns the users who have exactly this card number, ordered by id. */
+    public List<User> withCard(String card) {
+        return withExactly(ProfileField.CARD, card);
+    }
+
+    private List<User> withExactly(ProfileField field, String text) {
+        return withAlike(field, text)
+                .filter(user -> TypedText.same(user.standing().profile().get(field), text))
+                .toList();
+    }
+
+    private Stream<User> withAlike(ProfileField field, String text) {
+        String key = key(field, text);
+        return (field == ProfileField.CARD ? byCard : byEmail)
+                .values(key.hashCode(), key.hashCode(), Integer.MAX_VALUE).stream()
+                        .flatMap(id -> get(id).stream())
+                        .filter(user ->
+                                key(field, user.standing().profile().get(field)).equals(key));
     }
 
     private static List<User> without(List<User> alike, User gone) {

@@ -1,13 +1,10 @@
 package dlsms.core.seat.value;
 
-/** A user's role, which determines their permissions. */
+/** A user's role in the whole system. A student's account can also have an {@link Assignment}. */
 public enum Role {
     /** May act only for themselves. */
     STUDENT,
-    /**
-     * May act for anyone in the branches in {@code AccountStanding.branches}. Derived by the rules, and never stored.
-     */
-    BRANCH_STAFF,
+
     /**
      * Operates the cluster, but may not act for other users. Has access to the log and backups, which contain names.
      */
@@ -23,10 +20,5 @@ public enum Role {
     /** Returns the role for the two flags of a stored record. */
     public static Role of(boolean staff, boolean operator) {
         return staff ? STAFF : operator ? OPERATOR : STUDENT;
-    }
-
-    /** Returns whether this role may see other users' data, in some or all branches. */
-    public boolean worksInLibrary() {
-        return this == STAFF || this == BRANCH_STAFF;
     }
 }

@@ -5,9 +5,10 @@ import { ask } from '../../api.js';
 import { addressField, printedAddress, slipWarning } from '../../hall/address.js';
 import { count, say } from '../../words.js';
 import { importOf } from '../imports/csv.js';
-import { close, desk, look, open, show } from '../desk.js';
+import { close, desk, glance, look, may, open, show } from '../desk.js';
 import { field, form, save, value } from '../parts.js';
-import { openPerson, roles } from './person.js';
+import { openPerson } from './person.js';
+import { jobOf, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
 
 /** @typedef {import('../desk.js').User} User */
@@ -22,6 +23,11 @@ const state = {
   users: [],
   more: '',
   isKnown: false,
+  /**
+   * The users whose card another account has too.
+   * @type {User[]}
+   */
+  sharing: [],
   /**
    * The sign-in codes of newly added users. They can't be retrieved later.
    * @type {NewAccount[]}
@@ -46,14 +52,18 @@ const refresh = (token = '') => look(async () => {
 
 /** @type {import('../desk.js').Page} */
 export const people = {
-  enter: () => { refresh(); },
+  enter: () => {
+    refresh();
+    glance(async () => { state.sharing = (await ask('/v1/users?shared_cards=true')).users; });
+  },
   view: () => (state.codes.length ? codes() : html`
     <div class="title"><h1>${say('staff.people')}</h1>
-      ${desk.user?.role === 'STAFF' ? html`
+      ${may('administer') ? html`
         <button @click=${() => importTable('users', imported)}>${say('staff.import')}</button>
         <a class="button" href="/v1/users:export?format=XLSX" download>${say('staff.export')}</a>
         <a class="button" href="#accounts">${say('ends.title')}</a>
-        <button class="main" @click=${add}>${say('staff.add-person')}</button>` : nothing}</div>
+        <button class="main" @click=${() => add()}>${say('staff.add-person')}</button>` : nothing}</div>
+    ${state.sharing.length ? sharedCards() : nothing}
     <p><input type="search" class="search" aria-label=${say('staff.who-hint')} placeholder=${say('staff.who-hint')}
       .value=${state.query} @input=${(/** @type {Event} */ event) => {
         state.query = value(event).trim();
@@ -62,6 +72,11 @@ export const people = {
       }}></p>
     ${state.isKnown ? table() : nothing}`),
 };
+
+const sharedCards = () => html`
+  <details class="alert shared-cards"><summary>${say('staff.shared-cards')}</summary>
+    <ul>${state.sharing.map((each) => html`<li>${each.card}:
+      <button class="name" @click=${() => openPerson(each)}>${each.name}</button></li>`)}</ul></details>`;
 
 const table = () => (state.users.length ? html`
   <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.people')}><table class="table">
@@ -77,20 +92,19 @@ const table = () => (state.users.length ? html`
 
 /** @param {User} each */
 const standing = (each) => [
-  each.role === 'STAFF' || each.staff_branches?.length ? say('staff.is-staff') : '',
-  each.role === 'OPERATOR' ? say('staff.role-operator') : '',
+  jobOf(each),
   each.blocked ? say('staff.blocked') : '',
   each.paused_until_time ? say('staff.paused') : '',
   each.end_time ? say('ends.soon') : '',
 ].filter(Boolean).join(', ');
 
 // Opens the form that adds a user via a one-row import. The user gets a sign-in code, so staff never see a password.
-const add = () => open(() => form(say('staff.add-person'), html`
+const add = (roles = roleFields()) => open(() => form(say('staff.add-person'), html`
   ${field(say('staff.name'), 'name', '', { isNeeded: true, focus: true })}
   <div class="pair">${field(say('staff.id'), 'student_id', '', { isNeeded: true, max: 64 })}
     ${field(say('staff.card'), 'card', '', { max: 64 })}</div>
-  <div class="pair">${field(say('staff.group'), 'group', '', { max: 50, hint: say('staff.group-hint') })}
-    ${roles()}</div>`, {
+  ${field(say('staff.group'), 'group', '', { max: 50, hint: say('staff.group-hint') })}
+  ${roles.view()}`, {
   text: say('staff.add'),
   send: async (values) => {
     const columns = ['student_id', 'name', 'card', 'group'].filter((each) => values[each]);
@@ -102,7 +116,7 @@ const add = () => open(() => form(say('staff.add-person'), html`
     }
     if (values.role !== 'STUDENT') {
       const user = encodeURIComponent(`student:${values.student_id}`);
-      await ask(`/v1/users/${user}`, { verb: 'PATCH', body: { role: values.role } });
+      await ask(`/v1/users/${user}`, { verb: 'PATCH', body: roles.changes(values) });
     }
     close();
     imported(report);

@@ -8,6 +8,7 @@ import { count, languages, say } from '../../words.js';
 import { bookFor } from '../reservations/booking.js';
 import { attempt, close, desk, glance, look, open, seatNameOf } from '../desk.js';
 import { box, field, form, reason, select } from '../parts.js';
+import { mayChange, roleFields } from './roles.js';
 import { lentLists, loadLent } from '../loans/person-loans.js';
 import { checkIn, isOpen, openReservation, span, standing } from '../reservations/reservation.js';
 
@@ -26,7 +27,7 @@ export function openPerson(user) {
   let reservations;
   /** @type {import('../loans/person-loans.js').Lent | undefined} */
   let lent;
-  const isAdministrator = desk.user?.role === 'STAFF';
+  const isAdministrator = mayChange(user);
   open(() => form(user.name ?? '', html`
     <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${user.group
       ? ` · ${user.group}` : ''}</p>
@@ -89,14 +90,6 @@ const resumeMail = (user) => attempt(async () => {
 }, say('staff.said-resumed', { email: user.email ?? '' }));
 
 /**
- * Renders the role selector.
- * @param {User['role']} [role]
- */
-export const roles = (role) => select(say('staff.role'), 'role', [
-  { id: 'STUDENT', text: say('staff.role-student') }, { id: 'OPERATOR', text: say('staff.role-operator') },
-  { id: 'STAFF', text: say('staff.role-staff') }], role);
-
-/**
  * Returns the language options. They include the user's current language, which may be unsupported if it was imported.
  * @param {string} [known]
  */
@@ -109,17 +102,16 @@ const changed = (before, now) => (now === (before ?? '') ? undefined : now);
 
 /** @param {User} user */
 function edit(user) {
-  const branches = desk.branches.map((each) => ({ id: each.id ?? '', name: each.name || each.id || '' }));
+  const roles = roleFields(user);
+  const isOwn = user.id === desk.user?.id; // users can't change their own role
   open(() => form(say('staff.edit-person'), html`
     ${field(say('staff.name'), 'name', user.name, { isNeeded: true, focus: true })}
     <div class="pair">${field(say('staff.id'), 'student_id', user.student_id, { isNeeded: true, max: 64 })}
       ${field(say('staff.card'), 'card', user.card, { max: 64 })}</div>
-    <div class="pair">${field(say('staff.group'), 'group', user.group, { max: 50, hint: say('staff.group-hint') })}
-      ${roles(user.role)}</div>
+    ${field(say('staff.group'), 'group', user.group, { max: 50, hint: say('staff.group-hint') })}
     <div class="pair">${field(say('staff.email'), 'email', user.email, { type: 'email', max: 254 })}
       ${select(say('staff.message-language'), 'language', languageChoices(user.language), user.language)}</div>
-    <fieldset><legend>${say('staff.staff-of')}</legend>${branches.map((each, at) =>
-      box(each.name, `branch-${at}`, user.staff_branches?.includes(each.id)))}</fieldset>
+    ${isOwn ? nothing : roles.view()}
     ${box(say('staff.block'), 'blocked', user.blocked)}
     ${user.no_show_times?.length || user.paused_until_time || localSuspensions(user).length
       ? box(say('staff.forgive'), 'forgive') : nothing}
@@ -132,10 +124,9 @@ function edit(user) {
         name: values.name, student_id: values.student_id, card: values.card, group: values.group,
         // Send these only if changed: older nodes lack them, so during an upgrade only a new value is refused.
         email: changed(user.email, values.email), language: changed(user.language, values.language),
-        role: user.id === desk.user?.id ? undefined : values.role, // users can't change their own role
+        ...isOwn ? {} : roles.changes(values),
         blocked: Boolean(values.blocked), forgive_no_shows: Boolean(values.forgive),
         unlink: Boolean(values.unlink) || undefined, reason: values.reason,
-        staff_of: { branches: branches.filter((_, at) => values[`branch-${at}`]).map((each) => each.id) },
       };
       await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });
       close();

@@ -193,6 +193,7 @@ function valueInWords(name, value, areaName) {
     ends_at: () => dayAndTime(value),
     paused_until_at: () => dayAndTime(value),
     staff_branches: () => value.split('\n').join(', '),
+    staff_role: () => optional(`staff.role-${value}`),
   };
   return special[name]?.() ?? String(value);
 }

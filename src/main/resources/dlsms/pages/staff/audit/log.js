@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { clock, date, day, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { count, plain, say } from '../../words.js';
-import { areaName, attempt, desk, isOperator, look, path, seatName, seats } from '../desk.js';
+import { areaName, attempt, desk, look, may, path, seatName, seats } from '../desk.js';
 import { tell } from './happened.js';
 import { field, fields, findPeople, save } from '../parts.js';
 import { serverLog } from './server-log.js';
@@ -229,7 +229,7 @@ const table = () => [
 /** @type {import('../desk.js').Page} */
 export const log = {
   enter() {
-    if (isOperator(desk.user)) {
+    if (!may('administer')) {
       serverLog.enter?.();
       return;
     }
@@ -238,7 +238,7 @@ export const log = {
     Object.assign(state, { lines: undefined, hint: '', areas: new Map() });
     look(() => searchFor(typed));
   },
-  view: () => (isOperator(desk.user) ? serverLog.view() : html`
+  view: () => (!may('administer') ? serverLog.view() : html`
     <div class="title"><h1>${say('staff.log')}</h1>
       <button @click=${() => save('log.csv', table())}>${say('staff.save-codes')}</button>
       <button @click=${() => look(search)}>${say('staff.look-again')}</button></div>

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { locale, say } from '../../words.js';
-import { desk, glance } from '../desk.js';
+import { glance, may } from '../desk.js';
 
 /** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
 
@@ -19,14 +19,14 @@ export const capacity = {
 export const figure = (value) => (value ?? 0).toLocaleString(locale);
 
 export function refreshCapacity() {
-  if (desk.user?.role === 'STAFF' && Date.now() - capacity.askedAt > everyMillis) {
+  if (may('administer') && Date.now() - capacity.askedAt > everyMillis) {
     capacity.askedAt = Date.now();
     glance(async () => { capacity.known = await ask('/v1/accountEnds'); });
   }
 }
 
 export function capacityNotice() {
-  const known = desk.user?.role === 'STAFF' ? capacity.known : undefined;
+  const known = may('administer') ? capacity.known : undefined;
   return html`
     ${known?.users_nearly_full ? html`<p class="alert full no-print">
       ${say('ends.users-full', { count: figure(known.user_count), max: figure(known.users_max) })}

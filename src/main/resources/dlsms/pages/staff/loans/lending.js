@@ -5,7 +5,7 @@ import { say } from '../../words.js';
 import { allocationPage } from './allocation.js';
 import { allocations } from './allocations.js';
 import { announcement } from './announce.js';
-import { close, desk } from '../desk.js';
+import { close, desk, may } from '../desk.js';
 import { loanPlaces } from './loan-places.js';
 import { loans } from './loans.js';
 
@@ -24,7 +24,8 @@ const tabs = /** @type {const} */ ([
 
 /** @returns {{part: Part, tab: string, detail: string}} */
 function route() {
-  const [, name = '', id = ''] = location.hash.split('/');
+  const [, asked = '', id = ''] = location.hash.split('/');
+  const name = asked === 'overdue' || may('manage') || !desk.user ? asked : '';
   if (name === 'announce' || name === 'allocations') {
     const part = name === 'announce' ? announcement : /^\d+$/.test(id) ? allocationPage : allocations;
     return { part, tab: '#loans/allocations', detail: id };
@@ -65,8 +66,9 @@ export const lending = {
   view: () => html`
     <div class="title"><h1>${shown.part.title?.() ?? say('lending.title')}</h1>
       ${shown.part.buttons?.() ?? nothing}</div>
-    <nav class="tabs" aria-label=${say('lending.title')}>${tabs.map(([address, title]) => html`
-      <a href=${address} aria-current=${address === shown.tab ? 'true' : nothing}>${say(title)}</a>`)}</nav>
+    ${may('manage') ? html`<nav class="tabs" aria-label=${say('lending.title')}>${tabs.map(([address, title]) => html`
+      <a href=${address} aria-current=${address === shown.tab ? 'true' : nothing}>${say(title)}</a>`)}</nav>`
+      : nothing}
     ${shown.part.view()}`,
   drawn: () => shown.part.drawn?.(),
 };

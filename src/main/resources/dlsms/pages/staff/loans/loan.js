@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { calendarDay, date, time } from '../../times.js';
 import { say } from '../../words.js';
-import { attempt, desk, open, show } from '../desk.js';
+import { attempt, desk, may, open, show } from '../desk.js';
 import {
   change, daysAfter, facts, holderName, momentName, placeInArea, placeName, publicReason, termName, wordFor,
 } from './loan-parts.js';
@@ -101,8 +101,9 @@ export function openLoan(loan) {
 }
 
 /** @param {number} id */
-export const allocationLink = (id) => html`
-  <a href="#loans/allocations/${id}">${say('lending.allocation-number', { number: id })}</a>`;
+export const allocationLink = (id) => (may('manage') ? html`
+  <a href="#loans/allocations/${id}">${say('lending.allocation-number', { number: id })}</a>`
+  : say('lending.allocation-number', { number: id }));
 
 /** @param {Loan} loan */
 const subject = (loan) => html`<p><b>${holderName(loan)}</b> <small>${loan.student_id}</small><br>

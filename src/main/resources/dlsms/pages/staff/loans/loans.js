@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { all, areaName, attempt, desk, path } from '../desk.js';
+import { all, areaName, attempt, desk, may, path } from '../desk.js';
 import { lendAny } from './lend.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
 import { filters, holderName, Listing, placeName, table, termName, wordFor } from './loan-parts.js';
@@ -22,7 +22,7 @@ export const loans = {
   },
   load: () => list.refresh(),
   buttons: () => html`
-    <button id="save" @click=${saveList}>${say('staff.export')}</button>
+    ${may('manage') ? html`<button id="save" @click=${saveList}>${say('staff.export')}</button>` : nothing}
     <button id="lend" class="main" @click=${lendAny}>${say('lending.lend')}</button>`,
   view: () => html`
     ${list.search(say('lending.find-loan'), openLoan)}

@@ -4,7 +4,6 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { acceptAction, applicationState } from './application.js';
-import { desk } from '../desk.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
 import { placeInArea, placeName, termName } from './loan-parts.js';
 
@@ -15,18 +14,14 @@ import { placeInArea, placeName, termName } from './loan-parts.js';
 /** Finished loans beyond this position in the list are hidden. */
 const shownMax = 3;
 
-/** @param {string} branch */
-const isOwn = (branch) => desk.branches.some((each) => each.id === branch);
-
 /** @param {import('../desk.js').User} user @returns {Promise<Lent>} */
 export async function loadLent(user) {
   /** @type {[Lent, Lent, {allocations: import('./allocations.js').Allocation[]}]} */
   const [{ loans }, { applications }, { allocations }] = await Promise.all([
     ask(`/v1/users/${user.id}/loans`), ask(`/v1/users/${user.id}/applications`), ask('/v1/allocations')]);
-  const drawn = allocations.filter((each) => each.stage === 'DRAWN' && isOwn(each.terms.branch));
+  const drawn = allocations.filter((each) => each.stage === 'DRAWN');
   return {
-    loans: loans.filter((each) => isOwn(each.place.branch))
-      .filter((each, at) => at < shownMax || each.state !== 'OVER' || each.overdue),
+    loans: loans.filter((each, at) => at < shownMax || each.state !== 'OVER' || each.overdue),
     applications: drawn.flatMap(({ id, terms }) => applications.filter((each) => each.allocation_id === id)
       .map((each) => ({ ...each, title: terms.title }))),
   };

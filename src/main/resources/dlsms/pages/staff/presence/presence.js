@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { calendarDay, date, time } from '../../times.js';
 import { say } from '../../words.js';
-import { areaName, attempt, desk, open, path, show } from '../desk.js';
+import { areaName, attempt, desk, may, open, path, show } from '../desk.js';
 import { areaChoices, field, form, select, value } from '../parts.js';
 import { dayAndTime } from '../reservations/reservation.js';
 import { draft } from '../settings/rule-draft.js';
@@ -32,7 +32,7 @@ export function presenceCheck() {
       <p class="small">${say('staff.networks-how')}</p>
       <div class="adding">
         <button type="button" @click=${() => attempt(refreshPresence)}>${say('staff.look-again')}</button>
-        ${desk.user?.role === 'STAFF' ? html`
+        ${may('administer') ? html`
           <button type="button" @click=${makeKey}>${say('staff.make-key')}</button>` : nothing}</div></div>`;
 }
 

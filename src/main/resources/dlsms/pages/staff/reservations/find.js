@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { count, plain, say } from '../../words.js';
 import { bookFor } from './booking.js';
-import { areaName, attempt, desk, seatName, seats, show } from '../desk.js';
+import { areaName, attempt, desk, may, seatName, seats, show } from '../desk.js';
 import { findPeople, value } from '../parts.js';
 import { openPerson } from '../account/person.js';
 
@@ -74,7 +74,7 @@ const take = () => attempt(async () => {
   if (one) {
     one.go();
   } else if (text && !all.length) {
-    desk.problem = say('staff.nobody-found', { text });
+    desk.problem = say(may('manage') ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text });
   }
 });
 
@@ -110,9 +110,10 @@ function typed(event) {
 
 export function finder() {
   const all = found();
+  const hint = say(may('manage') ? 'staff.find' : 'staff.find-desk');
   return html`
     <div class="finder">
-      <input id="find" type="search" role="combobox" aria-label=${say('staff.find')} placeholder=${say('staff.find')}
+      <input id="find" type="search" role="combobox" aria-label=${hint} placeholder=${hint}
         aria-expanded=${all.length > 0} aria-controls="found" aria-autocomplete="list" autocomplete="off"
         aria-activedescendant=${state.at >= 0 ? `found-${all[state.at]?.key}` : nothing}
         @input=${typed} @keydown=${key}>

@@ -6,7 +6,7 @@ import { isClosed, lentAt } from '../../standing.js';
 import { fullDate, lastDay, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats } from './seat-forms.js';
-import { areaName, desk, seatName, seats, show } from '../desk.js';
+import { areaName, desk, seatName, seats, show, worksEverywhere } from '../desk.js';
 import { openPlan, planEditor } from './plan.js';
 import { whoSatHere } from '../audit/stays.js';
 import { importTable } from '../imports/tables.js';
@@ -49,7 +49,7 @@ export const seatsPage = {
           <button @click=${editBranch}>${say('staff.edit-branch')}</button>
           <button @click=${() => addSeats(desk.areas[desk.areas.length - 1]?.id ?? '')}>${say('staff.add-seats')}
             </button>` : nothing}
-        ${desk.user?.role === 'STAFF' ? html`
+        ${worksEverywhere() ? html`
           <button class=${desk.branch ? '' : 'main'} @click=${() => addSeats('', true)}>${say('staff.add-branch')}
             </button>` : nothing}</div>
       ${desk.branch ? html`<p class="lead">${say('staff.seats-how')}</p>`

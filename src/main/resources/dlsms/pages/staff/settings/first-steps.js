@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
-import { desk, glance, look, open, path, show } from '../desk.js';
+import { desk, glance, look, may, open, path, show } from '../desk.js';
 import { keep, kept } from '../kept.js';
 import { box, form } from '../parts.js';
 
@@ -58,7 +58,7 @@ const nextStep = () => steps.find((step) => !isDone(step));
 const isScreen = (user) => /^screen-[0-9a-z]{10,}$/i.test(user.student_id ?? '');
 
 /** @param {import('../desk.js').User} user */
-const isReader = (user) => user.role === 'STUDENT' && Boolean(user.name) && !user.staff_branches?.length
+const isReader = (user) => user.role === 'STUDENT' && Boolean(user.name) && !user.staff_role
   && !isScreen(user) && !user.student_id?.startsWith('api:');
 
 async function load() {
@@ -90,7 +90,7 @@ async function load() {
 
 /** Loads the checklist's progress for the menu, unless the checklist has been dismissed. */
 export function refreshSteps() {
-  if (desk.user?.role === 'STAFF' && (!isAway() || desk.page === firstSteps || !desk.branch)) {
+  if (may('administer') && (!isAway() || desk.page === firstSteps || !desk.branch)) {
     glance(load);
   }
 }

@@ -7,7 +7,7 @@ import { ask, Problem } from '../../api.js';
 import { date, libraryNow } from '../../times.js';
 import { byName, count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
-import { attempt, close, desk, look, open, path, show } from '../desk.js';
+import { attempt, close, desk, look, open, path, show, worksEverywhere } from '../desk.js';
 import { areaChoices, field, fields, form, value } from '../parts.js';
 import { refreshPresence } from '../presence/presence.js';
 import { draft, edited, isSameScope, ofBranch, saved, scopeName, scopeOf } from './rule-draft.js';
@@ -76,7 +76,7 @@ export const rules = {
 function placeChoice() {
   const { branch } = desk;
   const places = [
-    ...(desk.user?.role === 'STAFF' ? [{ id: 'all', text: say('staff.all-libraries'), branch: '', area: '' }] : []),
+    ...(worksEverywhere() ? [{ id: 'all', text: say('staff.all-libraries'), branch: '', area: '' }] : []),
     { id: 'branch', text: say('staff.whole-library'), branch, area: '' },
     ...areaChoices().map((each) => ({ id: `#${each.id}`, text: each.text, branch, area: each.id })),
   ];
@@ -105,7 +105,7 @@ function scopes() {
   const others = ofBranch().filter((each) => !isSameScope(each, whole)).sort((one, other) =>
     byName(Object.values(scopeOf(one)).join(' '), Object.values(scopeOf(other)).join(' ')));
   const link = (/** @type {Scope} */ each) => html`
-    <button aria-pressed=${isSameScope(each, draft.scope)} ?disabled=${!each.branch && desk.user?.role !== 'STAFF'}
+    <button aria-pressed=${isSameScope(each, draft.scope)} ?disabled=${!each.branch && !worksEverywhere()}
       @click=${() => turnTo(each)}>${scopeName(each)}</button>`;
   return others.length || draft.scope.first_day ? html`
     <div class="scopes" role="group" aria-labelledby="scopes">

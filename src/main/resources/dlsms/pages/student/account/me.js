@@ -62,10 +62,19 @@ async function choose(event) {
 async function showCalendar(event) {
   const details = /** @type {HTMLDetailsElement} */ (event.target);
   if (details.open) {
-    const { path } = await ask('/v1/users/me/calendarAddress');
-    const address = `${location.origin}${path}?language=${language}`;
-    /** @type {HTMLInputElement} */ (details.querySelector('input')).value = address;
+    showAddress(await ask('/v1/users/me/calendarAddress'));
   }
+}
+
+const renewCalendar = () => attempt(async () => {
+  showAddress(await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} }));
+  page.said = say('me.calendar-renewed');
+});
+
+/** @param {{path: string}} address */
+function showAddress({ path }) {
+  /** @type {HTMLInputElement} */ (document.querySelector('input[name=calendar]')).value
+    = `${location.origin}${path}?language=${language}`;
 }
 
 /** @type {typeof import('../privacy/my-data.js') | undefined} */
@@ -134,6 +143,7 @@ export function meTab() {
       <details class="card" @toggle=${showCalendar}>
         <summary>${say('me.calendar')}</summary>
         <label>${say('me.calendar-how')} <input name="calendar" type="url" readonly></label>
+        <button class="renew" @click=${renewCalendar}>${say('me.calendar-renew')}</button>
       </details>
       <details class="card my-data" @toggle=${showData}>
         <summary>${say('me.data')}</summary>

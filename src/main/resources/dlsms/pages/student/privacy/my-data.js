@@ -112,7 +112,7 @@ const facts = ({ account, ...data }) => [
   [say('messages.email'), account.email],
   [tell('bounced'), at(account.email_bounce_time)],
   [say('me.language'), languages[/** @type {'en'} */ (account.language)] ?? account.language],
-  [tell('role'), joined(tell(`role-${/** @type {'STUDENT'} */ (account.role)}`),
+  [tell('role'), joined(tell(`role-${/** @type {'STUDENT'} */ (account.staff_role ?? account.role)}`),
     ...(account.staff_branches ?? []).map((id) => tell('staff-of', { branch: branchName(id) })))],
   [tell('created'), dated(account.create_time)],
   [tell('used'), dated(data.use_time)],

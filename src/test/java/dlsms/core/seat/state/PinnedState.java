@@ -6,6 +6,7 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.lot.PublicNumber;
 import dlsms.core.lot.Ticket;
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountFlag;
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountLife;
@@ -53,6 +54,7 @@ import dlsms.core.seat.Stay;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.Webhook;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.MessageChannel;
@@ -134,7 +136,7 @@ public final class PinnedState {
                 some(9),
                 Optional.of(new OneTimeCode("code", time(10))),
                 some(11),
-                List.of("Main"),
+                AccountAccess.NONE.with(Assignment.managerOf(List.of("Main"))),
                 history,
                 List.of(new ExternalIdentity("issuer", "subject")),
                 List.of(new PushSubscription(

@@ -4,6 +4,7 @@ import dlsms.core.seat.Actor;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.AllocationCommand;
@@ -13,10 +14,14 @@ import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.LoanBook;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.WaitlistId;
@@ -26,28 +31,60 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Grants branch staff the rights of staff for commands that concern their own branches, and student rights otherwise.
+ * Treats a user who has a staff role as staff for the commands that the role permits in its branches, and as a student
+ * otherwise.
  */
-final class BranchStaff {
+final class StaffRights {
 
     private final Function<ReservationId, Optional<Reservation>> past;
 
-    BranchStaff(Function<ReservationId, Optional<Reservation>> past) {
+    StaffRights(Function<ReservationId, Optional<Reservation>> past) {
         this.past = past;
     }
 
     /** Returns the actor with the rights that apply to this command. */
     Actor withRights(SeatState state, Actor actor, SeatCommand command) {
-        List<String> own =
-                state.user(actor.user()).map(user -> user.standing().branches()).orElse(List.of());
-        if (actor.operates() || own.isEmpty()) {
+        Rights rights = state.user(actor.user()).map(User::rights).orElse(Rights.NONE);
+        if (actor.operates() || rights.isNone() || rights.role() != Role.STUDENT) {
             return actor;
         }
         List<Optional<String>> asked = branches(state, command).toList();
-        boolean worksThere = !asked.isEmpty()
-                && asked.stream()
-                        .allMatch(branch -> branch.filter(own::contains).isPresent());
-        return worksThere ? new Actor(actor.user(), Role.STAFF, actor.name(), actor.reason()) : actor;
+        boolean isPermitted = asked.isEmpty()
+                ? rights.has(Permission.ADMINISTER) && isAdministration(state, command)
+                : rights.has(isManagement(command) ? Permission.MANAGE : Permission.DESK)
+                        && asked.stream().allMatch(branch -> branch.map(rights::applyTo).orElse(rights.everywhere()));
+        return isPermitted ? new Actor(actor.user(), Role.STAFF, actor.name(), actor.reason()) : actor;
+    }
+
+    /** Returns whether a command about a branch goes beyond the work at its desk. */
+    private static boolean isManagement(SeatCommand command) {
+        return command instanceof SeatCommand.ForStaff
+                && !(command instanceof SeatCommand.Notify || command instanceof LoanCommand.Lend || command instanceof LoanCommand.OfLoan);
+    }
+
+    /**
+     * Returns whether an administrator may issue a library-wide command. Operators and full staff have permissions that
+     * administrators lack, so their accounts are excluded, and so is granting these roles.
+     */
+    private static boolean isAdministration(SeatState state, SeatCommand command) {
+        if (command instanceof SeatCommand.ImportUsers list) {
+            return list.users().stream().allMatch(row -> isOrdinary(row.change())
+                    && state.userByStudentId(row.studentId()).stream().allMatch(user -> isOrdinary(user) || row.change().of(user).equals(user)));
+        }
+        if (command instanceof SeatCommand.ChangeUser change && !isOrdinary(change.change())) {
+            return false;
+        }
+        return command instanceof SeatCommand.OfAccount one
+                ? state.user(one.user()).stream().allMatch(StaffRights::isOrdinary)
+                : command instanceof AccountCommand || command instanceof ImportReservations || command instanceof PrivacyCommand.NoteExport;
+    }
+
+    private static boolean isOrdinary(User user) {
+        return user.role() == Role.STUDENT;
+    }
+
+    private static boolean isOrdinary(UserChange change) {
+        return change.role().orElse(Role.STUDENT) == Role.STUDENT;
     }
 
     /** Returns the branches that a command affects, or none if it needs library-wide rights. */
@@ -81,7 +118,7 @@ final class BranchStaff {
             case SeatCommand.EraseUser _, SeatCommand.ImportUsers _, AccountCommand _ -> Stream.empty();
             case SeatCommand.OwnMessages _, MessagingCommand _, ImportReservations _ -> Stream.empty();
             case PresenceCommand.Arrive _, PresenceCommand.PassGate _ -> Stream.empty();
-            case PresenceCommand.SeeScreen _, PresenceCommand.SuspendPresence _ -> Stream.empty();
+            case PresenceCommand.SeeScreen _, PresenceCommand.SuspendPresence _, PrivacyCommand _ -> Stream.empty();
         };
     }
 

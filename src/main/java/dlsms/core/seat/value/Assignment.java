@@ -1,0 +1,41 @@
+package dlsms.core.seat.value;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * A staff role and the branches in which a user has it.
+ *
+ * @param branches the names of the branches; empty if the role applies everywhere or nowhere
+ * @param everywhere whether the role applies to all branches, including future ones
+ */
+public record Assignment(StaffRole role, List<String> branches, boolean everywhere) {
+
+    public static final Assignment NONE = managerOf(List.of());
+
+    public Assignment {
+        everywhere |= role == StaffRole.ADMINISTRATOR;
+        branches = everywhere ? List.of() : List.copyOf(branches);
+        role = everywhere || !branches.isEmpty() ? role : StaffRole.MANAGER;
+    }
+
+    public static Assignment managerOf(List<String> branches) {
+        return new Assignment(StaffRole.MANAGER, branches, false);
+    }
+
+    /** Returns whether the role applies anywhere. */
+    public boolean isGiven() {
+        return everywhere || !branches.isEmpty();
+    }
+
+    /** Returns the assignment with each branch name replaced, in sorted order. */
+    public Assignment renamed(UnaryOperator<String> name) {
+        return new Assignment(
+                role, branches.stream().map(name).distinct().sorted().toList(), everywhere);
+    }
+
+    /** Returns the lowest level at which a cluster can store the assignment. */
+    public Level since() {
+        return role == StaffRole.MANAGER && !everywhere ? Level.ONE : Level.THREE;
+    }
+}

@@ -1,0 +1,66 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.auth.RateLimiter;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Limits how often a user can invite the same person. Invitations by staff are exempt, and so are those to somebody who
+ * has confirmed another meeting of the host. Each node counts separately. Thread-safe.
+ */
+final class InvitationLimit {
+
+    private static final String NAME = "invitationsMax";
+    private static final int AT_ONCE = 10;
+    private static final Duration EACH = Duration.ofHours(1);
+    private static final int PAIRS_MAX = 100_000;
+
+    private record Pair(UserId host, UserId guest) {}
+
+    private final Gateway gateway;
+    private final RateLimiter<Pair> sent = new RateLimiter<>(System::nanoTime, AT_ONCE, EACH, PAIRS_MAX);
+
+    InvitationLimit(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Runs a write that invites the guests, unless one has been invited too often. Only successful writes count. */
+    <T> CompletableFuture<Result<T>> limit(
+            Call call, UserId host, List<Guest> guests, Supplier<CompletableFuture<Result<T>>> write) {
+        if (guests.isEmpty() || !call.actor().rights().isNone()) {
+            return write.get();
+        }
+        return gateway.read(call.here(0), state -> counted(state, host, guests))
+                .thenCompose(read -> read.then(pairs -> {
+                    long millis =
+                            pairs.stream().mapToLong(sent::waitMillis).max().orElse(0);
+                    if (millis > 0) {
+                        return CompletableFuture.completedFuture(Result.failed(new Failure.Busy(NAME, millis)));
+                    }
+                    return write.get().thenApply(result -> {
+                        if (result instanceof Result.Ok<T> && !result.basis().replayed()) {
+                            pairs.forEach(sent::spend);
+                        }
+                        return result;
+                    });
+                }));
+    }
+
+    private static List<Pair> counted(SeatState state, UserId host, List<Guest> guests) {
+        return guests.stream()
+                .filter(guest -> state.parties()
+                        .confirmedBy(guest.user())
+                        .noneMatch(room -> room.user().equals(host)))
+                .map(guest -> new Pair(host, guest.user()))
+                .toList();
+    }
+}

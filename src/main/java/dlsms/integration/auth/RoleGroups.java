@@ -1,0 +1,53 @@
+package dlsms.integration.auth;
+
+import dlsms.core.seat.value.Assignment;
+import dlsms.core.seat.value.StaffRole;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Maps groups at the university to staff roles. */
+public record RoleGroups(List<Group> groups) {
+
+    public static final RoleGroups NONE = new RoleGroups(List.of());
+
+    /**
+     * A group whose members have a role.
+     *
+     * @param branch the branch in which they have it, or empty for all branches
+     * @param name the group as the sign-in service names it
+     */
+    public record Group(StaffRole role, Optional<String> branch, String name) {
+
+        /** Parses {@code ROLE=GROUP} or {@code ROLE@BRANCH=GROUP}. Returns empty for any other string. */
+        public static Optional<Group> parse(String text) {
+            String[] sides = text.strip().split("=", 2);
+            String[] key = sides[0].split("@", 2);
+            Optional<String> branch = Optional.of(key[key.length - 1].strip()).filter(any -> key.length == 2);
+            return StaffRole.named(key[0].strip())
+                    .filter(role -> sides.length == 2 && !sides[1].isBlank())
+                    .filter(role -> branch.isEmpty()
+                            || role != StaffRole.ADMINISTRATOR && !branch.get().isEmpty())
+                    .map(role -> new Group(role, branch, sides[1].strip()));
+        }
+    }
+
+    /**
+     * Returns the highest role that a person's groups give, in all branches for which they give it. Returns empty if no
+     * groups are configured.
+     */
+    public Optional<Assignment> assignment(Predicate<Group> isMember) {
+        List<Group> own = groups.stream().filter(isMember).toList();
+        StaffRole role =
+                own.stream().map(Group::role).max(Comparator.naturalOrder()).orElse(StaffRole.MANAGER);
+        List<Group> giving = own.stream().filter(group -> group.role() == role).toList();
+        return Optional.of(new Assignment(
+                        role,
+                        giving.stream()
+                                .flatMap(group -> group.branch().stream())
+                                .toList(),
+                        giving.stream().anyMatch(group -> group.branch().isEmpty())))
+                .filter(any -> !groups.isEmpty());
+    }
+}

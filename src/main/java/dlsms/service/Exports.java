@@ -1,0 +1,30 @@
+package dlsms.service;
+
+import dlsms.core.seat.command.PrivacyCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.UserId;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Records exports of personal data in the audit log. */
+public final class Exports {
+
+    private Exports() {}
+
+    /**
+     * Records an export of other people's data before it is handed out. Below level 3 nothing is recorded.
+     *
+     * @param user the user whose data is exported, or empty for the list of all accounts
+     */
+    public static <T> CompletableFuture<Result<T>> recorded(
+            Gateway gateway, Call call, Optional<UserId> user, Result<T> export) {
+        if (user.equals(Optional.of(call.actor().user()))
+                || gateway.tooNew(Level.THREE).isPresent()) {
+            return CompletableFuture.completedFuture(export);
+        }
+        // The request id lets the gateway retry the write while a new leader is elected.
+        return export.then(data -> gateway.propose(
+                call.as(UUID.randomUUID().toString()), new PrivacyCommand.NoteExport(user), answer -> data));
+    }
+}

@@ -1,0 +1,62 @@
+/** The form fields for a user's role and its branches. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { say } from '../../words.js';
+import { desk, may, show } from '../desk.js';
+import { box, select, value } from '../parts.js';
+
+/** @typedef {import('../desk.js').User} User */
+/** @typedef {NonNullable<User['staff_role']> | 'STUDENT' | 'OPERATOR' | 'STAFF'} Role */
+
+const inBranches = ['DESK', 'ANALYST', 'MANAGER'];
+const inLibrary = [...inBranches, 'ADMINISTRATOR'];
+
+/** @param {Partial<User>} user */
+const roleOf = (user) => /** @type {Role} */ (user.role && user.role !== 'STUDENT' ? user.role
+  : user.staff_role ?? (user.staff_branches?.length ? 'MANAGER' : 'STUDENT'));
+
+/** @param {string} role */
+const roleName = (role) => say(/** @type {'staff.role-desk'} */ (`staff.role-${role.toLowerCase()}`));
+
+/**
+ * Returns the name of a user's role, or an empty string for a student.
+ * @param {User} user
+ */
+export const jobOf = (user) => (roleOf(user) === 'STUDENT' ? '' : roleName(roleOf(user)));
+
+/**
+ * Returns whether the signed-in user may change an account. Only full staff may change operators and full staff.
+ * @param {User} user
+ */
+export const mayChange = (user) => may(user.role === 'STUDENT' ? 'administer' : 'full');
+
+/**
+ * Returns the view of the fields for one dialog, and a function that turns their values into the fields of a request.
+ * @param {Partial<User>} user
+ */
+export function roleFields(user = {}) {
+  let role = /** @type {string} */ (roleOf(user));
+  let isEverywhere = Boolean(user.staff_of_all_branches) && inBranches.includes(role);
+  const ids = desk.branches.map((each) => each.id ?? '');
+  const choices = ['STUDENT', ...inLibrary, ...may('full') ? ['OPERATOR', 'STAFF'] : []];
+  const branches = () => html`<fieldset><legend>${say('staff.staff-of')}</legend>
+    ${box(say('staff.all-libraries'), 'all-branches', isEverywhere, () => { isEverywhere = !isEverywhere; show(); })}
+    ${isEverywhere ? nothing : desk.branches.map((each, at) => box(each.name || ids[at], `branch-${at}`,
+      user.staff_branches?.length ? user.staff_branches.includes(ids[at]) : ids[at] === desk.branch))}</fieldset>`;
+  return {
+    view: () => html`
+      ${select(say('staff.role'), 'role', choices.map((id) => ({ id, text: roleName(id) })), role,
+        (event) => { role = value(event); show(); })}
+      ${inBranches.includes(role) ? branches() : nothing}`,
+    /** @param {Record<string, string>} values */
+    changes: (values) => ({
+      role: inLibrary.includes(role) ? 'STUDENT' : role,
+      staff_of: {
+        branches: ids.filter((_, at) => values[`branch-${at}`]),
+        // Older nodes don't know these fields, so they are sent only if they matter.
+        role: inLibrary.includes(role) && (role !== 'MANAGER' || user.staff_role) ? role : undefined,
+        all_branches: Boolean(values['all-branches']) || undefined,
+      },
+    }),
+  };
+}

@@ -1,0 +1,131 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.core.seat.value.Role;
+import dlsms.http.JsonCalls;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Tests that the staff pages offer each role what it needs, and nothing else. */
+@NeedsBrowser
+class DeskShiftTest {
+
+    private static WebNode node;
+    private static JsonCalls staff;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        staff = JsonCalls.staff(node);
+        browser = new Browser(folder.resolve("profile"), 1280, 820);
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    /** Opens the staff pages as a new user with this role in the main library, and returns the menu. */
+    private static List<String> signIn(String role) {
+        int user = JsonCalls.account(node, role, "{'staff_of':{'role':'" + role + "','branches':['Main Library']}}")
+                .id();
+        browser.open(URI.create("about:blank"));
+        node.giveSession(browser, user, Role.STUDENT);
+        browser.open(node.uri("/"));
+        browser.run("localStorage.setItem('dlsms.signed-in', 'yes')");
+        browser.open(node.uri("/staff"));
+        browser.find(".menu nav a");
+        return ((List<?>) browser.ask("return [...document.querySelectorAll('.menu nav a')].map((each) => each.hash)"))
+                .stream().map(String::valueOf).toList();
+    }
+
+    @Test
+    void deskAssistantChecksInReservesAndHandsOutAKey() {
+        Instant now = node.one.clock.now().truncatedTo(ChronoUnit.MINUTES);
+        LocalDate today = LocalDate.ofInstant(now, ZoneId.of("Europe/Berlin"));
+        staff.ok("PATCH /v1/users/1", "{'card':'04A21B'}");
+        staff.ok(
+                "POST /v1/reservations",
+                "{'user':'1','seat_id':1,'start_time':'%s','end_time':'%s'}".formatted(now, now.plusSeconds(7_200)));
+        staff.ok("POST /v1/branches/Main Library/loanPlaces", "{'kind':'LOCKER','area':'Cellar','labels':'L1'}");
+        staff.ok(
+                "POST /v1/loans",
+                "{'place_id':1,'user':'2','first_day':'%s','last_day':'%s'}".formatted(today, today.plusDays(9)));
+        assertThat(signIn("DESK")).containsExactly("#today", "#waiting", "#loans");
+        browser.find("[data-seat='1'] .block");
+
+        browser.press("#find");
+        browser.keys("04:a2:1b", Keys.ENTER);
+        browser.await("dialog", "Alice Johnson");
+        browser.find("dialog .seats-of button:focus");
+        assertThat(browser.texts("dialog footer button")).hasSize(1);
+        browser.picture(StaffPagesTest.PICTURES.resolve("desk-person.png"));
+        browser.enter();
+        browser.find("[data-seat='1'] .block.in");
+
+        browser.press(".top button.main");
+        browser.fill("dialog input[name=who]", "S2021003");
+        browser.press("dialog .people button");
+        browser.set("dialog select[name=seat]", "2");
+        browser.press("dialog button.main");
+        browser.find("[data-seat='2'] .block");
+
+        browser.press("nav a[href='#loans']");
+        browser.press("[data-does=hand-over]");
+        browser.fill("dialog input[name=key]", "K1");
+        browser.press("dialog button.main");
+        browser.find("[data-key=OUT]");
+        browser.awaitNo(".tabs, #save");
+        browser.picture(StaffPagesTest.PICTURES.resolve("desk-loans.png"));
+        assertThat(browser.barriers()).isEmpty();
+
+        browser.run("location.hash = '#rules'");
+        browser.find("nav a[href='#today'][aria-current]");
+        browser.awaitResponses();
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void analystGetsOnlyReports() {
+        assertThat(signIn("ANALYST")).containsExactly("#reports");
+        browser.find("a[href*='report:export']");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void administratorGivesAUserTheDeskRole() {
+        assertThat(signIn("ADMINISTRATOR"))
+                .contains("#people", "#library", "#log")
+                .doesNotContain("#cluster", "#messages");
+        browser.press("nav a[href='#people']");
+        browser.pressText("Bob Smith");
+        browser.press("dialog footer button:nth-child(2)");
+        assertThat(browser.texts("dialog select[name=role] option")).doesNotContain("Full access", "Server operator");
+        browser.set("dialog select[name=role]", "DESK");
+        browser.find("dialog input[name=all-branches]");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-role.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.press("dialog button.main");
+        browser.await("tbody", "Desk assistant");
+
+        assertThat(staff.get("/v1/users/2").getAsJsonArray("staff_branches")).hasSize(1);
+        assertThat(browser.complaints()).isEmpty();
+    }
+}
