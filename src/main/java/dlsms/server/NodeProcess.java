@@ -22,9 +22,27 @@ public final class NodeProcess {
 
     private NodeProcess() {}
 
-    /** Installs the hook for a clean shutdown. Call this first, so that it also handles an early signal. */
+    /**
+     * Installs the hook for a clean shutdown and the handler of uncaught errors. Call this first, on the main thread,
+     * so that it also handles an early signal.
+     */
     public static void expectSignals() {
         Runtime.getRuntime().addShutdownHook(new Thread(THIS::shutDown, "shutdown"));
+        Thread main = Thread.currentThread();
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, error) -> uncaught(thread, error, thread == main || error instanceof OutOfMemoryError));
+    }
+
+    // A full heap can end any thread, including those that would stop the node in order. The process would then stay
+    // alive without serving, and nothing would restart it. Halting needs no memory.
+    private static void uncaught(Thread thread, Throwable error, boolean isFatal) {
+        try {
+            LOG.error("event=thread-failed thread={} fatal={}", thread.getName(), isFatal, error);
+        } finally {
+            if (isFatal) {
+                Runtime.getRuntime().halt(ExitCode.UNEXPECTED.number());
+            }
+        }
     }
 
     /**

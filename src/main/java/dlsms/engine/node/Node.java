@@ -331,13 +331,9 @@ public final class Node implements AutoCloseable {
             }
             loop.close("the node is closing");
             stopped.complete(null);
-        } catch (NodeTooOldException e) {
-            LOG.error("event=too-old node={} why=\"{}\"", settings.raft().self(), e.getMessage());
-            fail(e);
         } catch (Throwable e) {
             // After an error the state of the disk is unknown, so the node must not vote or acknowledge entries any
             // more.
-            LOG.error("event=loop-failed node={}", settings.raft().self(), e);
             fail(e);
         } finally {
             watchdog.close();
@@ -345,9 +341,18 @@ public final class Node implements AutoCloseable {
     }
 
     private void fail(Throwable why) {
-        loop.inbox().close();
-        loop.close("the node has stopped: " + why);
-        stopped.completeExceptionally(why);
+        try {
+            if (why instanceof NodeTooOldException) {
+                LOG.error("event=too-old node={} why=\"{}\"", settings.raft().self(), why.getMessage());
+            } else {
+                LOG.error("event=loop-failed node={}", settings.raft().self(), why);
+            }
+            loop.inbox().close();
+            loop.close("the node has stopped: " + why);
+        } finally {
+            // The steps above can fail as well, for example if the heap is full. The process must still end.
+            stopped.completeExceptionally(why);
+        }
     }
 
     private void joinThread() {

@@ -17,6 +17,7 @@ final class BreakableLog implements LogStore {
     final CountDownLatch held = new CountDownLatch(1);
     final CountDownLatch release = new CountDownLatch(1);
     volatile boolean broken;
+    volatile RuntimeException failure = new IllegalStateException("the disk is broken");
     volatile boolean hold;
 
     @Override
@@ -27,7 +28,7 @@ final class BreakableLog implements LogStore {
     @Override
     public void append(Optional<HardState> hardState, List<LogEntry> entries) {
         if (broken && !entries.isEmpty()) {
-            throw new IllegalStateException("the disk is broken");
+            throw failure;
         }
         if (hold && !entries.isEmpty()) {
             held.countDown();

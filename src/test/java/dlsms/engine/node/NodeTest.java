@@ -92,6 +92,23 @@ class NodeTest {
         assertThat(machine.commands()).containsExactly("a");
     }
 
+    /** With a full heap, even describing an error fails. */
+    @Test
+    void nodeStopsEvenIfItsErrorCannotBeReported() {
+        node.start();
+        propose("a").join();
+        log.failure = new IllegalStateException() {
+            @Override
+            public String toString() {
+                throw new IllegalStateException("a second error while the first is handled");
+            }
+        };
+        log.broken = true;
+        var unused = propose("b");
+
+        await().until(() -> node.stopped().handle((none, error) -> true).isDone());
+    }
+
     /** On a failing disk, a sync may take half a minute. */
     @Test
     void hungLoopIsDetectedAndCallersStillTimeOut() {
