@@ -34,7 +34,8 @@ final class ExtensionRules {
     }
 
     /**
-     * Returns whether another user waits for the seat, its area or its branch in the added time. From level 3 on, users who are blocked or suspended are ignored.
+     * Returns whether another user waits for the seat, its area or its branch in the added time. From level 3 on,
+     * users who are blocked or suspended are ignored.
      */
     private static boolean isAwaited(RuledRequest asked) {
         RuleContext context = asked.context();
