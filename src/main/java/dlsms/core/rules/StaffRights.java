@@ -52,14 +52,17 @@ final class StaffRights {
         boolean isPermitted = asked.isEmpty()
                 ? rights.has(Permission.ADMINISTER) && isAdministration(state, command)
                 : rights.has(isManagement(command) ? Permission.MANAGE : Permission.DESK)
-                        && asked.stream().allMatch(branch -> branch.map(rights::applyTo).orElse(rights.everywhere()));
+                        && asked.stream()
+                                .allMatch(branch -> branch.map(rights::applyTo).orElse(rights.everywhere()));
         return isPermitted ? new Actor(actor.user(), Role.STAFF, actor.name(), actor.reason()) : actor;
     }
 
     /** Returns whether a command about a branch goes beyond the work at its desk. */
     private static boolean isManagement(SeatCommand command) {
         return command instanceof SeatCommand.ForStaff
-                && !(command instanceof SeatCommand.Notify || command instanceof LoanCommand.Lend || command instanceof LoanCommand.OfLoan);
+                && !(command instanceof SeatCommand.Notify
+                        || command instanceof LoanCommand.Lend
+                        || command instanceof LoanCommand.OfLoan);
     }
 
     /**
@@ -68,15 +71,20 @@ final class StaffRights {
      */
     private static boolean isAdministration(SeatState state, SeatCommand command) {
         if (command instanceof SeatCommand.ImportUsers list) {
-            return list.users().stream().allMatch(row -> isOrdinary(row.change())
-                    && state.userByStudentId(row.studentId()).stream().allMatch(user -> isOrdinary(user) || row.change().of(user).equals(user)));
+            return list.users().stream()
+                    .allMatch(row -> isOrdinary(row.change())
+                            && state.userByStudentId(row.studentId()).stream()
+                                    .allMatch(user -> isOrdinary(user)
+                                            || row.change().of(user).equals(user)));
         }
         if (command instanceof SeatCommand.ChangeUser change && !isOrdinary(change.change())) {
             return false;
         }
         return command instanceof SeatCommand.OfAccount one
                 ? state.user(one.user()).stream().allMatch(StaffRights::isOrdinary)
-                : command instanceof AccountCommand || command instanceof ImportReservations || command instanceof PrivacyCommand.NoteExport;
+                : command instanceof AccountCommand
+                        || command instanceof ImportReservations
+                        || command instanceof PrivacyCommand.NoteExport;
     }
 
     private static boolean isOrdinary(User user) {

@@ -49,12 +49,12 @@ final class UserRules {
                 .isPresent()) {
             return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        UserChange change = command.change();
-        if (change.assignment().stream()
+        if (command.change().assignment().stream()
                 .flatMap(given -> given.branches().stream())
                 .anyMatch(each -> context.state().places().namedBranch(each).isEmpty())) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
+        UserChange change = withStoredNames(context, command.change());
         if (context.state().user(command.user()).stream()
                 .anyMatch(user -> !holdersOfNewCard(context, user, change).isEmpty())) {
             return Decision.of(Refusal.CARD_TAKEN.rejected());
@@ -77,13 +77,16 @@ final class UserRules {
      * block and its rights before.
      */
     static User applied(RuleContext context, UserChange change, User before) {
-        User after = change.assigned(change.assignment()
-                        .map(given -> given.renamed(context.state().places()::branch)))
-                .of(before);
+        User after = (context.isFrom(Level.THREE) ? withStoredNames(context, change) : change).of(before);
         boolean isOldBlock =
                 isBlockedStaff(before) && !before.standing().access().rightsBlocked();
         boolean withholds = context.isFrom(Level.THREE) && isBlockedStaff(after) && !isOldBlock;
         return after.with(after.standing().with(after.standing().access().withRightsBlocked(withholds)));
+    }
+
+    private static UserChange withStoredNames(RuleContext context, UserChange change) {
+        return change.assigned(
+                change.assignment().map(given -> given.renamed(context.state().places()::branch)));
     }
 
     private static boolean isBlockedStaff(User user) {

@@ -233,15 +233,17 @@ final class NaiveAccounts {
 
     /** Applies a change. From level 3 on, staff lose their rights when they become both blocked and staff. */
     static User changed(NaiveLibrary library, User before, UserChange change) {
-        User after = change.assigned(change.assignment()
-                        .map(given -> given.renamed(
-                                typed -> library.book.branch(typed).orElse(typed.strip()))))
-                .of(before);
+        User after = (library.isAtLevelThree() ? named(library, change) : change).of(before);
         boolean was = before.standing().blocked() && before.isPrivileged();
         boolean is = after.standing().blocked() && after.isPrivileged();
         return !library.isAtLevelThree() || was == is
                 ? after
                 : after.with(after.standing().with(after.standing().access().withRightsBlocked(is)));
+    }
+
+    static UserChange named(NaiveLibrary library, UserChange change) {
+        return change.assigned(change.assignment()
+                .map(given -> given.renamed(typed -> library.book.branch(typed).orElse(typed.strip()))));
     }
 
     /** Returns the other users who have the card that a change gives to a user, from level 3 on. */

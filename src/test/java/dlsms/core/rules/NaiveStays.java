@@ -153,7 +153,7 @@ final class NaiveStays {
                     if (!NaiveAccounts.holders(library, user, change).isEmpty()) {
                         return Refusal.CARD_TAKEN.rejected();
                     }
-                    User changed = NaiveAccounts.changed(library, user, change);
+                    User changed = NaiveAccounts.changed(library, user, NaiveAccounts.named(library, change));
                     User after = library.replace(
                             change.unlink() ? changed.with(changed.standing().signedOutAt(now)) : changed);
                     if (after.standing().blocked() && !user.standing().blocked()) {
