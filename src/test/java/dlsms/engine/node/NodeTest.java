@@ -106,7 +106,9 @@ class NodeTest {
         log.broken = true;
         var unused = propose("b");
 
-        await().until(() -> node.stopped().handle((none, error) -> true).isDone());
+        // The second error escapes from the loop's thread, which Awaitility would report as a failure.
+        await().dontCatchUncaughtExceptions()
+                .until(() -> node.stopped().handle((none, error) -> true).isDone());
     }
 
     /** On a failing disk, a sync may take half a minute. */
