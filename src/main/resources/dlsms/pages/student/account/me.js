@@ -143,7 +143,7 @@ export function meTab() {
       <details class="card" @toggle=${showCalendar}>
         <summary>${say('me.calendar')}</summary>
         <label>${say('me.calendar-how')} <input name="calendar" type="url" readonly></label>
-        <button class="renew" @click=${renewCalendar}>${say('me.calendar-renew')}</button>
+        <p><button @click=${renewCalendar}>${say('me.calendar-renew')}</button></p>
       </details>
       <details class="card my-data" @toggle=${showData}>
         <summary>${say('me.data')}</summary>
