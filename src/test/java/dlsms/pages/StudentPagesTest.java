@@ -104,9 +104,22 @@ class StudentPagesTest {
         browser.find(".messages [name=code]");
         alice.check("mail-code");
         browser.fill(".messages [name=code]", alice.node.one.emailCodes.get(email));
+        // The confirmation goes on to save the language. A switch that is pressed meanwhile must not be lost.
+        browser.run("""
+                const { show } = await import('/student/page.js');
+                const send = window.fetch;
+                const released = new Promise(resolve => { window.release = resolve; });
+                window.fetch = async (path, how) => {
+                  if (how?.method === 'PATCH') {
+                    show();
+                    await released;
+                  }
+                  return send(path, how);
+                };
+                """);
         browser.press(".messages .main");
-        browser.await(".messages", email);
-        browser.press(".messages [name=REMINDERS]");
+        browser.press("#app[aria-busy] .messages [name=REMINDERS]");
+        browser.run("window.release()");
         browser.awaitThat("return document.querySelector('#app:not([aria-busy]) [name=REMINDERS]')?.checked");
         alice.check("mails");
         assertThat(staffRead("/v1/users/" + ALICE)).contains(email, "reminders:mail+phone");

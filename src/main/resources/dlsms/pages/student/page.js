@@ -219,14 +219,34 @@ export function lazily(load) {
 /** Preloads all lazily loaded modules. */
 export const loadParts = () => Promise.all(parts.map((each) => each()));
 
+/** @type {Element | null} the control that was pressed last */
+let pressed = null;
+document.addEventListener('click', ({ target }) => {
+  pressed = target instanceof Element ? target.closest('button, a, input, select') : null;
+}, true);
+
+/** @type {Set<Element | null>} the controls whose actions are running or queued */
+const pending = new Set();
+let lastAction = Promise.resolve();
+
 /**
- * Runs an action and shows any refusal. Only one action runs at a time; a second tap is ignored.
+ * Runs an action and shows any refusal. Only one action runs at a time: a second tap on the same control is ignored,
+ * and a tap on another control is queued.
  * @param {() => Promise<void>} work
  */
 export async function attempt(work) {
-  if (page.isBusy) {
-    return;
+  const control = pressed;
+  if (!pending.has(control)) {
+    pending.add(control);
+    // After a refusal the queued actions are dropped, so that its message stays visible.
+    const action = page.isBusy ? lastAction.then(() => (page.user && !page.notice ? run(work) : undefined)) : run(work);
+    lastAction = action.catch(() => {});
+    await action.finally(() => pending.delete(control));
   }
+}
+
+/** @param {() => Promise<void>} work */
+async function run(work) {
   page.isBusy = true;
   page.notice = '';
   page.said = '';

@@ -149,7 +149,10 @@ const isWanted = (channel, topic) =>
 /** @param {Channel} channel @param {string} topic @param {Event} event */
 async function choose(channel, topic, event) {
   const box = /** @type {HTMLInputElement} */ (event.target);
-  const before = mails.settings?.choices?.find((each) => each.topic === topic);
-  await attempt(() => change({ choices: [{ ...before, [channel]: box.checked }] }));
+  const { checked } = box;
+  await attempt(() => {
+    const before = mails.settings?.choices?.find((each) => each.topic === topic);
+    return change({ choices: [{ ...before, [channel]: checked }] });
+  });
   box.checked = isWanted(channel, topic); // revert if the change was refused
 }
