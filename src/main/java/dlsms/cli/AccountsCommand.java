@@ -103,7 +103,7 @@ final class AccountsCommand {
         var request = FindMissingUsersRequest.newBuilder()
                 .setFile(TableFiles.read(file))
                 .setEncoding(options.encoding);
-        try (LibraryClient client = cluster.openForLong()) {
+        try (LibraryClient client = cluster.openForImport()) {
             UserList found = client.callLong(AccountEndServiceGrpc.getFindMissingUsersMethod(), request.build());
             List<User> users = found.getUsersList().stream()
                     .filter(user -> !options.groups.contains(user.getGroup()))

@@ -16,6 +16,7 @@ final class ClusterOptions {
 
     private static final int DEFAULT_SECONDS = 10;
     private static final int LONG_SECONDS = 60;
+    private static final int IMPORT_SECONDS = 900;
 
     @Option(
             names = "--nodes",
@@ -51,14 +52,22 @@ final class ClusterOptions {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "how long to keep retrying (10; 60 for spreadsheets and reports)")
+            description = "how long to keep retrying (10; 60 for exports and reports; 900 for imports)")
     private Integer timeoutSeconds;
 
     private final LocalNodes localNodes = LocalNodes.ofThisProcess();
 
-    /** Opens a client with a longer default timeout, for slow calls such as large imports and reports. */
+    /** Opens a client with a longer default timeout, for slow calls such as exports and reports. */
     LibraryClient openForLong() {
         return open(timeout(LONG_SECONDS));
+    }
+
+    /** Opens a client for an import, which may be large and have to wait for others. */
+    LibraryClient openForImport() {
+        try (LibraryClient probe = open()) {
+            // An unreachable cluster is reported without that long wait.
+            return open(timeout(probe.nodes().stream().anyMatch(probe::serves) ? IMPORT_SECONDS : LONG_SECONDS));
+        }
     }
 
     LibraryClient open() {

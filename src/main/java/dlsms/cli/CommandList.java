@@ -29,6 +29,7 @@ final class CommandList {
         ALL.put("accounts", AccountsCommand.class);
         ALL.put("rules", RulesCommand.class);
         ALL.put("hours", HoursCommand.class);
+        ALL.put("import-status", ImportStatusCommand.class);
         ALL.put("message", MessageCommand.class);
         ALL.put("webhook", WebhookCommand.class);
         ALL.put("report", ReportCommand.class);

@@ -63,7 +63,7 @@ final class HoursCommand {
             @Mixin TableFiles.ImportOptions options,
             @Option(names = "--cancel-reservations", description = CANCEL) boolean cancel) {
         return table.importTable(
-                (client, request) -> client.callLong(ImportServiceGrpc.getImportOpeningHoursMethod(), request),
+                ImportServiceGrpc.getImportOpeningHoursMethod(),
                 options,
                 Optional.empty(),
                 TableFiles.request().setCancelReservations(cancel));

@@ -44,6 +44,13 @@ final class Output {
         }
     }
 
+    /** Prints a remark on standard error, where it doesn't disturb programs that read the result. */
+    void remark(String text) {
+        PrintWriter err = command.commandLine().getErr();
+        err.println(text);
+        err.flush();
+    }
+
     boolean isForPrograms() {
         return json;
     }

@@ -242,10 +242,7 @@ final class ReservationCommand {
                         + " cancelled); optionally date, created, checked_in. Times are the library's local times."
             })
     int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
-        return table.importTable(
-                (client, request) -> client.callLong(ImportServiceGrpc.getImportReservationsMethod(), request),
-                options,
-                Optional.empty());
+        return table.importTable(ImportServiceGrpc.getImportReservationsMethod(), options, Optional.empty());
     }
 
     static int print(Output output, List<Reservation> reservations) {

@@ -69,10 +69,7 @@ final class SeatsCommand {
                         + " standing, group_room, plan_x, plan_y, retired."
             })
     int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
-        return table.importTable(
-                (client, request) -> client.callLong(ImportServiceGrpc.getImportSeatsMethod(), request),
-                options,
-                Optional.empty());
+        return table.importTable(ImportServiceGrpc.getImportSeatsMethod(), options, Optional.empty());
     }
 
     @Command(name = "export", description = "Exports all seats to a new file that can be imported again.")

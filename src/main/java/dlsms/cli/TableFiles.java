@@ -2,6 +2,8 @@ package dlsms.cli;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.server.ExitCode;
@@ -12,14 +14,17 @@ import dlsms.wire.v1.ImportReport;
 import dlsms.wire.v1.ImportRequest;
 import dlsms.wire.v1.ImportedRow;
 import dlsms.wire.v1.NewAccount;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -34,6 +39,11 @@ final class TableFiles {
 
     /** The maximum number of rows to print. */
     private static final int LINES_MAX = 50;
+
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+
+    /** The largest file that a node accepts. */
+    private static final int FILE_BYTES_MAX = 32 << 20;
 
     @Mixin
     private ClusterOptions cluster;
@@ -63,30 +73,56 @@ final class TableFiles {
         return ImportRequest.newBuilder().setValidateOnly(true);
     }
 
-    int importTable(
-            BiFunction<LibraryClient, ImportRequest, ImportReport> method,
-            ImportOptions options,
-            Optional<Path> codes) {
+    int importTable(MethodDescriptor<ImportRequest, ImportReport> method, ImportOptions options, Optional<Path> codes) {
         return importTable(method, options, codes, request());
     }
 
     /** @param codes the output file for the one-time codes of new accounts; empty if the import creates no accounts */
     int importTable(
-            BiFunction<LibraryClient, ImportRequest, ImportReport> method,
+            MethodDescriptor<ImportRequest, ImportReport> method,
             ImportOptions options,
             Optional<Path> codes,
             ImportRequest.Builder request) {
         request.setFile(read(file)).setEncoding(options.encoding);
-        try (LibraryClient client = cluster.openForLong()) {
-            ImportReport report = method.apply(client, request.build());
+        try (LibraryClient client = cluster.openForImport()) {
+            ImportReport report = send(client, method, request.build());
             if (options.yes && report.getProblemCount() == 0) {
-                codes.ifPresent(path -> create(path, report.getAdded()));
+                codes.ifPresent(path -> createCodes(path, report.getAdded()));
                 ImportReport done =
-                        method.apply(client, request.setValidateOnly(false).build());
-                codes.ifPresent(path -> write(path, done.getNewAccountsList()));
+                        send(client, method, request.setValidateOnly(false).build());
+                codes.ifPresent(path -> writeCodes(path, done.getNewAccountsList()));
                 return print(whole(report, done));
             }
             return print(report);
+        }
+    }
+
+    private ImportReport send(
+            LibraryClient client, MethodDescriptor<ImportRequest, ImportReport> method, ImportRequest request) {
+        String id = UUID.randomUUID().toString();
+        String name = request.getValidateOnly() ? "preview" : "import " + id;
+        Thread progress = Thread.startVirtualThread(() -> printProgress(client, id, name));
+        try {
+            return client.callLong(method, request, id);
+        } catch (ClusterError e) {
+            if (!request.getValidateOnly()) {
+                output.remark("For the state and the codes of this import, run: dlsms import-status " + id);
+            }
+            throw e;
+        } finally {
+            progress.interrupt();
+        }
+    }
+
+    private void printProgress(LibraryClient client, String id, String name) {
+        try {
+            while (true) {
+                Thread.sleep(PROGRESS_INTERVAL);
+                ImportStatusCommand.find(client, id)
+                        .ifPresent(found -> output.remark(name + ": " + ImportStatusCommand.text(found)));
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -108,7 +144,11 @@ final class TableFiles {
 
     static ByteString read(Path file) {
         try {
-            return ByteString.copyFrom(Files.readAllBytes(file));
+            if (Files.size(file) > FILE_BYTES_MAX) {
+                throw new FatalCondition(
+                        ExitCode.USAGE, file + " has more than " + (FILE_BYTES_MAX >> 20) + " MiB, which is the limit");
+            }
+            return UnsafeByteOperations.unsafeWrap(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new FatalCondition(ExitCode.USAGE, "can't read " + file + ": " + e);
         }
@@ -118,7 +158,7 @@ final class TableFiles {
      * Creates the file for the one-time codes. Called before the import, because the codes would be lost if the file
      * later proved unwritable.
      */
-    private static void create(Path path, int accounts) {
+    static void createCodes(Path path, int accounts) {
         if (accounts > 0) {
             try {
                 Files.createFile(path);
@@ -128,7 +168,7 @@ final class TableFiles {
         }
     }
 
-    private static void write(Path path, List<NewAccount> accounts) {
+    static void writeCodes(Path path, List<NewAccount> accounts) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("student_id", "name", "code"));
         accounts.forEach(each -> rows.add(List.of(each.getStudentId(), each.getName(), each.getCode())));

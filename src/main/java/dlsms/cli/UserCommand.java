@@ -176,10 +176,7 @@ final class UserCommand {
                             required = true,
                             description = "a new file for the codes with which new users set their password")
                     Path codes) {
-        return table.importTable(
-                (client, request) -> client.callLong(ImportServiceGrpc.getImportUsersMethod(), request),
-                options,
-                Optional.of(codes));
+        return table.importTable(ImportServiceGrpc.getImportUsersMethod(), options, Optional.of(codes));
     }
 
     @Command(name = "export", description = "Exports all accounts to a new file that can be imported again.")

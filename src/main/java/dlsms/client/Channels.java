@@ -35,6 +35,9 @@ import java.util.stream.Collectors;
 /** The connections to the nodes, one per node, opened on first use. */
 final class Channels implements AutoCloseable {
 
+    /** The maximum size of a response. The export or the codes of 100,000 people exceed gRPC's default of 4 MiB. */
+    private static final int RESPONSE_BYTES_MAX = 64 << 20;
+
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> REQUEST_ID =
@@ -72,6 +75,7 @@ final class Channels implements AutoCloseable {
         return NettyChannelBuilder.forAddress(node.host(), node.port(), credentials)
                 .eventLoopGroup(thread)
                 .channelType(NioSocketChannel.class)
+                .maxInboundMessageSize(RESPONSE_BYTES_MAX)
                 // Ignores the system's HTTP proxy settings.
                 .proxyDetector(address -> null)
                 .build();

@@ -98,18 +98,26 @@ public final class LibraryClient implements AutoCloseable {
      * a healthy node gets all the remaining time.
      */
     public <Q, A> A callLong(MethodDescriptor<Q, A> method, Q request) {
-        return call(method, request, answer -> Optional.empty(), 0);
+        return callLong(method, request, UUID.randomUUID().toString());
+    }
+
+    /** Like {@link #callLong(MethodDescriptor, Object)}, with a request id by which an import can be looked up. */
+    public <Q, A> A callLong(MethodDescriptor<Q, A> method, Q request, String requestId) {
+        return call(method, request, answer -> Optional.empty(), 0, requestId);
     }
 
     /** @param refusal recognizes answers that are errors */
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Optional<ClusterError>> refusal) {
-        return call(method, request, refusal, SHORT_TRIES);
+        return call(method, request, refusal, SHORT_TRIES, UUID.randomUUID().toString());
     }
 
     /** @param shortTries number of timeouts after which a healthy node gets all the remaining time */
     private <Q, A> A call(
-            MethodDescriptor<Q, A> method, Q request, Function<A, Optional<ClusterError>> refusal, int shortTries) {
-        Optional<String> requestId = Optional.of(UUID.randomUUID().toString());
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Function<A, Optional<ClusterError>> refusal,
+            int shortTries,
+            String requestId) {
         long deadline = System.nanoTime() + settings.timeout().toNanos();
         long pauseNanos = PAUSE_NANOS_MIN;
         Optional<ClusterError> why = Optional.empty();
@@ -121,7 +129,7 @@ public final class LibraryClient implements AutoCloseable {
                 Duration attemptTimeout = majority.isSaid()
                         ? FIRST_ATTEMPT_TIMEOUT
                         : timeouts >= shortTries && serves(nodeAt(turn)) ? settings.timeout() : attemptTimeout(attempt);
-                var caller = caller(requestId, deadline, attemptTimeout);
+                var caller = caller(Optional.of(requestId), deadline, attemptTimeout);
                 return unlessRefused(channels.call(nodeAt(turn), method, request, caller), refusal);
             } catch (ClusterError error) {
                 majority.heard(error);

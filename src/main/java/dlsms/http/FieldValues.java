@@ -98,7 +98,7 @@ public final class FieldValues {
                 .anyMatch(known -> known.getFullName().equals(type));
     }
 
-    private static ByteString bytes(String name, String text) {
+    static ByteString bytes(String name, String text) {
         try {
             String standard =
                     SPACE.matcher(text).replaceAll("").replace('-', '+').replace('_', '/');

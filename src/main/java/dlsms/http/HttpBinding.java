@@ -83,7 +83,12 @@ public record HttpBinding(MethodDescriptor method, HttpMethod verb, String path,
 
     /** Returns whether a call may take longer than a minute. */
     boolean takesLong() {
-        return rule().getTime() == MethodRule.Time.HOUR;
+        return rule().getTime() == MethodRule.Time.HOUR || isUpload();
+    }
+
+    /** Returns whether the request may hold a large file. */
+    boolean isUpload() {
+        return rule().getTime() == MethodRule.Time.UPLOAD;
     }
 
     MethodRule rule() {

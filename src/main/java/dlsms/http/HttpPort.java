@@ -53,15 +53,10 @@ public final class HttpPort implements AutoCloseable {
     /** The maximum size of a request body. Larger requests get status 413. */
     public static final int REQUEST_BYTES_MAX = 1 << 20;
 
-    /** The maximum size of a request body that contains a spreadsheet to import. */
-    static final int IMPORT_BYTES_MAX = 8 << 20;
-
-    private static final String IMPORTS = "/v1/[A-Za-z]+:(?:import|findMissing)/?";
-
     private static final int HEADERS_BYTES_MAX = 16 << 10;
     private static final int LINE_BYTES_MAX = 8 << 10;
     private static final int IDLE_SECONDS_MAX = 60;
-    private static final long REQUEST_MILLIS_MAX = 15_000;
+    static final long REQUEST_MILLIS_MAX = 15_000;
     /**
      * The timeout for opening the port. Opening normally takes milliseconds, but must also succeed on a heavily loaded
      * machine.
@@ -220,7 +215,7 @@ public final class HttpPort implements AutoCloseable {
             Access access) {
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(new ApiRoutes(calls, clocks).all().stream(), others.apply(calls).stream());
-            Router all = api(routes.toList(), origins);
+            Router all = api(routes.toList(), calls, origins);
             SignInPages.addTo(all, access, calls);
             return all;
         });
@@ -236,15 +231,12 @@ public final class HttpPort implements AutoCloseable {
         return router.get();
     }
 
-    private Router api(List<Route> routes, List<String> origins) {
+    private Router api(List<Route> routes, DirectCalls calls, List<String> origins) {
         Router all = router();
         if (!origins.isEmpty()) {
             all.routeWithRegex(CALLS).handler(new CorsPolicy(origins)::look);
         }
-        all.routeWithRegex(CALLS).handler(HttpPort::limitTime);
-        var bodies = new RequestBodies(gate);
-        all.routeWithRegex(IMPORTS).handler(context -> bodies.read(context, IMPORT_BYTES_MAX));
-        all.routeWithRegex(CALLS).handler(context -> bodies.read(context, REQUEST_BYTES_MAX));
+        all.routeWithRegex(CALLS).handler(new RequestBodies(gate, calls)::read);
         all.routeWithRegex(CALLS).handler(HttpPort::refuseForged);
         routes.forEach(route -> route.addTo(all));
         all.errorHandler(405, context -> {
@@ -291,7 +283,7 @@ public final class HttpPort implements AutoCloseable {
                 .method(HttpMethod.GET)
                 .method(HttpMethod.HEAD)
                 .handler(context -> show(context, page.get())));
-        for (int status : new int[] {400, 404, 405, 413, 500}) {
+        for (int status : new int[] {400, 404, 405, 500}) {
             next.errorHandler(status, HttpPort::failed);
         }
         return next;
@@ -310,10 +302,6 @@ public final class HttpPort implements AutoCloseable {
         String text = switch (status) {
             case 404 -> "Not found";
             case 405 -> "Method not allowed";
-            case 413 ->
-                "The request has more than "
-                        + (context.request().path().matches(IMPORTS) ? IMPORT_BYTES_MAX : REQUEST_BYTES_MAX)
-                        + " bytes";
             default -> known.reasonPhrase();
         };
         String reason = known.reasonPhrase().toUpperCase(Locale.ROOT).replace(' ', '_');
@@ -352,20 +340,6 @@ public final class HttpPort implements AutoCloseable {
         } else {
             router.get().handle(request);
         }
-    }
-
-    /** Limits how long an incomplete request can occupy a connection. */
-    private static void limitTime(RoutingContext context) {
-        HttpServerRequest request = context.request();
-        if (!request.isEnded()) {
-            long timer = context.vertx().setTimer(REQUEST_MILLIS_MAX, late -> {
-                if (!request.isEnded()) {
-                    request.response().reset(); // closes the connection in HTTP/1, only the stream in HTTP/2
-                }
-            });
-            context.addEndHandler(over -> context.vertx().cancelTimer(timer));
-        }
-        context.next();
     }
 
     private static void refuseForged(RoutingContext context) {

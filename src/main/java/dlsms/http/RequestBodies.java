@@ -1,39 +1,59 @@
 package dlsms.http;
 
+import com.google.protobuf.ByteString;
 import dlsms.net.gate.Gate;
-import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permit;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
 import dlsms.service.Problem;
+import dlsms.service.grpc.DirectCalls;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Reads a request body of any content type and decompresses gzip. The caller is not authenticated yet, so the bytes
- * count against the per-IP limit until the response is sent.
+ * Reads a request body of any content type and decompresses gzip. The bytes count against a limit until the response is
+ * sent: the per-address limit, or for a spreadsheet the limit on uploads. Only authorized callers may send a
+ * spreadsheet.
  */
 final class RequestBodies {
 
+    /** The maximum size of a body with a spreadsheet: 32 MiB in Base64, with line breaks. */
+    static final int UPLOAD_BYTES_MAX = 45 << 20;
+
+    /** The time limit for receiving a spreadsheet. It allows for the largest one at 1 Mbit/s. */
+    private static final long UPLOAD_MILLIS_MAX = 600_000;
+
     private static final String BODY_KEY = "body";
+    private static final String FILE_KEY = "file";
     private static final Set<String> PLAIN = Set.of("", "identity");
     private static final Set<String> GZIP = Set.of("gzip", "x-gzip");
 
     private final Gate gate;
+    private final DirectCalls calls;
+    private final Map<String, String> uploads = new HashMap<>(); // method names by path
 
-    RequestBodies(Gate gate) {
+    RequestBodies(Gate gate, DirectCalls calls) {
+        HttpBinding.all().stream().filter(HttpBinding::isUpload).forEach(binding -> {
+            uploads.put(binding.path(), binding.name());
+            uploads.put(binding.path() + "/", binding.name());
+        });
+        this.calls = calls;
         this.gate = gate;
     }
 
@@ -47,6 +67,11 @@ final class RequestBodies {
         }
     }
 
+    /** Returns the file that was removed from the body of an upload. Works only once, to release the memory. */
+    static Optional<ByteString> takeFile(RoutingContext context) {
+        return Optional.ofNullable(context.remove(FILE_KEY));
+    }
+
     static boolean isEmpty(RoutingContext context) {
         return bytes(context).length() == 0;
     }
@@ -55,15 +80,13 @@ final class RequestBodies {
         return Optional.<Buffer>ofNullable(context.get(BODY_KEY)).orElseGet(Buffer::buffer);
     }
 
-    /**
-     * Reads the whole body and then calls the next handler. Ignores the body of a GET or HEAD request.
-     *
-     * @param max the maximum body size in bytes
-     */
-    void read(RoutingContext context, int max) {
+    /** Reads the whole body and then calls the next handler. Ignores the body of a GET or HEAD request. */
+    void read(RoutingContext context) {
         HttpServerRequest request = context.request();
-        boolean reads = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
-        if (reads || context.get(BODY_KEY) != null) {
+        Optional<String> upload = Optional.ofNullable(uploads.get(context.normalizedPath()))
+                .filter(any -> request.method() == HttpMethod.POST);
+        limitTime(context, upload.isPresent() ? UPLOAD_MILLIS_MAX : HttpPort.REQUEST_MILLIS_MAX);
+        if (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD) {
             context.next();
             return;
         }
@@ -74,14 +97,33 @@ final class RequestBodies {
             Responses.problem(context, 415, "UNSUPPORTED_MEDIA_TYPE", text);
             return;
         }
-        if (contentLength(request) > max) {
-            context.fail(413);
+        Context thread = context.vertx().getOrCreateContext();
+        Optional<Problem> refusal =
+                upload.flatMap(method -> calls.refusal(method, MethodCaller.caller(context, thread)));
+        if (refusal.isPresent()) {
+            Responses.problem(context, refusal.get());
             return;
         }
-        Permit permit = gate.read(
-                RemoteAddress.address(request), Optional.ofNullable(request.getHeader(CallOrigin.FORWARDED_FOR)));
+        Permit permit = upload.isPresent()
+                ? gate.permits().upload()
+                : gate.read(
+                        RemoteAddress.address(request),
+                        Optional.ofNullable(request.getHeader(CallOrigin.FORWARDED_FOR)));
         context.addEndHandler(over -> permit.giveBack());
-        new Reading(context, permit, max).begin();
+        new Reading(context, thread, permit, upload.isPresent()).begin();
+    }
+
+    /** Limits how long an incomplete request can occupy a connection. */
+    private static void limitTime(RoutingContext context, long millis) {
+        HttpServerRequest request = context.request();
+        if (!request.isEnded()) {
+            long timer = context.vertx().setTimer(millis, late -> {
+                if (!request.isEnded()) {
+                    request.response().reset(); // closes the connection in HTTP/1, only the stream in HTTP/2
+                }
+            });
+            context.addEndHandler(over -> context.vertx().cancelTimer(timer));
+        }
     }
 
     private static long contentLength(HttpServerRequest request) {
@@ -98,19 +140,32 @@ final class RequestBodies {
     /** A body that is being received. */
     private static final class Reading {
 
-        private final RoutingContext context;
-        private final Permit permit;
-        private final int max;
-        private final Buffer body = Buffer.buffer();
-        private boolean refused;
+        private static final int CHUNK_BYTES = 64 << 10;
 
-        Reading(RoutingContext context, Permit permit, int max) {
+        private final RoutingContext context;
+        private final Context thread;
+        private final Permit permit;
+        private final boolean isUpload;
+        private final boolean isCompressed;
+        private final int max;
+        private final Deque<Buffer> chunks = new ArrayDeque<>();
+        private long size;
+        private volatile boolean refused;
+
+        Reading(RoutingContext context, Context thread, Permit permit, boolean isUpload) {
             this.context = context;
+            this.thread = thread;
             this.permit = permit;
-            this.max = max;
+            this.isUpload = isUpload;
+            this.isCompressed = GZIP.contains(encoding(context.request()));
+            this.max = isUpload ? UPLOAD_BYTES_MAX : HttpPort.REQUEST_BYTES_MAX;
         }
 
         void begin() {
+            if (contentLength(context.request()) > max) {
+                refuseAsTooLarge();
+                return;
+            }
             context.request()
                     .handler(this::take)
                     .endHandler(all -> end())
@@ -118,57 +173,92 @@ final class RequestBodies {
         }
 
         private void take(Buffer more) {
-            if (!refused && hasRoomFor(body.length(), more.length())) {
-                body.appendBuffer(more);
+            if (refused) {
+                return;
             }
-        }
-
-        /** Returns whether {@code more} additional bytes are within the limits. If not, sends an error response. */
-        private boolean hasRoomFor(int before, int more) {
-            permit.hold(more);
-            Optional<Limit> full = permit.tooLargeFor();
-            if (before + more > max) {
-                refused = true;
-                context.fail(413);
-            } else if (full.isPresent()) {
-                refused = true;
-                Responses.problem(
-                        context, Problem.of(new Failure.Busy(full.get().text())));
+            size += more.length();
+            permit.hold(more.length());
+            if (chunks.isEmpty() || chunks.getLast().length() + more.length() > CHUNK_BYTES) {
+                chunks.add(Buffer.buffer(more.length()));
             }
-            return !refused;
+            chunks.getLast().appendBuffer(more);
+            if (size > max) {
+                refuseAsTooLarge();
+            } else {
+                permit.tooLargeFor()
+                        .ifPresent(limit ->
+                                refuse(() -> Responses.problem(context, Problem.of(new Failure.Busy(limit.text())))));
+            }
         }
 
         private void end() {
             if (refused) {
                 return;
             }
-            if (!GZIP.contains(encoding(context.request()))) {
-                proceed(body);
+            if (isUpload) {
+                Thread.startVirtualThread(this::endUpload); // too much work for the event loop
+            } else if (decompress()) {
+                Buffer body = chunks.isEmpty() ? Buffer.buffer() : chunks.remove();
+                chunks.forEach(body::appendBuffer);
+                chunks.clear();
+                context.put(BODY_KEY, body).next();
+            }
+        }
+
+        private void endUpload() {
+            if (!decompress()) {
                 return;
             }
             try {
-                Buffer plain = unpacked();
-                if (hasRoomFor(0, plain.length())) {
-                    proceed(plain);
+                var body = new UploadBody();
+                while (!chunks.isEmpty()) {
+                    body.add(chunks.remove().getBytes());
+                }
+                thread.runOnContext(nothing -> {
+                    if (!context.response().closed()) {
+                        body.file().ifPresent(file -> context.put(FILE_KEY, file));
+                        context.put(BODY_KEY, body.json()).next();
+                    }
+                });
+            } catch (BadInputException e) {
+                refuse(() -> Responses.problem(context, Problems.of(e)));
+            }
+        }
+
+        /** Replaces compressed chunks by their content, within the same limits. Returns false if the body is refused. */
+        private boolean decompress() {
+            if (!isCompressed || size == 0) {
+                return true;
+            }
+            ByteString packed = ByteString.EMPTY;
+            while (!chunks.isEmpty()) {
+                packed = packed.concat(ByteString.copyFrom(chunks.remove().getBytes()));
+            }
+            size = 0;
+            try (var gzip = new GZIPInputStream(packed.newInput())) {
+                for (byte[] more = gzip.readNBytes(CHUNK_BYTES);
+                        more.length > 0 && !refused;
+                        more = gzip.readNBytes(CHUNK_BYTES)) {
+                    take(Buffer.buffer(more));
                 }
             } catch (IOException e) {
                 String text = "The body has Content-Encoding: gzip, but it is not, or not all of it is there";
-                Responses.problem(context, 400, "BAD_REQUEST", text);
+                refuse(() -> Responses.problem(context, 400, "BAD_REQUEST", text));
             }
+            return !refused;
         }
 
-        private void proceed(Buffer whole) {
-            context.put(BODY_KEY, whole);
-            context.next();
+        private void refuseAsTooLarge() {
+            refuse(() -> Responses.problem(
+                    context, 413, "REQUEST_ENTITY_TOO_LARGE", "The request has more than " + max + " bytes"));
         }
 
-        /** Decompresses at most one byte more than allowed, which is enough to detect a body that is too long. */
-        private Buffer unpacked() throws IOException {
-            if (body.length() == 0) {
-                return body;
-            }
-            try (var gzip = new GZIPInputStream(new ByteArrayInputStream(body.getBytes()))) {
-                return Buffer.buffer(gzip.readNBytes(max + 1));
+        private void refuse(Runnable response) {
+            if (!refused) {
+                refused = true;
+                chunks.clear();
+                permit.giveBack(); // at once, so that competing uploads are not refused too
+                thread.runOnContext(nothing -> response.run());
             }
         }
     }

@@ -75,6 +75,9 @@ public final class RequestReader {
     public void body(RoutingContext context, HttpBinding binding) {
         if (!binding.body().isEmpty() && !RequestBodies.isEmpty(context)) {
             body(RequestBodies.text(context), binding.body());
+            RequestBodies.takeFile(context)
+                    .ifPresent(file ->
+                            message.setField(message.getDescriptorForType().findFieldByName(UploadBody.FILE), file));
         }
     }
 

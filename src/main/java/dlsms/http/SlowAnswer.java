@@ -3,6 +3,7 @@ package dlsms.http;
 import com.google.protobuf.Message;
 import dlsms.service.grpc.DirectCalls;
 import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -65,7 +66,11 @@ final class SlowAnswer implements DirectCalls.Answers {
             } else if (end.problem().isPresent()) {
                 response.reset();
             } else if (!response.closed()) {
-                response.end(EncodedMessage.json(message.orElseThrow()));
+                // The message may be too large to encode on the event loop.
+                Thread.startVirtualThread(() -> {
+                    Buffer json = Buffer.buffer(EncodedMessage.json(message.orElseThrow()));
+                    thread.runOnContext(encoded -> response.end(json));
+                });
             }
         });
     }

@@ -63,8 +63,10 @@ final class UnaryAnswer implements DirectCalls.Answers {
         if (message.isPresent()
                 && !(message.get() instanceof HttpBody)
                 && message.get().getSerializedSize() > ON_LOOP_BYTES_MAX) {
+            // The response to a POST is for one caller, and the cache would keep it in memory.
+            boolean isShared = context.request().method() != HttpMethod.POST;
             Thread.startVirtualThread(() -> {
-                EncodedMessage encoded = latest.of(message.get());
+                EncodedMessage encoded = isShared ? latest.of(message.get()) : encode.apply(message.get());
                 thread.runOnContext(nothing -> answer(end, encoded));
             });
         } else {

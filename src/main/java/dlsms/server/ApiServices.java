@@ -10,10 +10,9 @@ import dlsms.feature.audit.SeatVisitors;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.cluster.OperatorApi;
 import dlsms.feature.cluster.Upkeep;
-import dlsms.feature.imports.HoursImports;
 import dlsms.feature.imports.ImportApi;
-import dlsms.feature.imports.Imports;
-import dlsms.feature.imports.ReservationImports;
+import dlsms.feature.imports.ImportQueue;
+import dlsms.feature.imports.MissingPeople;
 import dlsms.feature.loans.AllocationApi;
 import dlsms.feature.loans.LoanApi;
 import dlsms.feature.messages.MessageApi;
@@ -59,14 +58,15 @@ public record ApiServices(
                 upkeep,
                 backups,
                 access));
-        services.addAll(v1(useCases.gateway(), config));
+        services.addAll(v1(useCases.gateway(), gate, config));
         return new GrpcApi(access.guard(), useCases.gateway(), gate, services, OriginalApi.probe(upkeep.operations()));
     }
 
-    private List<BindableService> v1(Gateway gateway, ServerConfig config) {
+    private List<BindableService> v1(Gateway gateway, Gate gate, ServerConfig config) {
+        var imports = new ImportQueue(gateway, gate.permits());
         return List.of(
                 new AccountApi(access),
-                new AccountEndApi(gateway),
+                new AccountEndApi(gateway, new MissingPeople(imports)),
                 new LibraryApi(useCases.places()),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
                 new ReservationApi(
@@ -90,7 +90,7 @@ public record ApiServices(
                 new MessageQueueApi(queues),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
                 new OpeningHoursApi(useCases.openingSettings()),
-                new ImportApi(new Imports(gateway), new HoursImports(gateway), new ReservationImports(gateway)),
+                new ImportApi(gateway, imports),
                 new ReportApi(useCases.reports()),
                 new PrivacyApi(gateway, useCases.noticeList(), audit, access.accounts(), Installations.of(config)),
                 new AuditApi(audit, new SeatStays(new SeatVisitors(gateway), audit), access.accounts(), gateway::now),

@@ -38,7 +38,8 @@ final class PublicPort implements AutoCloseable {
                 .intercept(metrics)
                 // A fixed window stops gRPC from sending pings to measure each connection.
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
-                .maxInboundMessageSize(GrpcLimits.REQUEST_BYTES_MAX)
+                // gRPC has one limit for all methods. The stream tracer applies the lower limit of most.
+                .maxInboundMessageSize(GrpcLimits.UPLOAD_BYTES_MAX)
                 .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(GrpcLimits.CALLS_PER_CONNECTION_MAX)
                 .handshakeTimeout(HANDSHAKE_MAX.toSeconds(), TimeUnit.SECONDS)

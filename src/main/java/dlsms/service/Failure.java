@@ -117,6 +117,9 @@ public sealed interface Failure {
      */
     record NotNow(String why) implements Failure {}
 
+    /** The caller has no such import on this node. */
+    record ImportUnknown() implements Failure {}
+
     /** The request needs a higher level than the cluster has reached, and nothing was changed. */
     record UpgradeUnderWay(int level, int needed) implements Failure {}
 

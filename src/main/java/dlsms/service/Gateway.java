@@ -240,6 +240,10 @@ public final class Gateway implements AutoCloseable {
         return machine;
     }
 
+    public boolean isClosed() {
+        return aside.isShutdown();
+    }
+
     /** Stops the background threads. Pending requests get no answer. */
     @Override
     public void close() {

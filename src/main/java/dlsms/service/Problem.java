@@ -69,6 +69,8 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
             case Failure.Unavailable(Failure.Reason reason, String why) ->
                 of(Kind.UNAVAILABLE, reason.name(), text(reason) + ": " + why);
             case Failure.NoMajority(Voters voters, boolean maybeDone) -> noMajority(voters, maybeDone);
+            case Failure.ImportUnknown unknown ->
+                of(Kind.NOT_FOUND, "NOT_FOUND", "This node knows no such import of yours");
             case Failure.NotNow(String why) -> of(Kind.NOT_NOW, "NOT_NOW", why);
             case Failure.UpgradeUnderWay(int level, int needed) ->
                 of(Kind.PRECONDITION, "UPGRADE_UNDER_WAY", "Not possible before all nodes are upgraded")

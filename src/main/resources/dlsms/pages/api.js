@@ -128,6 +128,6 @@ function useLocalNames(answer) {
 }
 
 /** Returns a random idempotency key. `randomUUID` is not used because it requires HTTPS. */
-function key() {
+export function key() {
   return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('-');
 }

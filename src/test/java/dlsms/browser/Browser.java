@@ -213,6 +213,8 @@ public final class Browser implements AutoCloseable {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= java.util.logging.Level.WARNING.intValue())
                 .map(Object::toString)
+                // The page may ask for the progress of an import before it has begun or after a preview has ended.
+                .filter(text -> !text.matches(".*/v1/imports/[^/ ]+ .*status of 404.*"))
                 .toList();
     }
 

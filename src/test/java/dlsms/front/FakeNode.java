@@ -69,7 +69,12 @@ final class FakeNode implements AutoCloseable {
                     if (exchange.getRequestURI().getPath().matches(".*/(live|stream)")) {
                         exchange.sendResponseHeaders(200, 0);
                         events.writeTo(exchange.getResponseBody());
+                    } else if (exchange.getRequestURI()
+                            .getPath()
+                            .matches("/v1/imports/(?!" + ports().http() + "$).*")) {
+                        exchange.sendResponseHeaders(404, -1); // it knows only the import named after its port
                     } else if (!dropsRequests) {
+                        exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
                         var body = "{}".getBytes(StandardCharsets.UTF_8);
                         exchange.sendResponseHeaders(200, body.length);
                         exchange.getResponseBody().write(body);

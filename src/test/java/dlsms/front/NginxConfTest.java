@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -47,9 +48,11 @@ class NginxConfTest {
 
     @Test
     void longRunningMethodsHaveAMultiHourNginxTimeout() {
-        var found = Pattern.compile("location ~ (\\^/\\S+) \\{").matcher(conf);
-        assertThat(found.find()).isTrue();
-        var patient = Pattern.compile(found.group(1));
+        var patient = Pattern.compile(Pattern.compile("location ~ (\\S+) \\{[^}]*grpc_read_timeout \\d+h")
+                .matcher(conf)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.joining("|")));
         var rules = MethodRules.with(Map.of());
         var others =
                 Stream.of(Library.getDescriptor(), HealthProto.getDescriptor(), ServerReflectionProto.getDescriptor());

@@ -116,13 +116,25 @@ class NginxHttpIT {
     @Test
     void spreadsheetImportsMayBeLarge() {
         var front = cluster.open(Map.of());
-        assertThat(ask(front, "POST", "/v1/users:import", 2 << 20).statusCode()).isNotEqualTo(413);
+        assertThat(ask(front, "POST", "/v1/users:import", 12 << 20).statusCode())
+                .isEqualTo(200);
         assertThat(ask(front, "POST", "/v1/openingHours:import", 2 << 20).statusCode())
                 .isNotEqualTo(413);
         assertThat(requests())
                 .containsExactlyInAnyOrder("POST /v1/users:import 127.0.0.1", "POST /v1/openingHours:import 127.0.0.1");
-        assertThat(ask(front, "POST", "/v1/users:import", 10 << 20).statusCode())
-                .isEqualTo(413);
+        var lower = cluster.open(Map.of("client_max_body_size 46m", "client_max_body_size 1m"));
+        assertThat(ask(lower, "POST", "/v1/users:import", 2 << 20).body()).contains("REQUEST_ENTITY_TOO_LARGE");
+    }
+
+    @Test
+    void progressOfAnImportIsFoundOnWhicheverNodeRunsIt() {
+        var front = cluster.open(Map.of());
+        for (FakeNode node : cluster.nodes().reversed()) {
+            assertThat(ask(front, "GET", "/v1/imports/" + node.ports().http(), 0)
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+        assertThat(ask(front, "GET", "/v1/imports/unknown", 0).statusCode()).isEqualTo(404);
     }
 
     @Test

@@ -73,7 +73,8 @@ class DemandsTest {
     }
 
     static Stream<HttpBinding> methods() {
-        return HttpBinding.all().stream().filter(binding -> !binding.streams() && !binding.takesLong());
+        return HttpBinding.all().stream()
+                .filter(binding -> !binding.streams() && (binding.isUpload() || !binding.takesLong()));
     }
 
     @ParameterizedTest

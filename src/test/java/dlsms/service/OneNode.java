@@ -33,6 +33,7 @@ import dlsms.feature.cluster.ExpiryScheduler;
 import dlsms.feature.cluster.LevelRaiser;
 import dlsms.feature.cluster.Upkeep;
 import dlsms.feature.imports.HoursImports;
+import dlsms.feature.imports.ImportQueue;
 import dlsms.feature.imports.Imports;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.SentNotifications;
@@ -48,6 +49,8 @@ import dlsms.integration.projection.PostgresUrl;
 import dlsms.integration.projection.Projection;
 import dlsms.integration.projection.ProjectionLimits;
 import dlsms.integration.projection.Source;
+import dlsms.net.gate.Gate;
+import dlsms.net.gate.TrustedProxies;
 import dlsms.server.UseCases;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,6 +85,7 @@ public final class OneNode implements AutoCloseable {
     public final Upkeep upkeep;
     public final AuditLog audit;
     public final MessageQueues messageQueues;
+    public final ImportQueue importQueue;
     public final Imports imports;
     public final HoursImports hoursImports;
 
@@ -142,8 +146,9 @@ public final class OneNode implements AutoCloseable {
         upkeep = Upkeep.of(gateway, new LogTail(log), projection);
         audit = new AuditLog(gateway, upkeep.projections(), new OutboxSearch(new Outbox(database)));
         messageQueues = new MessageQueues(gateway, personalNotices(), Optional.empty());
-        imports = new Imports(gateway);
-        hoursImports = new HoursImports(gateway);
+        importQueue = new ImportQueue(gateway, new Gate(TrustedProxies.parse(TrustedProxies.NONE), 1_024).permits());
+        imports = new Imports(gateway, importQueue);
+        hoursImports = new HoursImports(gateway, importQueue);
         sweeper = new ExpiryScheduler(gateway);
         bootstrap = new Bootstrap(gateway, () -> wanted);
         node.start();

@@ -5,6 +5,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.state.Capacity;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.imports.MissingPeople;
+import dlsms.feature.imports.Upload;
 import dlsms.service.Gateway;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -26,9 +27,9 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
     private final AccountEnds ends;
     private final MissingPeople missing;
 
-    public AccountEndApi(Gateway gateway) {
+    public AccountEndApi(Gateway gateway, MissingPeople missing) {
         this.ends = new AccountEnds(gateway);
-        this.missing = new MissingPeople(gateway);
+        this.missing = missing;
     }
 
     @Override
@@ -46,7 +47,7 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
     public void findMissingUsers(FindMissingUsersRequest request, StreamObserver<UserList> to) {
         Replies.sendList(
                 to,
-                incoming -> missing.find(incoming.read(), request.getFile().toByteArray(), request.getEncoding()),
+                incoming -> missing.find(incoming.read(), new Upload(request.getFile(), request.getEncoding())),
                 AccountEndApi::list);
     }
 

@@ -85,9 +85,8 @@ final class Digits {
      * Returns whether every long number in a column looks truncated: all digits beyond a spreadsheet's precision are
      * zero.
      */
-    static boolean areCut(List<String> ids) {
-        List<String> lost = ids.stream()
-                .filter(id -> LONG.matcher(id).matches())
+    static boolean areCut(Stream<String> ids) {
+        List<String> lost = ids.filter(id -> LONG.matcher(id).matches())
                 .map(id -> id.substring(DIGITS_KEPT))
                 .toList();
         return lost.stream().mapToInt(String::length).sum() >= ZEROS_MIN

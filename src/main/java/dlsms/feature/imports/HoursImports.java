@@ -1,11 +1,9 @@
 package dlsms.feature.imports;
 
-import dlsms.core.rules.SeatRules;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.SeatState;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import dlsms.integration.sheet.SheetWriter;
@@ -14,13 +12,10 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,8 +25,10 @@ import java.util.concurrent.CompletableFuture;
 public final class HoursImports {
 
     private final Gateway gateway;
+    private final ImportQueue queue;
 
-    public HoursImports(Gateway gateway) {
+    public HoursImports(Gateway gateway, ImportQueue queue) {
+        this.queue = queue;
         this.gateway = gateway;
     }
 
@@ -51,14 +48,11 @@ public final class HoursImports {
     }
 
     /** Imports the file, unless it contains any error. */
-    public CompletableFuture<Result<ImportReport>> take(Call call, byte[] file, String encoding, How how) {
+    public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, How how) {
         SheetReader reader = HoursTable.READER.with(how.columns());
         return Inputs.check(unknown(how.columns().values(), reader.names()))
-                .flatMap(valid -> Imports.encoding(encoding))
-                .then(known -> gateway.runAsync(() -> reader.read(file, known))
-                        .thenCompose(read -> take(call, read, how)
-                                .thenApply(result ->
-                                        result.map(report -> report.with(ImportReport.Columns.of(read, reader))))));
+                .then(valid ->
+                        queue.submit(call, "OPENING_HOURS", upload, how.onlyLook(), job -> take(job, reader, how)));
     }
 
     private static Optional<Failure> unknown(Collection<String> chosen, List<String> names) {
@@ -71,92 +65,76 @@ public final class HoursImports {
                         "there is no column '" + name + "'. Names are " + String.join(", ", names)));
     }
 
-    private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile read, How how) {
-        return switch (read) {
-            case SheetFile.Unreadable(String why, List<String> titles) ->
-                CompletableFuture.completedFuture(Result.ok(ImportReport.unreadable(why)));
-            case SheetFile.Table table -> take(call, table, how);
+    private static ImportReport take(ImportJob job, SheetReader reader, How how) {
+        SheetFile file = job.readFile(reader::read);
+        ImportReport report = switch (file) {
+            case SheetFile.Unreadable unreadable -> ImportReport.unreadable(unreadable.why());
+            case SheetFile.Table table -> take(job, table, how);
         };
+        return report.with(ImportReport.Columns.of(file, reader));
     }
 
-    private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile.Table table, How how) {
+    /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */
+    private static ImportReport take(ImportJob job, SheetFile.Table table, How how) {
         var cells = new TableRows(Calendars.NONE);
         List<PlaceHours> places = HoursTable.places(table, cells);
-        var parsed = new ParsedTable(table, places, cells.problems());
-        return gateway.read(call, state -> preview(call, state, parsed, how))
-                .thenCompose(result -> result.then(previewed -> {
-                    ImportReport report = previewed.report(table);
-                    return how.onlyLook() || report.counts().problems() > 0
-                            ? CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis()))
-                            : set(call, previewed.commands())
-                                    .thenApply(done -> done.map(all -> report.done(List.of())));
-                }));
+        HoursTable.reportUntitledPlace(table, job, cells);
+        int problemsBefore = cells.problemCount();
+        List<PlaceChange> changes = places.stream()
+                .flatMap(place -> preview(job, place, how, cells).stream())
+                .toList();
+        int added = (int) changes.stream()
+                .filter(each -> each.kind() == ImportReport.Kind.ADDED)
+                .count();
+        int unchanged = places.size() - changes.size() - (cells.problemCount() - problemsBefore);
+        ImportReport report = ImportReport.checked(
+                table.format(),
+                table.ignored(),
+                changes.stream()
+                        .limit(ImportReport.SHOWN_MAX)
+                        .map(PlaceChange::shown)
+                        .toList(),
+                new ImportReport.Counts(added, changes.size() - added, unchanged, 0, cells.problemCount()),
+                cells.problems());
+        if (how.onlyLook() || !report.isValid()) {
+            return report;
+        }
+        for (int at = 0; at < changes.size(); at++) {
+            job.at(ImportProgress.Step.WRITING, at, changes.size());
+            SeatCommand command = changes.get(at).command();
+            job.write(command, command.toString());
+        }
+        return report.done(List.of());
     }
 
-    private record ParsedTable(SheetFile.Table table, List<PlaceHours> places, List<ImportReport.Problem> problems) {}
+    private record PlaceChange(PlaceHours place, ImportReport.Kind kind, SeatCommand command) {
 
-    /**
-     * The preview of an import.
-     *
-     * @param commands the commands for the places whose hours would change
-     */
-    private record Preview(
-            List<SeatCommand.SetOpeningHours> commands,
-            List<ImportReport.Change> changes,
-            int unchanged,
-            List<ImportReport.Problem> problems) {
-
-        ImportReport report(SheetFile.Table table) {
-            int added = (int) changes.stream()
-                    .filter(each -> each.kind() == ImportReport.Kind.ADDED)
-                    .count();
-            var counts = new ImportReport.Counts(added, changes.size() - added, unchanged, 0, problems.size());
-            return new ImportReport(
-                    table.format(),
-                    table.ignored(),
-                    changes,
-                    counts,
-                    problems.stream().limit(ImportReport.SHOWN_MAX).toList(),
-                    false,
-                    List.of(),
-                    ImportReport.Columns.NONE);
+        ImportReport.Change shown() {
+            return new ImportReport.Change(place.row(), kind, title(place), place.text());
         }
     }
 
-    private Preview preview(Call call, SeatState state, ParsedTable table, How how) {
-        var rules = new SeatRules(gateway.machine().policy());
-        List<SeatCommand.SetOpeningHours> commands = new ArrayList<>();
-        List<ImportReport.Change> changes = new ArrayList<>();
-        List<ImportReport.Problem> problems = new ArrayList<>(table.problems());
-        HoursTable.untitledPlace(table.table(), state).ifPresent(problems::add);
-        int before = problems.size();
-        for (PlaceHours place : table.places()) {
-            Optional<OpeningHours> set = state.places().find(place.scope()).flatMap(state.calendars()::get);
-            SeatCommand.SetOpeningHours command = place.command(set, how.cancelReservations());
-            Outcome outcome =
-                    rules.decide(state, call.actor(), gateway.now(), command).outcome();
-            if (place.closesByEmptyCells(set)) {
-                problems.add(new ImportReport.Problem(
-                        place.row(),
-                        "opens",
-                        "it would be closed on all days of the week: write closed, if that is meant"));
-            } else if (outcome instanceof Outcome.Rejected rejected) {
-                boolean isUnknown = state.places().find(place.scope()).isEmpty();
-                problems.add(new ImportReport.Problem(
-                        place.row(),
-                        "",
-                        rejected.text() + (isUnknown ? ": '" + place.scope().branch() + "'" : "")));
-            } else if (outcome instanceof Outcome.Changed changed && !set.equals(Optional.of(changed.record()))) {
-                commands.add(command);
-                changes.add(new ImportReport.Change(
-                        place.row(),
-                        set.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED,
-                        title(place),
-                        place.text()));
-            }
+    /** Returns the change of a place's hours, or empty if they stay the same or a problem was reported. */
+    private static Optional<PlaceChange> preview(ImportJob job, PlaceHours place, How how, TableRows cells) {
+        Optional<OpeningHours> set =
+                job.read(state -> state.places().find(place.scope()).flatMap(state.calendars()::get));
+        SeatCommand command = place.command(set, how.cancelReservations());
+        Outcome outcome = job.decide(command).outcome();
+        if (place.closesByEmptyCells(set)) {
+            cells.problem(
+                    place.row(), "opens", "it would be closed on all days of the week: write closed, if that is meant");
+        } else if (outcome instanceof Outcome.Rejected rejected) {
+            boolean isUnknown =
+                    job.read(state -> state.places().find(place.scope()).isEmpty());
+            cells.problem(
+                    place.row(),
+                    "",
+                    rejected.text() + (isUnknown ? ": '" + place.scope().branch() + "'" : ""));
+        } else if (outcome instanceof Outcome.Changed changed && !set.equals(Optional.of(changed.record()))) {
+            return Optional.of(new PlaceChange(
+                    place, set.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED, command));
         }
-        int refused = problems.size() - before;
-        return new Preview(commands, changes, table.places().size() - commands.size() - refused, problems);
+        return Optional.empty();
     }
 
     private static String title(PlaceHours place) {
@@ -164,20 +142,6 @@ public final class HoursImports {
         return place.scope().branch().isEmpty()
                 ? "all seats"
                 : place.scope().branch() + (area.isEmpty() ? "" : ", " + area);
-    }
-
-    /** Proposes the commands one after the other. After a failure, importing the same file again applies the rest. */
-    private CompletableFuture<Result<Integer>> set(Call call, List<SeatCommand.SetOpeningHours> commands) {
-        if (commands.isEmpty()) {
-            return CompletableFuture.completedFuture(Result.ok(0));
-        }
-        SeatCommand.SetOpeningHours next = commands.getFirst();
-        String request = call.requestId().isEmpty()
-                ? UUID.randomUUID().toString()
-                : UUID.nameUUIDFromBytes((call.requestId() + next).getBytes(StandardCharsets.UTF_8))
-                        .toString();
-        return gateway.propose(call.as(request), next, Outcome.Changed.class, Outcome.Changed::record)
-                .thenCompose(result -> result.then(set -> set(call, commands.subList(1, commands.size()))));
     }
 
     /**

@@ -12,7 +12,6 @@ import dlsms.core.hours.ClockTime;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.Scope;
-import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.TypedText;
 import dlsms.integration.sheet.DateCells;
@@ -34,6 +33,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,12 +53,18 @@ final class HoursTable {
     /** The maximum number of days that one row may cover. */
     private static final int PERIOD_DAYS_MAX = 366;
 
+    private static final int ROWS_MAX = 40_000;
+
+    /** The maximum number of days in all rows together, because each day of a period takes memory. */
+    private static final int DAYS_MAX = 100_000;
+
     private final SheetFile.Table table;
     private final TableRows cells;
     private final DateCells.Order order;
     private final SortedMap<Scope, PlaceHours> places = new TreeMap<>();
     private final Map<Integer, PlaceHours> before = new HashMap<>(); // preceding place, keyed by first row number
     private Optional<PlaceHours> above = Optional.empty();
+    private int dayCount;
 
     private HoursTable(SheetFile.Table table, TableRows cells) {
         this.table = table;
@@ -70,13 +76,24 @@ final class HoursTable {
 
     /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */
     static List<PlaceHours> places(SheetFile.Table table, TableRows cells) {
+        if (table.lines().size() > ROWS_MAX) {
+            cells.problem("a table of opening hours has at most " + ROWS_MAX + " rows");
+            return List.of();
+        }
         var read = new HoursTable(table, cells);
         Optional<String> noTimes = read.noTimes();
         if (noTimes.isPresent()) {
             cells.problem(noTimes.get());
             return List.of();
         }
-        table.lines().forEach(read::take);
+        for (SheetFile.Line line : table.lines()) {
+            ImportJob.checkCancelled();
+            read.take(line);
+            if (read.dayCount > DAYS_MAX) {
+                cells.problem("the rows cover more than " + DAYS_MAX + " days together, which is the limit");
+                return List.of();
+            }
+        }
         read.continuedRows()
                 .ifPresent(place -> cells.problem(
                         new SheetFile.Line(place.row(), Map.of(), Map.of()),
@@ -130,20 +147,31 @@ final class HoursTable {
     }
 
     /** Reports a branch or area in an unrecognized column, because the row would then apply to too many seats. */
-    static Optional<ImportReport.Problem> untitledPlace(SheetFile.Table table, SeatState state) {
+    static void reportUntitledPlace(SheetFile.Table table, ImportJob job, TableRows cells) {
         Set<String> areas = table.columns().contains(SeatTable.AREA.name())
                 ? Set.of()
-                : state.seats().stream().map(seat -> TypedText.key(seat.area())).collect(Collectors.toSet());
-        return table.lines().stream()
-                .flatMap(line -> line.others().entrySet().stream()
-                        .filter(other -> line.cell(SeatTable.BRANCH).isEmpty()
-                                ? state.places().hasBranch(other.getValue())
-                                : areas.contains(TypedText.key(other.getValue())))
-                        .map(other -> new ImportReport.Problem(
-                                line.row(),
-                                other.getKey(),
-                                "'" + other.getValue() + "' is a place, but nobody knows the column '" + other.getKey()
-                                        + "': is it branch or area?")))
+                : job.read(state -> List.copyOf(state.seats())).stream()
+                        .map(seat -> TypedText.key(seat.area()))
+                        .collect(Collectors.toSet());
+        table.lines().stream()
+                .limit(ROWS_MAX)
+                .filter(line -> !line.others().isEmpty())
+                .flatMap(line -> (line.cell(SeatTable.BRANCH).isEmpty()
+                                ? job.read(state -> untitledPlace(line, state.places()::hasBranch))
+                                : untitledPlace(line, text -> areas.contains(TypedText.key(text))))
+                        .stream())
+                .findFirst()
+                .ifPresent(found -> cells.problem(found.row(), found.column(), found.text()));
+    }
+
+    private static Optional<ImportReport.Problem> untitledPlace(SheetFile.Line line, Predicate<String> isPlace) {
+        return line.others().entrySet().stream()
+                .filter(other -> isPlace.test(other.getValue()))
+                .map(other -> new ImportReport.Problem(
+                        line.row(),
+                        other.getKey(),
+                        "'" + other.getValue() + "' is a place, but nobody knows the column '" + other.getKey()
+                                + "': is it branch or area?"))
                 .findFirst();
     }
 
@@ -184,6 +212,7 @@ final class HoursTable {
     private <D> void add(SheetFile.Line line, SortedMap<D, DayRows> days, D day, DayRows.Row row) {
         DayRows rows = days.computeIfAbsent(day, any -> new DayRows());
         rows.add(row);
+        dayCount += 1;
         rows.contradiction().ifPresent(text -> cells.problem(line, OPENS, text));
     }
 

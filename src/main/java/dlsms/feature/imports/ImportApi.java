@@ -2,8 +2,13 @@ package dlsms.feature.imports;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
+import dlsms.service.Gateway;
+import dlsms.service.Problem;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.ExportRequest;
+import dlsms.wire.v1.GetImportRequest;
+import dlsms.wire.v1.Import;
+import dlsms.wire.v1.ImportCodeList;
 import dlsms.wire.v1.ImportProblem;
 import dlsms.wire.v1.ImportReport;
 import dlsms.wire.v1.ImportRequest;
@@ -15,6 +20,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Implements the gRPC service dlsms.v1.ImportService. */
 public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
@@ -25,11 +31,13 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     private final Imports imports;
     private final HoursImports hours;
     private final ReservationImports reservations;
+    private final ImportQueue queue;
 
-    public ImportApi(Imports imports, HoursImports hours, ReservationImports reservations) {
-        this.imports = imports;
-        this.hours = hours;
-        this.reservations = reservations;
+    public ImportApi(Gateway gateway, ImportQueue queue) {
+        this.imports = new Imports(gateway, queue);
+        this.hours = new HoursImports(gateway, queue);
+        this.reservations = new ReservationImports(gateway, queue);
+        this.queue = queue;
     }
 
     @Override
@@ -58,8 +66,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 to,
                 incoming -> hours.take(
                         incoming.call(""),
-                        request.getFile().toByteArray(),
-                        request.getEncoding(),
+                        upload(request),
                         new HoursImports.How(
                                 request.getValidateOnly(),
                                 request.getCancelReservations(),
@@ -77,21 +84,36 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void importReservations(ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> reservations.take(
-                        incoming.call(""),
-                        request.getFile().toByteArray(),
-                        request.getEncoding(),
-                        request.getValidateOnly()),
+                incoming -> reservations.take(incoming.call(""), upload(request), request.getValidateOnly()),
                 ImportApi::message);
+    }
+
+    @Override
+    public void getImport(GetImportRequest request, StreamObserver<Import> to) {
+        Replies.send(
+                to,
+                incoming -> CompletableFuture.completedFuture(queue.progress(incoming.read(), request.getImportId())),
+                ImportApi::progress);
+    }
+
+    @Override
+    public void listImportCodes(GetImportRequest request, StreamObserver<ImportCodeList> to) {
+        Replies.sendList(
+                to,
+                incoming -> imports.codes(incoming.read(), request.getImportId()),
+                codes -> ImportCodeList.newBuilder()
+                        .addAllNewAccounts(accounts(codes))
+                        .build());
+    }
+
+    private static Upload upload(ImportRequest request) {
+        return new Upload(request.getFile(), request.getEncoding());
     }
 
     private void take(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> imports.take(
-                        incoming.call(""),
-                        new Imports.Upload(kind, request.getFile().toByteArray(), request.getEncoding()),
-                        request.getValidateOnly()),
+                incoming -> imports.take(incoming.call(""), kind, upload(request), request.getValidateOnly()),
                 ImportApi::message);
     }
 
@@ -114,6 +136,31 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         return columns;
     }
 
+    private static Import progress(ImportProgress progress) {
+        var message = Import.newBuilder()
+                .setStep(Import.Step.valueOf(progress.step().name()))
+                .setRowsDone(progress.rowsDone())
+                .setRowsTotal(progress.rowsTotal());
+        progress.counts()
+                .ifPresent(counts -> message.setAdded(counts.added())
+                        .setChanged(counts.changed())
+                        .setUnchanged(counts.unchanged())
+                        .setProblemCount(counts.problems()));
+        progress.failure()
+                .ifPresent(failure -> message.setError(Problem.of(failure).text()));
+        return message.build();
+    }
+
+    private static List<NewAccount> accounts(List<dlsms.feature.imports.ImportReport.Code> codes) {
+        return codes.stream()
+                .map(each -> NewAccount.newBuilder()
+                        .setStudentId(each.studentId())
+                        .setName(each.name())
+                        .setCode(each.code())
+                        .build())
+                .toList();
+    }
+
     private static ImportReport message(dlsms.feature.imports.ImportReport report) {
         var message = ImportReport.newBuilder()
                 .setFormat(report.format())
@@ -123,7 +170,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .setUnchanged(report.counts().unchanged())
                 .setMissing(report.counts().missing())
                 .setProblemCount(report.counts().problems())
-                .setDone(report.done());
+                .setDone(report.done())
+                .addAllNewAccounts(accounts(report.codes()));
         report.changes()
                 .forEach(each -> message.addRows(ImportedRow.newBuilder()
                         .setRow(each.row())
@@ -135,11 +183,6 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                         .setRow(each.row())
                         .setColumn(each.column())
                         .setText(each.text())));
-        report.codes()
-                .forEach(each -> message.addNewAccounts(NewAccount.newBuilder()
-                        .setStudentId(each.studentId())
-                        .setName(each.name())
-                        .setCode(each.code())));
         report.columns()
                 .titles()
                 .forEach((title, name) -> message.addColumns(

@@ -54,6 +54,9 @@ public record ImportReport(
     /** The maximum number of changes or problems listed in a report. */
     static final int SHOWN_MAX = 1_000;
 
+    /** The maximum length of a problem's text, which may quote a cell. */
+    private static final int TEXT_CHARS_MAX = 500;
+
     /** The effect that importing has on a record. */
     public enum Kind {
         ADDED,
@@ -87,15 +90,30 @@ public record ImportReport(
     }
 
     static ImportReport unreadable(String why) {
-        return new ImportReport(
-                "",
-                List.of(),
-                List.of(),
-                new Counts(0, 0, 0, 0, 1),
-                List.of(new Problem(0, "", why)),
-                false,
-                List.of(),
-                Columns.NONE);
+        return checked("", List.of(), List.of(), new Counts(0, 0, 0, 0, 1), List.of(new Problem(0, "", why)));
+    }
+
+    /** Creates the report of a table that has been checked but not imported. */
+    static ImportReport checked(
+            String format, List<String> ignored, List<Change> changes, Counts counts, List<Problem> problems) {
+        return new ImportReport(format, ignored, changes, counts, problems, false, List.of(), Columns.NONE);
+    }
+
+    /** Omits the middle of a long text, because the explanation follows the quoted cell. */
+    static String shortened(String text) {
+        int half = TEXT_CHARS_MAX / 2;
+        return text.length() <= TEXT_CHARS_MAX
+                ? text
+                : text.substring(0, half) + "…" + text.substring(text.length() - half);
+    }
+
+    /** Returns whether the file has no problems and can be imported. */
+    boolean isValid() {
+        return counts.problems() == 0;
+    }
+
+    ImportReport withoutCodes() {
+        return done ? done(List.of()) : this;
     }
 
     ImportReport done(List<Code> made) {

@@ -5,13 +5,13 @@ import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.SeatState;
-import dlsms.integration.auth.OneTimeCodes;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A kind of table that staff import and export.
@@ -23,8 +23,8 @@ interface ImportTable<W, R extends StateRecord> {
 
     SheetReader reader();
 
-    /** Returns an error message if an ambiguous column prevents the import, or empty otherwise. */
-    default Optional<String> unclear(SheetFile.Table table) {
+    /** Returns an error message if the table as a whole cannot be imported, or empty otherwise. */
+    default Optional<String> refusal(SheetFile.Table table) {
         return Optional.empty();
     }
 
@@ -53,8 +53,8 @@ interface ImportTable<W, R extends StateRecord> {
     /** Returns whether the record should be reported if the file does not contain it. */
     boolean isMissing(R record);
 
-    /** Returns a predicate that selects the existing records that are in the scope of an import of these rows. */
-    default Predicate<R> speaksOf(List<W> rows) {
+    /** Returns a predicate that selects the existing records that are in the scope of an import of these lines. */
+    default Predicate<R> speaksOf(List<SheetFile.Line> lines) {
         return record -> true;
     }
 
@@ -90,14 +90,13 @@ interface ImportTable<W, R extends StateRecord> {
 
     record Cell(String column, String text) {}
 
-    /** The rows to write to the log, and the one-time codes that only the caller receives. */
-    record Prepared<W>(List<W> rows, List<ImportReport.Code> codes) {}
+    /** Returns the row with the hash of the one-time code that its record gets if it is new. */
+    default W withCode(W row, ImportCodes codes) {
+        return row;
+    }
 
-    /**
-     * @param known the existing records
-     * @param request the request id from which codes are derived, so that a retry gets the same codes
-     */
-    default Prepared<W> prepare(List<W> rows, List<R> known, OneTimeCodes codes, String request) {
-        return new Prepared<>(rows, List.of());
+    /** Returns the one-time codes that the import has given to these records. */
+    default List<ImportReport.Code> codes(Stream<R> records, ImportCodes codes) {
+        return List.of();
     }
 }

@@ -1,43 +1,29 @@
 package dlsms.feature.imports;
 
-import dlsms.core.rules.Decision;
-import dlsms.core.rules.SeatRules;
-import dlsms.core.seat.Cluster;
-import dlsms.core.seat.Outcome;
 import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.User;
-import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.SeatState;
-import dlsms.integration.auth.OneTimeCodes;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
 import dlsms.service.Exports;
-import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Imports and exports spreadsheets of people and seats. An import validates the whole file first. Thread-safe. */
 public final class Imports {
 
-    /** The number of rows in one log entry. */
-    static final int PIECE = 500;
-
     private final Gateway gateway;
-    private final RecentImports recent = new RecentImports();
+    private final ImportQueue queue;
 
-    public Imports(Gateway gateway) {
+    public Imports(Gateway gateway, ImportQueue queue) {
         this.gateway = gateway;
+        this.queue = queue;
     }
 
     /** The kind of records in a table. */
@@ -52,31 +38,26 @@ public final class Imports {
         }
     }
 
-    /**
-     * An uploaded spreadsheet.
-     *
-     * @param encoding the character encoding of a text file; empty to detect it
-     */
-    public record Upload(Kind kind, byte[] file, String encoding) {}
-
     /** @param validateOnly whether to validate only, without changing anything */
-    public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, boolean validateOnly) {
-        return validateOnly ? read(call, upload, true) : recent.answer(call, upload, () -> read(call, upload, false));
+    public CompletableFuture<Result<ImportReport>> take(Call call, Kind kind, Upload upload, boolean validateOnly) {
+        return queue.submit(call, kind.name(), upload, validateOnly, job -> take(job, kind.table, validateOnly))
+                .thenCompose(result -> kind == Kind.PEOPLE && result.basis().replayed()
+                        ? result.thenShow(report -> codes(call, call.requestId())
+                                .thenApply(codes -> codes.map(found -> report.done() ? report.done(found) : report)))
+                        : CompletableFuture.completedFuture(result));
     }
 
-    private CompletableFuture<Result<ImportReport>> read(Call call, Upload upload, boolean validateOnly) {
-        return encoding(upload.encoding())
-                .then(encoding -> gateway.runAsync(() -> read(upload.kind().table, upload.file(), encoding))
-                        .thenCompose(read -> take(call, upload.kind().table, read, validateOnly)));
-    }
-
-    static Result<Optional<Charset>> encoding(String name) {
-        try {
-            return Result.ok(Optional.of(name).filter(text -> !text.isEmpty()).map(Charset::forName));
-        } catch (IllegalArgumentException e) {
-            return Result.failed(
-                    Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "encoding", "nobody knows the encoding " + name));
-        }
+    private ImportReport take(ImportJob job, ImportTable<?, ?> table, boolean validateOnly) {
+        return switch (job.readFile((file, encoding) -> read(table, file, encoding))) {
+            case SheetFile.Unreadable unreadable -> ImportReport.unreadable(unreadable.why());
+            case SheetFile.Table file -> {
+                var rows = new TableImport<>(job, table, file);
+                ImportReport report = rows.preview(table.max(gateway.machine().policy()));
+                yield validateOnly || !report.isValid()
+                        ? report
+                        : report.done(rows.write(new ImportCodes(gateway, job.user(), job.id())));
+            }
+        };
     }
 
     /** Reads the table in a file, skipping remark lines such as totals. */
@@ -84,90 +65,17 @@ public final class Imports {
         return switch (table.reader().read(file, encoding)) {
             case SheetFile.Unreadable why -> why;
             case SheetFile.Table found ->
-                table.unclear(found)
+                table.refusal(found)
                         .<SheetFile>map(SheetFile.Unreadable::new)
                         .orElseGet(() -> found.without(table::isNote));
         };
     }
 
-    private <W, R extends StateRecord> CompletableFuture<Result<ImportReport>> take(
-            Call call, ImportTable<W, R> table, SheetFile read, boolean validateOnly) {
-        return switch (read) {
-            case SheetFile.Unreadable(String why, List<String> titles) ->
-                CompletableFuture.completedFuture(Result.ok(ImportReport.unreadable(why)));
-            case SheetFile.Table found ->
-                gateway.read(call, SeatState::calendars)
-                        .thenCompose(result -> result.then(
-                                calendars -> gateway.runAsync(() -> ImportPreview.of(table, found, calendars))
-                                        .thenCompose(preview -> dryRun(call, preview))))
-                        .thenCompose(previewed -> previewed.then(preview -> validateOnly || !preview.isRight()
-                                ? CompletableFuture.completedFuture(
-                                        new Result.Ok<>(preview.report(), previewed.basis()))
-                                : change(call, preview)));
-        };
-    }
-
-    /** Computes what the import would change in the current state. */
-    private <W, R extends StateRecord> CompletableFuture<Result<ImportPreview<W, R>>> dryRun(
-            Call call, ImportPreview<W, R> preview) {
-        return gateway.read(call, preview.table()::all)
-                .thenCompose(known -> known.then(all -> decide(call, preview, List.of())
-                        .thenCompose(result -> result.then(decisions -> gateway.runAsync(() -> new Result.Ok<>(
-                                preview.with(
-                                        all,
-                                        decisions,
-                                        preview.table().max(gateway.machine().policy())),
-                                known.basis()))))));
-    }
-
-    /**
-     * Runs the rules on one batch of rows at a time, so that a long list does not delay reservations.
-     *
-     * @param before the decisions on the earlier batches
-     */
-    private <W, R extends StateRecord> CompletableFuture<Result<List<Decision>>> decide(
-            Call call, ImportPreview<W, R> preview, List<Decision> before) {
-        List<List<W>> pieces = pieces(preview.rows());
-        if (before.size() == pieces.size()) {
-            return CompletableFuture.completedFuture(Result.ok(before));
-        }
-        var rules = new SeatRules(gateway.machine().policy());
-        SeatCommand command = preview.table().command(pieces.get(before.size()));
-        return gateway.read(call, state -> rules.decide(state, call.actor(), gateway.now(), command))
-                .thenCompose(result -> result.then(decision -> decide(
-                        call,
-                        preview,
-                        Stream.concat(before.stream(), Stream.of(decision)).toList())));
-    }
-
-    private static <W> List<List<W>> pieces(List<W> rows) {
-        return IntStream.iterate(0, from -> from < rows.size(), from -> from + PIECE)
-                .mapToObj(from -> rows.subList(from, Math.min(from + PIECE, rows.size())))
-                .toList();
-    }
-
-    private <W, R extends StateRecord> CompletableFuture<Result<ImportReport>> change(
-            Call call, ImportPreview<W, R> preview) {
-        String request = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
-        byte[] secret = gateway.machine().cluster().map(Cluster::tokenSecret).orElseThrow();
-        return gateway.runAsync(() -> preview.prepare(new OneTimeCodes(secret), request))
-                .thenCompose(prepared -> write(call, request, preview.table(), pieces(prepared.rows()))
-                        .thenApply(result -> result.map(done -> preview.report().done(prepared.codes()))));
-    }
-
-    /** Writes the batches one after the other. After a failure, importing the same file again applies the rest. */
-    private <W, R extends StateRecord> CompletableFuture<Result<Outcome.Imported>> write(
-            Call call, String request, ImportTable<W, R> table, List<List<W>> pieces) {
-        if (pieces.isEmpty()) {
-            return CompletableFuture.completedFuture(Result.ok(new Outcome.Imported(0, 0)));
-        }
-        List<W> piece = pieces.getFirst();
-        String id = UUID.nameUUIDFromBytes((request + piece).getBytes(StandardCharsets.UTF_8))
-                .toString();
-        return gateway.propose(call.as(id), table.command(piece), Outcome.Imported.class, imported -> imported)
-                .thenCompose(result -> result.then(imported -> pieces.size() == 1
-                        ? CompletableFuture.completedFuture(new Result.Ok<>(imported, result.basis()))
-                        : write(call, request, table, pieces.subList(1, pieces.size()))));
+    /** Returns the unused one-time codes from one of the caller's imports, on whichever node it ran. */
+    public CompletableFuture<Result<List<ImportReport.Code>>> codes(Call call, String importId) {
+        return gateway.read(call, state -> List.copyOf(state.users()))
+                .thenCompose(result -> gateway.runAsync(() -> result.map(
+                        users -> new ImportCodes(gateway, call.actor().user(), importId).of(users.stream()))));
     }
 
     /**

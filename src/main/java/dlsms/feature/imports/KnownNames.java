@@ -23,7 +23,11 @@ final class KnownNames {
     KnownNames(List<User> users, List<Seat> seats, TableRows cells) {
         this.users = users.stream()
                 .filter(user -> !user.isErased())
-                .collect(Collectors.groupingBy(user -> TypedText.key(user.studentId())));
+                .collect(Collectors.toMap(
+                        user -> TypedText.key(user.studentId()),
+                        List::of,
+                        (some, more) ->
+                                Stream.concat(some.stream(), more.stream()).toList()));
         this.ids = new Digits(this.users.keySet().stream());
         this.byLabel = seats.stream().collect(Collectors.groupingBy(seat -> TypedText.key(seat.label())));
         this.byNumber = seats.stream().collect(Collectors.groupingBy(seat -> Integer.toString(seat.number())));

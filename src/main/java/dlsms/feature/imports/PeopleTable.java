@@ -17,21 +17,18 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.TypedText;
-import dlsms.integration.auth.OneTimeCodes;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A university's list of people. */
@@ -64,7 +61,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */
     @Override
-    public Optional<String> unclear(SheetFile.Table table) {
+    public Optional<String> refusal(SheetFile.Table table) {
         return table.ignored().stream()
                 .filter(title -> Stream.of(NAME, FIRST, LAST)
                         .noneMatch(column -> table.columns().contains(column.name())))
@@ -143,34 +140,38 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     public void compare(List<SheetFile.Line> lines, List<User> known, TableRows rows) {
         compare(lines, ID, known.stream().map(User::studentId), rows);
         compare(lines, CARD, known.stream().map(user -> user.standing().card()), rows);
-        List<SheetFile.Line> states = lines.stream()
-                .filter(line -> !line.cell(STATUS).isEmpty() && line.cell(GROUP).isEmpty())
-                .toList();
-        Map<Boolean, List<SheetFile.Line>> byMeaning = states.stream()
-                .collect(Collectors.partitioningBy(
-                        line -> StudentStatus.of(line.cell(STATUS)).isPresent()));
-        if (!byMeaning.get(true).isEmpty()) {
-            String other = byMeaning.get(true).getFirst().cell(STATUS);
-            byMeaning
-                    .get(false)
-                    .forEach(line -> rows.problem(
-                            line,
-                            STATUS,
-                            "'" + line.cell(STATUS) + "' is no group beside '" + other
-                                    + "': delete the column, or write active or withdrawn"));
-        }
+        statusLines(lines, true)
+                .findFirst()
+                .ifPresent(other -> statusLines(lines, false)
+                        .forEach(line -> rows.problem(
+                                line,
+                                STATUS,
+                                "'" + line.cell(STATUS) + "' is no group beside '" + other.cell(STATUS)
+                                        + "': delete the column, or write active or withdrawn")));
+    }
+
+    /** Returns the lines without a group whose status is, or is not, an enrolment status. */
+    private static Stream<SheetFile.Line> statusLines(List<SheetFile.Line> lines, boolean isEnrolment) {
+        return withValue(lines, STATUS)
+                .filter(line -> line.cell(GROUP).isEmpty()
+                        && StudentStatus.of(line.cell(STATUS)).isPresent() == isEnrolment);
+    }
+
+    private static Stream<SheetFile.Line> withValue(List<SheetFile.Line> lines, Column column) {
+        return lines.stream()
+                .takeWhile(line -> line.cells().containsKey(column.name()))
+                .filter(line -> !line.cell(column).isEmpty());
     }
 
     /** Reports IDs that a spreadsheet has corrupted. IDs of existing users are always accepted. */
     private static void compare(List<SheetFile.Line> lines, Column column, Stream<String> known, TableRows rows) {
         var digits = new Digits(known.filter(text -> !text.isEmpty()).map(TypedText::key));
-        List<SheetFile.Line> unknown = lines.stream()
-                .filter(line -> !line.cell(column).isEmpty() && !digits.isKnown(TypedText.key(line.cell(column))))
-                .toList();
-        boolean areCut =
-                Digits.areCut(unknown.stream().map(line -> line.cell(column)).toList());
-        unknown.forEach(line -> digits.problem(line.cell(column), areCut)
-                .ifPresent(text -> rows.problem(line, column, "'" + line.cell(column) + "' " + text)));
+        Supplier<Stream<SheetFile.Line>> unknown =
+                () -> withValue(lines, column).filter(line -> !digits.isKnown(TypedText.key(line.cell(column))));
+        boolean areCut = Digits.areCut(unknown.get().map(line -> line.cell(column)));
+        unknown.get()
+                .forEach(line -> digits.problem(line.cell(column), areCut)
+                        .ifPresent(text -> rows.problem(line, column, "'" + line.cell(column) + "' " + text)));
     }
 
     @Override
@@ -198,27 +199,14 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         return List.copyOf(state.users());
     }
 
-    /** Gives each new user a one-time code. A retry gets the same codes, because the first response may be lost. */
     @Override
-    public Prepared<SeatCommand.UserRow> prepare(
-            List<SeatCommand.UserRow> rows, List<User> known, OneTimeCodes codes, String request) {
-        var users = known.stream()
-                .collect(Collectors.toMap(
-                        user -> TypedText.key(user.studentId()), Function.identity(), (one, other) -> one));
-        List<ImportReport.Code> made = new ArrayList<>();
-        List<SeatCommand.UserRow> coded = new ArrayList<>();
-        for (SeatCommand.UserRow row : rows) {
-            Optional<User> user = Optional.ofNullable(users.get(TypedText.key(row.studentId())));
-            String code = codes.code(request, row.studentId());
-            String hash = codes.hash(code, row.studentId());
-            boolean isNew = user.isEmpty();
-            if (isNew || user.get().standing().code().map(OneTimeCode::hash).equals(Optional.of(hash))) {
-                made.add(new ImportReport.Code(
-                        row.studentId(), row.change().name().orElse(row.studentId()), code));
-            }
-            coded.add(isNew ? new SeatCommand.UserRow(row.studentId(), row.change(), hash) : row);
-        }
-        return new Prepared<>(coded, made);
+    public SeatCommand.UserRow withCode(SeatCommand.UserRow row, ImportCodes codes) {
+        return new SeatCommand.UserRow(row.studentId(), row.change(), codes.hash(row.studentId()));
+    }
+
+    @Override
+    public List<ImportReport.Code> codes(Stream<User> users, ImportCodes codes) {
+        return codes.of(users);
     }
 
     /** Staff and blocked users are not reported as missing; staff are usually in separate lists. */

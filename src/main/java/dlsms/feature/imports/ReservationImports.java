@@ -1,7 +1,6 @@
 package dlsms.feature.imports;
 
 import dlsms.core.seat.DayTotals;
-import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
@@ -33,14 +32,15 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Imports past reservations: compares them with the history, and then adds them in batches. Thread-safe. */
 public final class ReservationImports {
 
     private final Gateway gateway;
+    private final ImportQueue queue;
 
-    public ReservationImports(Gateway gateway) {
+    public ReservationImports(Gateway gateway, ImportQueue queue) {
+        this.queue = queue;
         this.gateway = gateway;
     }
 
@@ -49,33 +49,25 @@ public final class ReservationImports {
      *
      * @param validateOnly whether to validate only, without adding anything
      */
-    public CompletableFuture<Result<ImportReport>> take(Call call, byte[] file, String encoding, boolean validateOnly) {
-        return Imports.encoding(encoding)
-                .then(known -> gateway.runAsync(() -> ReservationColumns.READER.read(file, known))
-                        .thenCompose(read -> switch (read) {
-                            case SheetFile.Unreadable(String why, List<String> titles) -> unreadable(why);
-                            case SheetFile.Table table ->
-                                ReservationTable.lacking(table)
-                                        .map(ReservationImports::unreadable)
-                                        .orElseGet(() -> take(call, table, validateOnly));
-                        }));
+    public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, boolean validateOnly) {
+        return queue.submit(call, "RESERVATIONS", upload, validateOnly, job -> switch (job.readFile(
+                ReservationColumns.READER::read)) {
+            case SheetFile.Unreadable unreadable -> ImportReport.unreadable(unreadable.why());
+            case SheetFile.Table table ->
+                ReservationTable.lacking(table)
+                        .map(ImportReport::unreadable)
+                        .orElseGet(() -> take(job, table.without(ReservationTable::isNote), validateOnly));
+        });
     }
 
-    private static CompletableFuture<Result<ImportReport>> unreadable(String why) {
-        return CompletableFuture.completedFuture(Result.ok(ImportReport.unreadable(why)));
-    }
-
-    private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile.Table table, boolean validateOnly) {
-        Instant now = gateway.now();
-        return gateway.read(call, ExistingData::of)
-                .thenCompose(result -> result.then(known -> gateway.runAsync(
-                                () -> preview(table.without(ReservationTable::isNote), known, now))
-                        .thenCompose(previewed -> validateOnly
-                                        || previewed.report().counts().problems() > 0
-                                ? CompletableFuture.completedFuture(new Result.Ok<>(previewed.report(), result.basis()))
-                                : write(call, previewed.rows(), known.last())
-                                        .thenApply(done -> done.map(
-                                                last -> previewed.report().done(List.of()))))));
+    private ImportReport take(ImportJob job, SheetFile.Table table, boolean validateOnly) {
+        ExistingData known = job.read(ExistingData::of);
+        Preview preview = preview(job, table, known, gateway.now());
+        if (validateOnly || !preview.report().isValid()) {
+            return preview.report();
+        }
+        write(job, preview.rows(), known.last());
+        return preview.report().done(List.of());
     }
 
     /**
@@ -103,19 +95,21 @@ public final class ReservationImports {
 
     private record Preview(NewReservations rows, ImportReport report) {}
 
-    private Preview preview(SheetFile.Table table, ExistingData known, Instant now) {
+    private Preview preview(ImportJob job, SheetFile.Table table, ExistingData known, Instant now) {
         var cells = new TableRows(known.calendars());
         List<SeatSchedule> seats = known.seats().seats();
         var names = new KnownNames(
                 known.users(), seats.stream().map(SeatSchedule::seat).toList(), cells);
         var reader = new ReservationTable(table, names, known.calendars(), now, cells);
-        List<Entry> read = table.lines().stream()
-                .flatMap(line -> reader.read(line).stream())
-                .toList();
+        List<Entry> read = new ArrayList<>();
+        for (int at = 0; at < table.lines().size(); at++) {
+            job.at(ImportProgress.Step.CHECKING, at, table.lines().size());
+            reader.read(table.lines().get(at)).ifPresent(read::add);
+        }
         List<Entry> kept =
                 read.stream().filter(entry -> !known.isTooOld(entry, now)).toList();
         List<Entry> uncounted = withoutCounted(kept, known);
-        var rows = new NewReservations(uncounted);
+        var rows = new NewReservations(uncounted, cells);
         rows.earliest().ifPresent(start -> {
             seats.forEach(seat -> seat.after(start, Integer.MAX_VALUE).forEach(rows::compare));
             PastReservations.since(gateway.machine(), start, known.last(), Integer.MAX_VALUE, rows::compare);
@@ -163,10 +157,7 @@ public final class ReservationImports {
     }
 
     private static ImportReport report(SheetFile.Table table, String remark, NewReservations rows, TableRows cells) {
-        List<ImportReport.Problem> problems = Stream.concat(cells.problems().stream(), rows.problems())
-                .sorted(Comparator.comparing(ImportReport.Problem::row))
-                .toList();
-        return new ImportReport(
+        return ImportReport.checked(
                 table.format() + remark,
                 table.ignored(),
                 rows.missing()
@@ -175,11 +166,8 @@ public final class ReservationImports {
                         .map(each -> new ImportReport.Change(
                                 each.row(), ImportReport.Kind.ADDED, each.title(), each.details()))
                         .toList(),
-                new ImportReport.Counts((int) rows.missing().count(), 0, rows.unchanged(), 0, problems.size()),
-                problems.stream().limit(ImportReport.SHOWN_MAX).toList(),
-                false,
-                List.of(),
-                ImportReport.Columns.NONE);
+                new ImportReport.Counts((int) rows.missing().count(), 0, rows.unchanged(), 0, cells.problemCount()),
+                cells.problems());
     }
 
     /**
@@ -188,17 +176,18 @@ public final class ReservationImports {
      *
      * @param compared the number of the newest reservation with which the rows have been compared
      */
-    private CompletableFuture<Result<Integer>> write(Call call, NewReservations rows, int compared) {
-        return gateway.read(call, state -> Newer.of(state, compared))
-                .thenCompose(result -> result.then(newer -> gateway.runAsync(() -> piece(rows, newer))
-                        .thenCompose(next -> next.then(piece -> piece.rows().isEmpty()
-                                ? CompletableFuture.completedFuture(new Result.Ok<>(newer.last(), result.basis()))
-                                : propose(call, piece)
-                                        .thenCompose(done -> done.then(any -> write(call, rows, newer.last())))))));
-    }
-
-    private CompletableFuture<Result<Outcome.Imported>> propose(Call call, ImportReservations piece) {
-        return gateway.propose(call.as(UUID.randomUUID().toString()), piece, Outcome.Imported.class, done -> done);
+    private void write(ImportJob job, NewReservations rows, int compared) {
+        int total = (int) rows.missing().count();
+        int last = compared;
+        for (int done = 0; done < total; done += ImportJob.BATCH_ROWS) {
+            job.at(ImportProgress.Step.WRITING, done, total);
+            last = compareWithNewer(job, rows, last);
+            var batch = new ImportReservations(rows.take(ImportJob.BATCH_ROWS), last);
+            if (batch.rows().isEmpty()) {
+                return;
+            }
+            job.write(batch, UUID.randomUUID().toString());
+        }
     }
 
     /**
@@ -220,11 +209,14 @@ public final class ReservationImports {
         }
     }
 
-    private Result<ImportReservations> piece(NewReservations rows, Newer newer) {
+    /** Compares the rows with the reservations above a number, and returns the newest number. */
+    private int compareWithNewer(ImportJob job, NewReservations rows, int number) {
+        Newer newer = job.read(state -> Newer.of(state, number));
         newer.live().forEach(rows::compare);
         newer.past().forEach(id -> gateway.machine().past(id).ifPresent(rows::compare));
-        return rows.problems().findAny().isPresent()
-                ? Result.failed(new Failure.Rejected(Refusal.SEAT_TAKEN.rejected()))
-                : Result.ok(new ImportReservations(rows.take(Imports.PIECE), newer.last()));
+        if (rows.hasCollisions()) {
+            throw new ImportJob.Stopped(new Failure.Rejected(Refusal.SEAT_TAKEN.rejected()));
+        }
+        return newer.last();
     }
 }

@@ -46,19 +46,39 @@ final class ReservationTable {
     private final TableRows cells;
 
     /**
-     * A row that has passed row-level validation.
+     * A row that has passed row-level validation. Times are in epoch seconds, because objects would triple its size.
      *
      * @param row the spreadsheet's row number
      */
-    record Entry(int row, Row wanted, User user, Seat seat, ZoneId zone) {
+    record Entry(
+            int row,
+            User user,
+            Seat seat,
+            ZoneId zone,
+            Status status,
+            long start,
+            long end,
+            long created,
+            long checkedIn) {
+
+        private static final long NEVER = Long.MIN_VALUE;
+
+        Slot slot() {
+            return new Slot(Instant.ofEpochSecond(start), Instant.ofEpochSecond(end));
+        }
+
+        Row wanted() {
+            Optional<Instant> came =
+                    checkedIn == NEVER ? Optional.empty() : Optional.of(Instant.ofEpochSecond(checkedIn));
+            return new Row(user.id(), seat.id(), slot(), status, Instant.ofEpochSecond(created), came);
+        }
 
         String title() {
             return user.studentId() + " at " + new SeatTable().title(seat);
         }
 
         String details() {
-            return text(wanted.slot()) + ", "
-                    + wanted.status().name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return text(slot()) + ", " + status.name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         /** Formats a period in the seat's local time. */
@@ -72,8 +92,7 @@ final class ReservationTable {
     ReservationTable(SheetFile.Table table, KnownNames names, Calendars calendars, Instant now, TableRows cells) {
         this.moments = new MomentCells(table.lines().stream()
                 .flatMap(
-                        line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN).map(line::cell))
-                .toList());
+                        line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN).map(line::cell)));
         this.names = names;
         this.calendars = calendars;
         this.now = now;
@@ -98,7 +117,7 @@ final class ReservationTable {
 
     /** Parses a row, or reports its problems and returns empty. */
     Optional<Entry> read(SheetFile.Line line) {
-        int problems = cells.problems().size();
+        int problems = cells.problemCount();
         Optional<User> user = names.user(line);
         Optional<Seat> seat = names.seat(line);
         Optional<Status> status = ReservationColumns.status(line.cell(STATUS));
@@ -119,12 +138,16 @@ final class ReservationTable {
                     }
                     return user.flatMap(who -> status.map(how -> new Entry(
                             line.row(),
-                            new Row(who.id(), seat.get().id(), slot, how, created, came),
                             who,
                             seat.get(),
-                            zone)));
+                            zone,
+                            how,
+                            slot.start().getEpochSecond(),
+                            slot.end().getEpochSecond(),
+                            created.getEpochSecond(),
+                            came.map(Instant::getEpochSecond).orElse(Entry.NEVER))));
                 })
-                .filter(any -> cells.problems().size() == problems);
+                .filter(any -> cells.problemCount() == problems);
     }
 
     private Optional<Slot> slot(SheetFile.Line line, ZoneId zone) {

@@ -90,11 +90,20 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     private static final List<Column> NUMERIC =
             Stream.concat(Stream.of(NUMBER, X, Y), QUANTITIES.values().stream()).toList();
 
+    /** The maximum number of rows, which leaves room for retired seats. */
+    private static final int ROWS_MAX = 50_000;
+
     private static final Pattern DIGITS = Pattern.compile("[1-9][0-9]{0,8}");
 
     @Override
     public SheetReader reader() {
         return READER;
+    }
+
+    @Override
+    public Optional<String> refusal(SheetFile.Table table) {
+        return Optional.of("a table of seats has at most " + ROWS_MAX + " rows")
+                .filter(any -> table.lines().size() > ROWS_MAX);
     }
 
     @Override
@@ -243,9 +252,9 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
 
     /** A file covers only the seats of the branches that it mentions. */
     @Override
-    public Predicate<Seat> speaksOf(List<SeatCommand.SeatRow> rows) {
+    public Predicate<Seat> speaksOf(List<SheetFile.Line> lines) {
         Set<String> branches =
-                rows.stream().map(row -> TypedText.key(row.branch())).collect(Collectors.toSet());
+                lines.stream().map(line -> TypedText.key(line.cell(BRANCH))).collect(Collectors.toSet());
         return seat -> branches.contains(TypedText.key(seat.branch()));
     }
 

@@ -11,10 +11,9 @@ import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.TimeCells;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,7 +33,8 @@ final class TableRows {
     private static final char BROKEN = '\ufffd';
 
     private final List<ImportReport.Problem> problems = new ArrayList<>();
-    private final Map<String, Integer> seen = new HashMap<>();
+    private final RowsByKey seen = new RowsByKey();
+    private int problemCount;
 
     private final Calendars calendars;
 
@@ -43,17 +43,37 @@ final class TableRows {
         this.calendars = calendars;
     }
 
+    /** Returns the first {@link ImportReport#SHOWN_MAX} problems, ordered by row. */
     List<ImportReport.Problem> problems() {
-        return problems;
+        keepFirstProblems();
+        return List.copyOf(problems);
+    }
+
+    int problemCount() {
+        return problemCount;
     }
 
     void problem(SheetFile.Line line, Column column, String text) {
-        problems.add(new ImportReport.Problem(line.row(), column.name(), text));
+        problem(line.row(), column.name(), text);
     }
 
     /** Reports a table-level problem. */
     void problem(String text) {
-        problems.add(new ImportReport.Problem(0, "", text));
+        problem(0, "", text);
+    }
+
+    void problem(int row, String column, String text) {
+        problemCount += 1;
+        problems.add(new ImportReport.Problem(row, column, ImportReport.shortened(text)));
+        if (problems.size() > 2 * ImportReport.SHOWN_MAX) {
+            keepFirstProblems();
+        }
+    }
+
+    private void keepFirstProblems() {
+        problems.sort(Comparator.comparing(ImportReport.Problem::row));
+        problems.subList(Math.min(ImportReport.SHOWN_MAX, problems.size()), problems.size())
+                .clear();
     }
 
     /** Returns a cell's validated text, or empty if the cell is blank. */
@@ -127,8 +147,8 @@ final class TableRows {
     /** Reports a problem if an earlier row has the same key. Empty keys are ignored. */
     void once(SheetFile.Line line, Column column, String key) {
         if (!key.isEmpty()) {
-            Integer before = seen.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());
-            if (before != null) {
+            int before = seen.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());
+            if (before > 0) {
                 problem(line, column, "'" + line.cell(column) + "' stands in row " + before + " already");
             }
         }

@@ -68,7 +68,7 @@ public final class Holidays {
         return Inputs.check(Inputs.place(scope))
                 .then(valid -> gateway.read(call, state -> here(state, scope))
                         .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN))
-                                .then(here -> gateway.runAsync(() -> read(here, calendar)))));
+                                .then(here -> gateway.runAsync(() -> readInTurn(call, here, calendar)))));
     }
 
     /** @param opened the special days for which staff have set opening hours */
@@ -84,6 +84,11 @@ public final class Holidays {
                                 .filter(day -> !day.getValue().open().isEmpty())
                                 .map(day -> day.getKey())
                                 .collect(Collectors.toSet())));
+    }
+
+    /** Reads one calendar at a time, which bounds the memory, and skips those whose callers have gone meanwhile. */
+    private synchronized Result<Found> readInTurn(Call call, PlaceCalendar here, byte[] calendar) {
+        return call.gone().getAsBoolean() ? Result.failed(new Failure.Busy("importsMax")) : read(here, calendar);
     }
 
     private Result<Found> read(PlaceCalendar here, byte[] calendar) {

@@ -31,14 +31,16 @@ public final class OpeningSettings {
     private static final int SPANS_MAX = 12;
 
     private final Gateway gateway;
+    private final Holidays holidays;
 
     public OpeningSettings(Gateway gateway) {
         this.gateway = gateway;
+        this.holidays = new Holidays(gateway, this);
     }
 
     /** Returns the service that imports holidays from a calendar file. */
     public Holidays holidays() {
-        return new Holidays(gateway, this);
+        return holidays;
     }
 
     /** Returns each place's explicitly configured opening hours. */

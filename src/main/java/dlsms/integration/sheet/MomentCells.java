@@ -9,12 +9,12 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Parses a table's date-time cells, either as originally exported or as re-saved by a spreadsheet. Drops seconds, as
@@ -34,14 +34,19 @@ public final class MomentCells {
     /** Matches a serial date: the days since {@link DateCells#DAY_ZERO}, with the time as a fraction of a day. */
     private static final Pattern SERIAL = Pattern.compile("([3-7][0-9]{4})[.,]([0-9]+)");
 
+    private static final Pattern TIME_PART = Pattern.compile("(?:^|[ T,]+)[0-9]{1,2}:.*");
+
+    /** The maximum number of distinct dates that are examined or cached: more than fifty years. */
+    private static final int DATES_MAX = 20_000;
+
     private final DateCells.Order order;
     private final Map<String, Optional<LocalDate>> dates = new HashMap<>(); // cache: the same dates recur often
 
     /** @param cells all date cells, used to infer the day/month order */
-    public MomentCells(List<String> cells) {
-        this.order = DateCells.order(cells.stream()
-                .map(cell -> cell.replaceFirst("[ T,]+[0-9]{1,2}:.*", ""))
+    public MomentCells(Stream<String> cells) {
+        this.order = DateCells.order(cells.map(cell -> TIME_PART.matcher(cell).replaceFirst(""))
                 .distinct()
+                .limit(DATES_MAX)
                 .toList());
     }
 
@@ -113,6 +118,9 @@ public final class MomentCells {
 
     /** Parses a date. Returns empty if the cell is not a date, or if its day/month order is ambiguous in this table. */
     public Optional<LocalDate> date(String cell) {
+        if (dates.size() > DATES_MAX) {
+            dates.clear();
+        }
         return dates.computeIfAbsent(cell, text -> DateCells.date(text, order));
     }
 }

@@ -55,6 +55,11 @@ public final class Gate {
         return new Arrival(caller, permits.begin(kind, caller, Optional.empty()), Optional.empty());
     }
 
+    /** Returns the caller's address, as reported by a trusted proxy if there is one. */
+    public CallerAddress caller(SocketAddress peer, Optional<String> forwarded) {
+        return proxies.caller(peer, forwarded);
+    }
+
     /** Takes a permit for reading data from a caller that is not yet identified. Only the byte limits apply. */
     public Permit read(SocketAddress peer, Optional<String> forwarded) {
         return permits.read(proxies.caller(peer, forwarded));

@@ -33,6 +33,8 @@ public enum Limit {
     /** Bytes held by unauthenticated calls and watch streams. */
     OPEN_BYTES("openBytesHeldMax", 32 << 20),
     BYTES("bytesHeldMax", 64 << 20),
+    /** Bytes of the spreadsheets that staff are uploading or importing. They don't count towards the limits above. */
+    UPLOAD_BYTES("uploadBytesHeldMax", 48 << 20),
 
     CONNECTIONS_PER_ADDRESS("connectionsPerAddressMax", 2_048),
     /** Connections from one trusted proxy, which uses one connection for each call. */

@@ -12,7 +12,7 @@ public final class Permit {
     private final Permits permits;
     private final Permits.Share share;
     private final List<BoundedCount> bounds;
-    private final boolean isOpen;
+    private final Permits.Kind kind;
     private final Optional<Limit> refusedFor;
     private long bytes;
     private boolean over;
@@ -21,12 +21,12 @@ public final class Permit {
             Permits permits,
             Permits.Share share,
             List<BoundedCount> bounds,
-            boolean isOpen,
+            Permits.Kind kind,
             Optional<Limit> refusedFor) {
         this.permits = permits;
         this.share = share;
         this.bounds = bounds;
-        this.isOpen = isOpen;
+        this.kind = kind;
         this.refusedFor = refusedFor;
     }
 
@@ -42,7 +42,7 @@ public final class Permit {
     public synchronized void hold(long more) {
         if (!over) {
             bytes += more;
-            permits.hold(share, isOpen, more);
+            permits.hold(share, kind, more);
         }
     }
 
@@ -53,7 +53,7 @@ public final class Permit {
 
     /** Returns the byte limit that is reached, if any, provided that this stream holds more than its free allowance. */
     public synchronized Optional<Limit> tooLargeFor() {
-        Optional<Limit> reached = over || bytes <= BYTES_FREE ? Optional.empty() : permits.reachedBytes(share, isOpen);
+        Optional<Limit> reached = over || bytes <= BYTES_FREE ? Optional.empty() : permits.reachedBytes(share, kind);
         reached.ifPresent(permits::refusedFor);
         return reached;
     }
@@ -62,7 +62,7 @@ public final class Permit {
     public synchronized void giveBack() {
         if (!over) {
             over = true;
-            permits.hold(share, isOpen, -bytes);
+            permits.hold(share, kind, -bytes);
             bounds.forEach(BoundedCount::giveBack);
             permits.release(share);
         }

@@ -24,6 +24,7 @@ public final class Permits {
     private final BoundedCount connections;
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong openBytes = new AtomicLong();
+    private final AtomicLong uploadBytes = new AtomicLong();
 
     /** @param files number of files that the process may open; half of them are for connections */
     Permits(long files) {
@@ -42,7 +43,13 @@ public final class Permits {
         /** A long-lived stream that needs no token. */
         WATCH,
         /** A long-lived stream that needs a token. */
-        LIVE
+        LIVE,
+        /** A call that requires a token and carries a large file. */
+        UPLOAD;
+
+        boolean isOpen() {
+            return this == OPEN_CALL || this == WATCH;
+        }
     }
 
     /** The counters of one address. */
@@ -71,12 +78,17 @@ public final class Permits {
     Permit connect(CallerAddress address, boolean isProxy) {
         Share share = share(address);
         var bounds = List.of(isProxy ? share.proxyConnections : share.connections, connections);
-        return take(share, bounds, false, Optional.empty());
+        return take(share, bounds, Kind.CALL, Optional.empty());
     }
 
     /** Takes a permit to which only the byte limits apply. */
     Permit read(CallerAddress address) {
-        return take(share(address), List.of(), true, Optional.empty());
+        return take(share(address), List.of(), Kind.OPEN_CALL, Optional.empty());
+    }
+
+    /** Takes a permit to which only the limit on uploaded bytes applies. */
+    public Permit upload() {
+        return take(share(CallerAddress.UNKNOWN), List.of(), Kind.UPLOAD, Optional.empty());
     }
 
     /**
@@ -86,13 +98,16 @@ public final class Permits {
      */
     Permit begin(Kind kind, CallerAddress address, Optional<BoundedCount> watchesOfConnection) {
         Share share = share(address);
-        boolean isOpen = kind == Kind.OPEN_CALL || kind == Kind.WATCH;
-        return take(share, bounds(kind, share, watchesOfConnection), isOpen, reachedBytes(share, isOpen));
+        return take(
+                share,
+                bounds(kind, share, watchesOfConnection),
+                kind,
+                kind == Kind.UPLOAD ? Optional.empty() : reachedBytes(share, kind));
     }
 
     private List<BoundedCount> bounds(Kind kind, Share share, Optional<BoundedCount> watchesOfConnection) {
         return switch (kind) {
-            case CALL -> List.of(share.calls, calls);
+            case CALL, UPLOAD -> List.of(share.calls, calls);
             case LIVE -> List.of(share.live, live);
             case OPEN_CALL -> List.of(share.openCalls, openCalls, share.calls, calls);
             case WATCH -> {
@@ -105,7 +120,7 @@ public final class Permits {
         };
     }
 
-    private Permit take(Share share, List<BoundedCount> bounds, boolean isOpen, Optional<Limit> full) {
+    private Permit take(Share share, List<BoundedCount> bounds, Kind kind, Optional<Limit> full) {
         Optional<Limit> reached = full;
         int taken = 0;
         while (reached.isEmpty() && taken < bounds.size()) {
@@ -119,24 +134,31 @@ public final class Permits {
             bounds.subList(0, taken).forEach(BoundedCount::giveBack);
             refused.get(reached.get()).increment();
         }
-        return new Permit(this, share, reached.isPresent() ? List.of() : bounds, isOpen, reached);
+        return new Permit(this, share, reached.isPresent() ? List.of() : bounds, kind, reached);
     }
 
     /** Returns the byte limit that is reached, if any. */
-    Optional<Limit> reachedBytes(Share share, boolean isOpen) {
+    Optional<Limit> reachedBytes(Share share, Kind kind) {
+        if (kind == Kind.UPLOAD) {
+            return Optional.of(Limit.UPLOAD_BYTES).filter(limit -> uploadBytes.get() > limit.max());
+        }
         if (share.bytes.get() > Limit.BYTES_PER_ADDRESS.max()) {
             return Optional.of(Limit.BYTES_PER_ADDRESS);
         }
-        if (isOpen && openBytes.get() > Limit.OPEN_BYTES.max()) {
+        if (kind.isOpen() && openBytes.get() > Limit.OPEN_BYTES.max()) {
             return Optional.of(Limit.OPEN_BYTES);
         }
         return bytes.get() > Limit.BYTES.max() ? Optional.of(Limit.BYTES) : Optional.empty();
     }
 
-    void hold(Share share, boolean isOpen, long more) {
+    void hold(Share share, Kind kind, long more) {
+        if (kind == Kind.UPLOAD) {
+            uploadBytes.addAndGet(more);
+            return;
+        }
         share.bytes.addAndGet(more);
         bytes.addAndGet(more);
-        if (isOpen) {
+        if (kind.isOpen()) {
             openBytes.addAndGet(more);
         }
     }

@@ -1,10 +1,13 @@
 package dlsms.service.grpc;
 
 import com.google.protobuf.Message;
+import dlsms.net.gate.CallerAddress;
 import dlsms.net.gate.Gate;
+import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.CallTimes;
 import dlsms.service.Problem;
+import dlsms.service.Result;
 import dlsms.service.methods.MethodRule;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -37,6 +40,7 @@ import java.util.function.Supplier;
 public final class DirectCalls {
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+    private final CallGuard guard;
     private final Gate gate;
     private final ScheduledExecutorService timer;
 
@@ -44,8 +48,10 @@ public final class DirectCalls {
     DirectCalls(
             List<ServerServiceDefinition> services,
             ServerInterceptor watch,
+            CallGuard guard,
             Gate gate,
             ScheduledExecutorService timer) {
+        this.guard = guard;
         this.gate = gate;
         this.timer = timer;
         services.stream()
@@ -106,6 +112,15 @@ public final class DirectCalls {
         return begin(methods.get(method), request, caller, answers);
     }
 
+    /** Returns the error for a caller who may not use a method, so that a large request need not be received. */
+    public Optional<Problem> refusal(String method, Caller caller) {
+        CallerAddress from = gate.caller(caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
+        return guard.admit(GrpcApi.METHODS.of(method), caller.metadata(), from, Optional.empty())
+                        instanceof Result.Failed<?> failed
+                ? Optional.of(Problem.of(failed.failure()))
+                : Optional.empty();
+    }
+
     public Message emptyRequest(String method) {
         return (Message) marshaller(methods.get(method).getMethodDescriptor()).getMessagePrototype();
     }
@@ -145,7 +160,7 @@ public final class DirectCalls {
     private static Optional<Duration> time(MethodRule.Time time) {
         return switch (time) {
             case USUAL -> Optional.of(CallTimes.USUAL);
-            case HOUR -> Optional.of(CallTimes.HOUR);
+            case HOUR, UPLOAD -> Optional.of(CallTimes.HOUR);
             case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends such streams
         };
     }

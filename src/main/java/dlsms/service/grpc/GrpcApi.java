@@ -32,6 +32,7 @@ public final class GrpcApi implements AutoCloseable {
             "grpc.health.v1.Health/Watch", openToAnybody(MethodRule.Time.ENDLESS),
             "grpc.reflection.v1.ServerReflection/ServerReflectionInfo", openToAnybody(MethodRule.Time.ENDLESS)));
 
+    private final CallGuard callGuard;
     private final Gate gate;
     private final StreamWatch streams;
     private final ReadableRequests requests = new ReadableRequests();
@@ -47,6 +48,7 @@ public final class GrpcApi implements AutoCloseable {
      */
     public GrpcApi(
             CallGuard callGuard, Gateway gateway, Gate gate, List<BindableService> services, BindableService probe) {
+        this.callGuard = callGuard;
         this.gate = gate;
         streams = new StreamWatch(gate, METHODS);
         var guard = new CallInterceptor(callGuard, gateway, METHODS);
@@ -87,7 +89,7 @@ public final class GrpcApi implements AutoCloseable {
      * @param watch intercepts every call
      */
     public DirectCalls directCalls(ServerInterceptor watch) {
-        return new DirectCalls(direct, watch, gate, streams.timer());
+        return new DirectCalls(direct, watch, callGuard, gate, streams.timer());
     }
 
     /** Returns the gate that counts the connections and streams of the public port. */

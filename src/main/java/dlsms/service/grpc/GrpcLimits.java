@@ -16,6 +16,9 @@ public final class GrpcLimits {
      */
     public static final int REQUEST_BYTES_MAX = 8 << 20;
 
+    /** The maximum size of a request with a spreadsheet: 32 MiB for the file, and room for the other fields. */
+    public static final int UPLOAD_BYTES_MAX = 33 << 20;
+
     /** The maximum size of a request's metadata. */
     public static final int METADATA_BYTES_MAX = 16 << 10;
 

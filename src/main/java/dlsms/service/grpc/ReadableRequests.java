@@ -1,5 +1,7 @@
 package dlsms.service.grpc;
 
+import io.grpc.Status;
+import java.util.Optional;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dlsms.service.Problem;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -13,8 +15,8 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Returns a client error if a request can't be parsed as the method's message or contains invalid UTF-8. gRPC itself
- * would report a server error.
+ * Returns a client error if a request can't be parsed as the method's message, contains invalid UTF-8, or exceeds a
+ * limit when it is decompressed. gRPC itself would report a server error.
  */
 final class ReadableRequests implements ServerInterceptor {
 
@@ -42,6 +44,11 @@ final class ReadableRequests implements ServerInterceptor {
                 try {
                     super.onMessage(message);
                 } catch (StatusRuntimeException e) {
+                    if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+                        refused = true;
+                        call.close(e.getStatus(), Optional.ofNullable(e.getTrailers()).orElseGet(Metadata::new));
+                        return;
+                    }
                     if (!(e.getCause() instanceof InvalidProtocolBufferException why)) {
                         throw e;
                     }

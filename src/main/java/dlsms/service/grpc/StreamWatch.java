@@ -59,17 +59,16 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
             // Drop the header, or gRPC would end the stream without an error. CallInterceptor reports the error.
             headers.discardAll(TIMEOUT);
         }
-        // Long responses are sent in chunks as the caller reads them, so they are never held in memory as a whole.
-        boolean countsBytes = method.time() != MethodRule.Time.HOUR;
-        return new WatchedStream(new StreamInfo(arrival, hasInvalidTimeout), countsBytes, deadline, timer);
+        return new WatchedStream(new StreamInfo(arrival, hasInvalidTimeout), method.time(), deadline, timer);
     }
 
     static Permits.Kind kind(MethodRule method) {
         boolean isOpen = method.callers() == MethodRule.Callers.ANYBODY;
-        if (method.time() == MethodRule.Time.ENDLESS) {
-            return isOpen ? Permits.Kind.WATCH : Permits.Kind.LIVE;
-        }
-        return isOpen ? Permits.Kind.OPEN_CALL : Permits.Kind.CALL;
+        return switch (method.time()) {
+            case ENDLESS -> isOpen ? Permits.Kind.WATCH : Permits.Kind.LIVE;
+            case USUAL, HOUR -> isOpen ? Permits.Kind.OPEN_CALL : Permits.Kind.CALL;
+            case UPLOAD -> Permits.Kind.UPLOAD;
+        };
     }
 
     @Override
@@ -80,7 +79,7 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
     private static Optional<Deadline> deadline(MethodRule.Time time, Metadata headers) {
         return switch (time) {
             case USUAL -> deadline(headers);
-            case HOUR -> Optional.of(after(CallTimes.HOUR));
+            case HOUR, UPLOAD -> Optional.of(after(CallTimes.HOUR));
             case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends such streams
         };
     }

@@ -2,6 +2,8 @@ package dlsms.service.grpc;
 
 import dlsms.net.gate.HttpStream;
 import dlsms.net.gate.Permit;
+import dlsms.service.Failure;
+import dlsms.service.methods.MethodRule;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.ServerStreamTracer;
@@ -15,16 +17,18 @@ final class WatchedStream extends ServerStreamTracer {
 
     private final StreamInfo info;
     private final Permit permit;
-    private final boolean countsBytes;
+    private final MethodRule.Time time;
     private final Optional<Deadline> deadline;
     private final ScheduledExecutorService timer;
     private volatile Optional<Context.CancellableContext> context = Optional.empty();
+    private long wireBytes; // of the current request, like the next field; used only by the I/O thread
+    private long plainBytes;
 
     /** @param deadline the time at which to end the stream, or empty if something else ends it */
-    WatchedStream(StreamInfo info, boolean countsBytes, Optional<Deadline> deadline, ScheduledExecutorService timer) {
+    WatchedStream(StreamInfo info, MethodRule.Time time, Optional<Deadline> deadline, ScheduledExecutorService timer) {
         this.info = info;
         this.permit = info.arrival().permit();
-        this.countsBytes = countsBytes;
+        this.time = time;
         this.deadline = deadline;
         this.timer = timer;
     }
@@ -41,10 +45,41 @@ final class WatchedStream extends ServerStreamTracer {
     }
 
     @Override
+    public void inboundMessage(int number) {
+        wireBytes = 0;
+        plainBytes = 0;
+    }
+
+    @Override
     public void inboundWireSize(long more) {
+        wireBytes += more;
         hold(more);
+        checkSize(wireBytes);
         if (permit.isTooLarge()) {
             info.arrival().stream().ifPresent(this::abort);
+        }
+    }
+
+    @Override
+    public void inboundUncompressedSize(long more) {
+        plainBytes += more;
+        if (time == MethodRule.Time.UPLOAD && plainBytes > wireBytes) {
+            hold(Math.min(more, plainBytes - wireBytes));
+        }
+        checkSize(plainBytes);
+    }
+
+    // Throws into gRPC's deframer, which then ends the call as it does for its own limit on size.
+    private void checkSize(long bytes) {
+        if (time == MethodRule.Time.UPLOAD) {
+            permit.tooLargeFor().ifPresent(limit -> {
+                permit.giveBack(); // at once, so that competing uploads are not refused too
+                throw Errors.of(new Failure.Busy(limit.text()));
+            });
+        } else if (bytes > GrpcLimits.REQUEST_BYTES_MAX) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription("gRPC message exceeds maximum size " + GrpcLimits.REQUEST_BYTES_MAX + ": " + bytes)
+                    .asRuntimeException();
         }
     }
 
@@ -61,7 +96,8 @@ final class WatchedStream extends ServerStreamTracer {
     }
 
     private void hold(long more) {
-        if (countsBytes) {
+        // Long responses are sent in chunks as the caller reads them, so they are never held in memory as a whole.
+        if (time != MethodRule.Time.HOUR) {
             permit.hold(more);
         }
     }

@@ -42,6 +42,7 @@ public record MethodRule(Effect effect, Callers callers, Optional<Permission> pe
     public enum Time {
         USUAL,
         HOUR,
-        ENDLESS
+        ENDLESS,
+        UPLOAD
     }
 }

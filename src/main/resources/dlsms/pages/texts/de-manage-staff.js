@@ -62,6 +62,17 @@ export const texts = {
   'staff.import-openingHours-how': 'Eine Tabelle aus Excel oder eine CSV-Datei mit den Spalten Bibliothek, Tag, '
     + 'öffnet und schließt. Nichts geschieht, bevor Sie gesehen haben, was sich ändert.',
   'staff.file': 'Datei',
+  'staff.import-sending': 'Die Datei wird hochgeladen …',
+  'staff.import-waiting': 'Ein anderer Import läuft noch …',
+  'staff.import-reading': 'Die Datei wird gelesen …',
+  'staff.import-checking': '{done} von {total} Zeilen geprüft',
+  'staff.import-writing': '{done} von {total} Zeilen importiert',
+  'staff.import-continues': 'Der Import läuft auch nach dem Schließen weiter. Das Ergebnis erscheint dann hier.',
+  'staff.import-recent': 'Ihre letzten Importe',
+  'staff.import-unfinished': 'Dieser Import ist eventuell unvollständig. Zum Prüfen die Datei erneut wählen.',
+  'staff.import-codes': 'Codes anzeigen',
+  'staff.import-no-codes': 'Zu diesem Import gibt es keine unbenutzten Codes.',
+  'staff.slips-shown': 'Codes zum Anzeigen und Drucken',
   'staff.import-sum': '{added} neu, {changed} geändert, {unchanged} wie bisher',
   'staff.ignored': 'Weggelassen, weil niemand diese Spalten kennt: {columns}',
   'staff.wrong-columns': 'Die Spalten sind noch nicht klar. Wählen Sie oben, welche Spalte welche ist.',
@@ -139,7 +150,7 @@ export const texts = {
   'staff.print': 'Drucken',
   'staff.save-codes': 'Als Datei speichern',
   'staff.done': 'Fertig',
-  'staff.codes-how': 'Drucken oder speichern Sie diese Codes jetzt: Später kann sie niemand nachschlagen. Mit '
+  'staff.codes-how': 'Drucken oder speichern Sie diese Codes jetzt. Mit '
     + 'dem Code setzt jede Person innerhalb von 120 Tagen ein Passwort.',
   'staff.code-use': 'Öffnen Sie {address} und setzen Sie mit Kennung und Code ein Passwort.',
   'staff.waiting-how': 'Wer wartet, erfährt von selbst, wenn ein Platz frei wird. Sie können auch gleich einen '

@@ -205,7 +205,7 @@ export const texts = {
   BAD_REQUEST: 'Die Bibliothek konnte nicht lesen, was diese Seite geschickt hat. Bitte die Seite neu laden.',
   NOT_FOUND: 'Unter dieser Adresse gibt es nichts. Bitte auf der ersten Seite neu beginnen.',
   METHOD_NOT_ALLOWED: 'Diese Seite passt nicht zum Server der Bibliothek. Bitte neu laden.',
-  REQUEST_ENTITY_TOO_LARGE: 'Diese Datei ist zu groß. Bitte teilen und die Teile schicken.',
+  REQUEST_ENTITY_TOO_LARGE: 'Diese Datei ist zu groß. Tabellen dürfen 32 MB groß sein, andere Dateien 750 KB.',
   INTERNAL_SERVER_ERROR: 'Das war unser Fehler. Bitte noch einmal versuchen und der Bibliothek melden, wenn er bleibt.',
   OTHER_SITE: 'Das kam von einer anderen Website und wurde nicht getan. '
     + 'Bitte auf der Seite der Bibliothek wiederholen.',

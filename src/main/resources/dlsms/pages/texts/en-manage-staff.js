@@ -61,6 +61,17 @@ export const texts = {
   'staff.import-openingHours-how': 'A table from Excel or a CSV file with the columns library, day, opens and '
     + 'closes. Nothing is done before you have seen what would change.',
   'staff.file': 'File',
+  'staff.import-sending': 'Uploading the file…',
+  'staff.import-waiting': 'Waiting for another import to finish…',
+  'staff.import-reading': 'Reading the file…',
+  'staff.import-checking': 'Checked {done} of {total} rows',
+  'staff.import-writing': 'Imported {done} of {total} rows',
+  'staff.import-continues': 'The import continues if you close this window. Reopen it to see the result.',
+  'staff.import-recent': 'Your recent imports',
+  'staff.import-unfinished': 'This import may be incomplete. Choose the same file again to check.',
+  'staff.import-codes': 'Show codes',
+  'staff.import-no-codes': 'This import has no unused codes.',
+  'staff.slips-shown': 'Codes to show and print',
   'staff.import-sum': '{added} new, {changed} changed, {unchanged} as before',
   'staff.ignored': 'Left out, because nobody knows these columns: {columns}',
   'staff.wrong-columns': 'The columns are not clear yet. Choose above which column is which.',
@@ -137,7 +148,7 @@ export const texts = {
   'staff.print': 'Print',
   'staff.save-codes': 'Save as a file',
   'staff.done': 'Done',
-  'staff.codes-how': 'Print these codes or save them now: nobody can look them up later. With a code each person '
+  'staff.codes-how': 'Print these codes or save them now. With a code each person '
     + 'sets a password within 120 days.',
   'staff.code-use': 'Open {address} and set a password with your ID and this code.',
   'staff.waiting-how': 'People who wait are told automatically when a seat falls free. You can also give them a '

@@ -186,7 +186,7 @@ export const texts = {
   BAD_REQUEST: 'The library could not read what this page sent. Please load the page again.',
   NOT_FOUND: 'There is nothing at this address. Please begin again on the first page.',
   METHOD_NOT_ALLOWED: 'This page does not fit the library’s server. Please load it again.',
-  REQUEST_ENTITY_TOO_LARGE: 'This file is too large. Please split it and send the parts.',
+  REQUEST_ENTITY_TOO_LARGE: 'This file is too large. The limit is 32 MB for tables and 750 KB for other files.',
   INTERNAL_SERVER_ERROR: 'That was a fault of ours. Please try again, and tell the staff of the library if it stays.',
   OTHER_SITE: 'Another website sent this, so it was not done. Please do it on the library’s own page.',
   NO_ANSWER: 'The library does not answer. Please check your network and try again.',

@@ -167,7 +167,7 @@ export const texts = {
   BAD_REQUEST: '图书馆无法读取此页面发送的内容，请重新加载页面。',
   NOT_FOUND: '此地址没有内容，请从首页重新开始。',
   METHOD_NOT_ALLOWED: '此页面与图书馆的服务器不匹配，请重新加载。',
-  REQUEST_ENTITY_TOO_LARGE: '文件太大，请拆分后分别发送。',
+  REQUEST_ENTITY_TOO_LARGE: '文件太大。表格最大 32 MB，其他文件最大 750 KB。',
   INTERNAL_SERVER_ERROR: '这是我们的错误，请再试一次；如果仍然出错，请告知图书馆工作人员。',
   OTHER_SITE: '此请求来自其他网站，因此没有执行，请在图书馆自己的页面上操作。',
   NO_ANSWER: '图书馆没有响应，请检查网络后再试。',

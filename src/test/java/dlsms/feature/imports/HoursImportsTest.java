@@ -2,6 +2,7 @@ package dlsms.feature.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.value.Role;
@@ -60,7 +61,7 @@ class HoursImportsTest {
 
     private ImportReport take(byte[] file, boolean previewOnly) {
         return ok(one.hoursImports
-                .take(call(), file, "", new HoursImports.How(previewOnly, false))
+                .take(call(), new Upload(ByteString.copyFrom(file), ""), new HoursImports.How(previewOnly, false))
                 .join());
     }
 
@@ -167,12 +168,18 @@ class HoursImportsTest {
 
         var said = Map.of("Haus", "branch", "Wann", "day", "Auf", "opens", "Zu", "closes", "Nr", "");
         var how = new HoursImports.How(false, false, said);
-        assertThat(ok(one.hoursImports.take(call(), file, "", how).join()).done())
+        assertThat(ok(one.hoursImports
+                                .take(call(), new Upload(ByteString.copyFrom(file), ""), how)
+                                .join())
+                        .done())
                 .isTrue();
         assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
 
         var wrong = new HoursImports.How(false, false, Map.of("Auf", "begins"));
-        assertThat(one.hoursImports.take(call(), file, "", wrong).join()).isInstanceOf(Result.Failed.class);
+        assertThat(one.hoursImports
+                        .take(call(), new Upload(ByteString.copyFrom(file), ""), wrong)
+                        .join())
+                .isInstanceOf(Result.Failed.class);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dlsms.feature.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
@@ -41,7 +42,7 @@ class ImportsTest {
     private ImportReport take(Imports.Kind kind, byte[] file, boolean previewOnly) {
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var result = one.imports
-                .take(call, new Imports.Upload(kind, file, ""), previewOnly)
+                .take(call, kind, new Upload(ByteString.copyFrom(file), ""), previewOnly)
                 .join();
         return ((Result.Ok<ImportReport>) result).value();
     }
@@ -119,11 +120,11 @@ class ImportsTest {
     @Test
     void repeatedImportRequestReturnsTheSameReport() {
         var call = new Call(STAFF, "one request", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        var upload = new Imports.Upload(Imports.Kind.PEOPLE, bytes("id,name\nN1,Ann\nN2,Ben\n"), "");
-        var first =
-                (Result.Ok<ImportReport>) one.imports.take(call, upload, false).join();
-        var second =
-                (Result.Ok<ImportReport>) one.imports.take(call, upload, false).join();
+        var upload = new Upload(ByteString.copyFromUtf8("id,name\nN1,Ann\nN2,Ben\n"), "");
+        var first = (Result.Ok<ImportReport>)
+                one.imports.take(call, Imports.Kind.PEOPLE, upload, false).join();
+        var second = (Result.Ok<ImportReport>)
+                one.imports.take(call, Imports.Kind.PEOPLE, upload, false).join();
         assertThat(first.value().codes()).hasSize(2);
         assertThat(second.value()).isEqualTo(first.value());
         assertThat(second.basis().replayed()).isTrue();

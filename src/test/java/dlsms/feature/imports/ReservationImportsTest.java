@@ -3,6 +3,7 @@ package dlsms.feature.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Outcome;
@@ -253,8 +254,8 @@ class ReservationImportsTest {
     }
 
     private Result<ImportReport> take(Actor actor, byte[] file, boolean previewOnly) {
-        return new ReservationImports(one.gateway)
-                .take(call(actor), file, "", previewOnly)
+        return new ReservationImports(one.gateway, one.importQueue)
+                .take(call(actor), new Upload(ByteString.copyFrom(file), ""), previewOnly)
                 .join();
     }
 

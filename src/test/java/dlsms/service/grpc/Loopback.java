@@ -192,7 +192,7 @@ public final class Loopback implements AutoCloseable {
                     .addServices(api.publicServices())
                     .compressorRegistry(Gzip.registry())
                     .addStreamTracerFactory(api.streamWatch())
-                    .maxInboundMessageSize(GrpcLimits.REQUEST_BYTES_MAX)
+                    .maxInboundMessageSize(GrpcLimits.UPLOAD_BYTES_MAX)
                     .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
                     .maxConcurrentCallsPerConnection(GrpcLimits.CALLS_PER_CONNECTION_MAX)
                     .build()

@@ -8,7 +8,8 @@ import { day, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { capacity, figure } from '../cluster/capacity.js';
 import { attempt, close, desk, look, open, show } from '../desk.js';
-import { fields, form, inBase64, save, select } from '../parts.js';
+import { fields, form, save, select } from '../parts.js';
+import { progressBar, readTable, upload } from '../imports/upload.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
@@ -115,7 +116,7 @@ function compare() {
     const file = /** @type {HTMLInputElement} */ (event.target).files?.[0];
     found = undefined;
     if (file) {
-      found = await ask('/v1/users:findMissing', { verb: 'POST', body: { file: await inBase64(file) } });
+      found = await upload('/v1/users:findMissing', { file: await readTable(file) });
     }
     ticked = new Set(found?.users);
   });
@@ -130,7 +131,7 @@ function compare() {
     <p>${say('ends.file-how')}</p>
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
-    ${found ? missingList(found, ticked) : nothing}`,
+    ${found ? missingList(found, ticked) : progressBar()}`,
   found && ticked.size ? { text: count('ends.end-one', 'ends.end-many', ticked.size), send } : undefined,
   found?.users.length ? saveButton(found.users, 'missing-accounts.xlsx') : nothing));
 }

@@ -6,7 +6,7 @@ import { addressField, printedAddress, slipWarning } from '../../hall/address.js
 import { count, say } from '../../words.js';
 import { importOf } from '../imports/csv.js';
 import { close, desk, glance, look, may, open, show } from '../desk.js';
-import { field, form, save, value } from '../parts.js';
+import { field, form, save, select, value } from '../parts.js';
 import { openPerson } from './person.js';
 import { jobOf, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
@@ -16,6 +16,9 @@ import { importTable } from '../imports/tables.js';
 
 const debounceMillis = 120;
 const pageSize = 50;
+
+/** The number of slips that are shown and printed together. A browser can't lay out those of a whole university. */
+const slipsMax = 2_000;
 
 const state = {
   query: '',
@@ -29,10 +32,12 @@ const state = {
    */
   sharing: [],
   /**
-   * The sign-in codes of newly added users. They can't be retrieved later.
+   * The sign-in codes of newly added users.
    * @type {NewAccount[]}
    */
   codes: [],
+  /** The position of the first code that is shown as a slip. */
+  firstSlip: 0,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
 };
@@ -123,9 +128,10 @@ const add = (roles = roleFields()) => open(() => form(say('staff.add-person'), h
   },
 }));
 
-/** @param {import('../desk.js').Schemas['ImportReport']} report */
+/** @param {{new_accounts?: NewAccount[]}} report */
 function imported(report) {
   state.codes = report.new_accounts ?? [];
+  state.firstSlip = 0;
   refresh();
 }
 
@@ -134,6 +140,11 @@ function imported(report) {
 const codesTable = () => [['student_id', 'name', 'code'],
   ...state.codes.map((each) => [each.student_id ?? '', each.name ?? '', each.code ?? ''])];
 
+const slipRanges = () => select(say('staff.slips-shown'), '',
+  Array.from({ length: Math.ceil(state.codes.length / slipsMax) }, (_, at) => at * slipsMax)
+    .map((first) => ({ id: String(first), text: `${first + 1}–${Math.min(first + slipsMax, state.codes.length)}` })),
+  String(state.firstSlip), (event) => { state.firstSlip = Number(value(event)); show(); });
+
 const codes = () => html`
   <div class="title no-print"><h1>${count('staff.code-one', 'staff.code-many', state.codes.length)}</h1>
     <button class="main" ?disabled=${!printedAddress()} @click=${() => print()}>${say('staff.print')}</button>
@@ -141,7 +152,8 @@ const codes = () => html`
     <button @click=${() => { state.codes = []; show(); }}>${say('staff.done')}</button></div>
   <p class="lead no-print">${say('staff.codes-how')}</p>
   <div class="printed-address no-print">${addressField(show)}</div>
-  <ul class="codes">${state.codes.map((each) => html`<li>
+  ${state.codes.length > slipsMax ? html`<div class="no-print slip-range">${slipRanges()}</div>` : nothing}
+  <ul class="codes">${state.codes.slice(state.firstSlip, state.firstSlip + slipsMax).map((each) => html`<li>
     <b>${each.name}</b><span>${each.student_id}</span><strong>${each.code}</strong>
     <small>${say('staff.code-use', { address: printedAddress()?.host ?? '…' })}</small>${slipWarning()}</li>`)}</ul>`;
 

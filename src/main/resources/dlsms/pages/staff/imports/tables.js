@@ -1,10 +1,11 @@
 /** The dialog for importing a spreadsheet. It previews the result and any invalid rows first. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
 import { count, say } from '../../words.js';
 import { attempt, close, desk, open, refreshAreas, refreshBranches, show } from '../desk.js';
-import { box, form, inBase64, select, value } from '../parts.js';
+import { box, form, select, value } from '../parts.js';
+import { recentImports, recordEnd, recordStart, summary } from './recent.js';
+import { progressBar, readTable, upload } from './upload.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours'} Kind */
@@ -29,10 +30,11 @@ const rowsShownMax = 200;
 
 /**
  * @param {Kind} kind
- * @param {(report: ImportReport) => void} done receives the report, which includes the codes of new users
+ * @param {(report: Pick<ImportReport, 'new_accounts'>) => void} done receives the codes of new users
  */
 export function importTable(kind, done) {
   let file = '';
+  let fileName = '';
   /** @type {ImportReport | undefined} */
   let report;
   /**
@@ -42,19 +44,25 @@ export function importTable(kind, done) {
   let said = {};
   /** Whether to cancel reservations that conflict with new closures. Otherwise they block the import. */
   let cancels = false;
-  const send = async (/** @type {boolean} */ isTrial) =>
-    ask(`/v1/${kind}:import`, { verb: 'POST', body: {
+  const recent = recentImports(kind, (accounts) => {
+    close();
+    done({ new_accounts: accounts });
+  });
+  /** @param {boolean} isTrial @param {string} [id] */
+  const send = (isTrial, id) =>
+    upload(`/v1/${kind}:import`, {
       file, validate_only: isTrial, ...(kind === 'openingHours' ? {
         cancel_reservations: cancels,
         columns: Object.entries(said).map(([title, name]) => ({ title, name })),
-      } : {}) } });
+      } : {}) }, id);
   const chosen = (/** @type {Event} */ event) => attempt(async () => {
     const input = /** @type {HTMLInputElement} */ (event.target);
     report = undefined;
     said = {};
     cancels = false;
     if (input.files?.[0]) {
-      file = await inBase64(input.files[0]);
+      fileName = input.files[0].name;
+      file = await readTable(input.files[0]);
       report = await send(true);
     }
   });
@@ -73,6 +81,7 @@ export function importTable(kind, done) {
     <p>${say(`staff.import-${kind}-how`)}</p>
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
+    ${file ? progressBar() : recent()}
     ${report?.columns?.length ? columnChoices(report, choose) : nothing}
     ${report ? preview(report) : nothing}
     ${kind === 'openingHours' && report
@@ -80,13 +89,18 @@ export function importTable(kind, done) {
   report && !report.problem_count && hasWork(report) ? {
     text: say('staff.import'),
     send: async () => {
-      const made = await send(false);
-      if (!made.done) {
+      const previewed = report;
+      const id = recordStart(kind, fileName);
+      const made = await send(false, id);
+      if (!made?.done) {
         report = made;
         show();
         return;
       }
-      desk.said = summary(made);
+      // After a retry on another node, the report covers only the rows that were left.
+      const whole = previewed && made.unchanged > (previewed.unchanged ?? 0) ? previewed : made;
+      recordEnd(kind, id, whole);
+      desk.said = summary(whole);
       if (kind === 'seats') {
         await refreshBranches();
         await refreshAreas();
@@ -99,10 +113,6 @@ export function importTable(kind, done) {
 
 /** @param {ImportReport} report */
 const hasWork = (report) => Boolean(report.added || report.changed);
-
-/** @param {ImportReport} report */
-const summary = (report) => say('staff.import-sum', {
-  added: report.added ?? 0, changed: report.changed ?? 0, unchanged: report.unchanged ?? 0 });
 
 /**
  * Lets staff map unrecognised column titles to known columns.

@@ -1,0 +1,100 @@
+package dlsms.cli;
+
+import dlsms.client.ClusterError;
+import dlsms.client.LibraryClient;
+import dlsms.client.NodeAddress;
+import dlsms.server.ExitCode;
+import dlsms.server.FatalCondition;
+import dlsms.wire.v1.GetImportRequest;
+import dlsms.wire.v1.Import;
+import dlsms.wire.v1.ImportServiceGrpc;
+import dlsms.wire.v1.NewAccount;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code import-status} command: finds an import again after the connection was lost. */
+@Command(description = "Shows the progress or result of one of your imports, or saves its codes.")
+final class ImportStatusCommand implements Callable<Integer> {
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private Output output;
+
+    @Parameters(paramLabel = "ID", description = "the id that the import command has printed")
+    private String id;
+
+    @Option(
+            names = "--codes",
+            paramLabel = "FILE",
+            description = "a new file for the unused codes of the accounts that the import has created")
+    private Optional<Path> codes = Optional.empty();
+
+    @Override
+    public Integer call() {
+        try (LibraryClient client = cluster.openForLong()) {
+            Optional<Import> found = find(client, id);
+            if (found.isEmpty() && codes.isEmpty()) {
+                throw new FatalCondition(
+                        ExitCode.USAGE,
+                        "no reachable node knows an import " + id
+                                + " of yours. Nodes forget imports after a day or a restart, but --codes still works");
+            }
+            found.map(ImportStatusCommand::text).ifPresent(output::line);
+            codes.ifPresent(file -> saveCodes(client, file));
+            output.end();
+            return ExitCode.OK.number();
+        }
+    }
+
+    private void saveCodes(LibraryClient client, Path file) {
+        List<NewAccount> accounts = client.callLong(ImportServiceGrpc.getListImportCodesMethod(), request(id))
+                .getNewAccountsList();
+        TableFiles.createCodes(file, accounts.size());
+        TableFiles.writeCodes(file, accounts);
+        output.line(
+                accounts.isEmpty() ? "there are no unused codes" : "codes saved in " + file + ": " + accounts.size());
+    }
+
+    /** Asks each node, because only the one that received an import knows it. */
+    static Optional<Import> find(LibraryClient client, String id) {
+        return client.nodes().stream()
+                .flatMap(node -> findAt(client, node, id).stream())
+                .findFirst();
+    }
+
+    private static Optional<Import> findAt(LibraryClient client, NodeAddress node, String id) {
+        try {
+            return Optional.of(client.callAt(node, ImportServiceGrpc.getGetImportMethod(), request(id)));
+        } catch (ClusterError e) {
+            return Optional.empty();
+        }
+    }
+
+    private static GetImportRequest request(String id) {
+        return GetImportRequest.newBuilder().setImportId(id).build();
+    }
+
+    static String text(Import found) {
+        String rows = found.getRowsDone() + " of " + found.getRowsTotal() + " rows";
+        return switch (found.getStep()) {
+            case WAITING -> "waiting for another import";
+            case READING -> "reading the file";
+            case CHECKING -> "checked " + rows;
+            case WRITING, STEP_UNSPECIFIED, UNRECOGNIZED -> "imported " + rows;
+            case DONE ->
+                found.getProblemCount() > 0
+                        ? "nothing was changed, because the file has problems"
+                        : "done: %d new, %d changed, %d unchanged"
+                                .formatted(found.getAdded(), found.getChanged(), found.getUnchanged());
+            case FAILED -> "failed: " + found.getError() + ". Import the same file again to complete it";
+        };
+    }
+}

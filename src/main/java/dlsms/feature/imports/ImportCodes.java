@@ -1,0 +1,44 @@
+package dlsms.feature.imports;
+
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.auth.OneTimeCodes;
+import dlsms.service.Gateway;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The one-time codes of the accounts that one import creates. They are derived from the cluster's secret, the importing
+ * user and the import's id. So they are never stored, but any node can show them again to that user.
+ */
+final class ImportCodes {
+
+    private final OneTimeCodes codes;
+    private final String seed;
+
+    ImportCodes(Gateway gateway, UserId importer, String importId) {
+        this.codes = new OneTimeCodes(gateway.clusterSecret());
+        // Older releases use only the id, and an import that began on such a node may be retried on this one.
+        this.seed = gateway.tooNew(Level.THREE).isPresent() ? importId : importer.value() + "\n" + importId;
+    }
+
+    /** Returns the hash to store in a new account. */
+    String hash(String studentId) {
+        return codes.hash(codes.code(seed, studentId), studentId);
+    }
+
+    /** Returns the codes of those users who got theirs from this import and have not used or replaced it. */
+    List<ImportReport.Code> of(Stream<User> users) {
+        return users.flatMap(user -> of(user).stream()).toList();
+    }
+
+    private Optional<ImportReport.Code> of(User user) {
+        return user.standing()
+                .code()
+                .flatMap(stored -> Optional.of(codes.code(seed, user.studentId()))
+                        .filter(code -> codes.matches(code, user.studentId(), stored.hash()))
+                        .map(code -> new ImportReport.Code(user.studentId(), user.name(), code)));
+    }
+}

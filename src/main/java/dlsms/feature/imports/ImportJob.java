@@ -1,0 +1,168 @@
+package dlsms.feature.imports;
+
+import com.google.protobuf.ByteString;
+import dlsms.core.rules.Decision;
+import dlsms.core.rules.SeatRules;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.service.Call;
+import dlsms.service.CallTimes;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * One import or preview, as seen by the code that performs it on the thread of the {@link ImportQueue}. Its reads and
+ * writes block, and end the job if they fail. Only {@link #id}, {@link #user} and {@link #progress} may be used by other threads.
+ */
+final class ImportJob {
+
+    /** The number of rows in one log entry, and in one read. It keeps the main loop free for reservations. */
+    static final int BATCH_ROWS = 500;
+
+    private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+
+    private final Gateway gateway;
+    private final Call call;
+    private Upload upload;
+    private long index;
+    private volatile ImportProgress progress = ImportProgress.WAITING;
+
+    ImportJob(Gateway gateway, Call call, Upload upload) {
+        String id = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
+        this.gateway = gateway;
+        // Each step has its own timeout, independent of the caller's connection.
+        this.call = new Call(call.actor(), id, CallTimes.MAX, call.freshness());
+        this.upload = upload;
+    }
+
+    /** Ends a job with a failure. */
+    static final class Stopped extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private final transient Failure failure;
+
+        Stopped(Failure failure) {
+            super(null, null, false, false);
+            this.failure = failure;
+        }
+    }
+
+    /** Performs the work, and records its end. Interrupting the thread stops it. */
+    <T> Result<T> run(Function<ImportJob, T> work) {
+        Result<T> result = Result.failed(new Failure.NotNow("The import was stopped before it had finished"));
+        try {
+            T value = work.apply(this);
+            result = new Result.Ok<>(value, index);
+        } catch (Stopped e) {
+            result = Result.failed(e.failure);
+        } catch (CancellationException e) {
+            return result;
+        } finally {
+            releaseFile();
+            progress = progress.endedWith(result);
+        }
+        return result;
+    }
+
+    /** Returns the caller's request id, or a random id if the call had none. */
+    String id() {
+        return call.requestId();
+    }
+
+    /** Returns whether the file, which has not been read yet, is small. */
+    boolean isSmall() {
+        return upload.isSmall();
+    }
+
+    UserId user() {
+        return call.actor().user();
+    }
+
+    ImportProgress progress() {
+        return progress;
+    }
+
+    /** Publishes the progress, and ends the job if it has been cancelled. */
+    void at(ImportProgress.Step step, int rowsDone, int rowsTotal) {
+        checkCancelled();
+        progress = progress.at(step, rowsDone, rowsTotal);
+    }
+
+    static void checkCancelled() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException();
+        }
+    }
+
+    /** Reads the uploaded file. This is possible only once, because the file's memory is released. */
+    SheetFile readFile(BiFunction<byte[], Optional<Charset>, SheetFile> reader) {
+        at(ImportProgress.Step.READING, 0, 0);
+        byte[] bytes = upload.file().toByteArray();
+        releaseFile();
+        return reader.apply(bytes, upload.charset());
+    }
+
+    private void releaseFile() {
+        upload = new Upload(ByteString.EMPTY, upload.encoding());
+    }
+
+    /** Runs a query on the main loop's thread. The query must be fast and must not return mutable state. */
+    <R> R read(Function<SeatState, R> query) {
+        // The first read has the caller's consistency. Later ones only need to follow it and the job's own writes.
+        return await(() -> gateway.read(index == 0 ? call : call.here(index), query));
+    }
+
+    /** Returns what the rules would decide for a command now, without applying it. */
+    Decision decide(SeatCommand command) {
+        var rules = new SeatRules(gateway.machine().policy());
+        return read(state -> rules.decide(state, call.actor(), gateway.now(), command));
+    }
+
+    /**
+     * Proposes a command.
+     *
+     * @param part identifies the command within the import, so that a retry of the import applies it only once
+     */
+    void write(SeatCommand command, String part) {
+        String request = UUID.nameUUIDFromBytes((id() + part).getBytes(StandardCharsets.UTF_8))
+                .toString();
+        await(() -> gateway.propose(call.as(request), command, answer -> true));
+    }
+
+    /** Waits for a step. Repeats it while the node is overloaded, so that a rush of students only delays an import. */
+    private <R> R await(Supplier<CompletableFuture<Result<R>>> step) {
+        try {
+            while (true) {
+                switch (step.get().get()) {
+                    case Result.Ok<R> ok -> {
+                        index = ok.index();
+                        return ok.value();
+                    }
+                    case Result.Failed<R> failed
+                    when failed.failure() instanceof Failure.Busy busy && busy.retryMillis() > 0 ->
+                        Thread.sleep(RETRY_DELAY);
+                    case Result.Failed<R> failed -> throw new Stopped(failed.failure());
+                }
+            }
+        } catch (InterruptedException e) {
+            throw new CancellationException();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a step of an import failed", e);
+        }
+    }
+}

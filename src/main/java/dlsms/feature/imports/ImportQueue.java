@@ -1,0 +1,207 @@
+package dlsms.feature.imports;
+
+import dlsms.net.gate.Permit;
+import dlsms.net.gate.Permits;
+import dlsms.service.Call;
+import dlsms.service.CallTimes;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a node's imports and previews one at a time, which bounds their memory and CPU. A preview stops when its caller
+ * has gone. An import continues, and its result is kept for the caller. Thread-safe.
+ */
+public final class ImportQueue {
+
+    /** The maximum number of jobs that are running or waiting. */
+    static final int JOBS_MAX = 16;
+
+    /** The number of finished imports that are remembered. */
+    private static final int KEPT_MAX = 20;
+
+    private static final Duration KEPT_TIME_MAX = Duration.ofDays(1);
+    private static final long WATCH_MILLIS = 100;
+    private static final long RETRY_MILLIS = 5_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ImportQueue.class);
+
+    private final Gateway gateway;
+    private final Permits permits;
+    private final Semaphore largeTurn = new Semaphore(1, true);
+    // The forms that add a person or seats send small tables, and must not wait for minutes behind a large one.
+    private final Semaphore smallTurn = new Semaphore(1, true);
+    private final List<ImportJob> active = new ArrayList<>();
+    private final List<Kept> kept = new ArrayList<>(); // oldest first
+
+    /** @param permits limits the memory of all uploaded files */
+    public ImportQueue(Gateway gateway, Permits permits) {
+        this.gateway = gateway;
+        this.permits = permits;
+    }
+
+    /**
+     * An import that is running or has ended.
+     *
+     * @param content identifies the kind of import and its file
+     * @param report the report without one-time codes, which {@link ImportCodes} can derive again
+     */
+    private record Kept(ImportJob job, String content, Instant began, CompletableFuture<Result<ImportReport>> report) {
+
+        /** Returns whether a retry should get this import's report instead of running again. */
+        boolean answersRetry() {
+            return !report.isDone()
+                    || !report.isCompletedExceptionally()
+                            && report.join() instanceof Result.Ok<ImportReport> ok
+                            && ok.value().done();
+        }
+    }
+
+    /** Runs work that changes nothing. */
+    synchronized <T> CompletableFuture<Result<T>> preview(Call call, Upload upload, Function<ImportJob, T> work) {
+        return admit(upload).then(admitted -> start(new ImportJob(gateway, call, upload), work, call.gone()));
+    }
+
+    /**
+     * Runs an import or its preview. A retry of an import gets the report of the first attempt, which may still be
+     * running: importing the file again would change nothing and produce a misleading report.
+     *
+     * @param kind the kind of records, for the log
+     */
+    synchronized CompletableFuture<Result<ImportReport>> submit(
+            Call call, String kind, Upload upload, boolean validateOnly, Function<ImportJob, ImportReport> work) {
+        if (validateOnly) {
+            return preview(call, upload, work);
+        }
+        String content = kind + upload.checksum();
+        Optional<Kept> earlier =
+                kept(call, call.requestId()).filter(each -> each.content().equals(content) && each.answersRetry());
+        if (earlier.isPresent()) {
+            return earlier.get().report().thenApply(ImportQueue::replayed);
+        }
+        return admit(upload).then(admitted -> {
+            var job = new ImportJob(gateway, call, upload);
+            CompletableFuture<Result<ImportReport>> report = start(job, work, () -> false);
+            holdAfterCall(call, upload.file().size(), report);
+            kept.add(new Kept(
+                    job, content, gateway.now(), report.thenApply(result -> result.map(ImportReport::withoutCodes))));
+            return report.whenComplete((result, error) -> LOG.info(
+                    "event=import-ended kind={} user={} result={} rows={}",
+                    kind,
+                    job.user(),
+                    job.progress().step(),
+                    job.progress().rowsDone()));
+        });
+    }
+
+    /** Returns the progress of one of the caller's imports or running previews. */
+    public synchronized Result<ImportProgress> progress(Call call, String id) {
+        Optional<ImportJob> job = active.stream()
+                .filter(each -> isOf(each, call, id))
+                .findFirst()
+                .or(() -> kept(call, id).map(Kept::job));
+        return job.map(found -> Result.ok(found.progress()))
+                .orElseGet(() -> Result.failed(new Failure.ImportUnknown()));
+    }
+
+    private Optional<Kept> kept(Call call, String id) {
+        Instant oldest = gateway.now().minus(KEPT_TIME_MAX);
+        while (!kept.isEmpty()
+                && (kept.size() > KEPT_MAX || kept.getFirst().began().isBefore(oldest))) {
+            kept.removeFirst();
+        }
+        return kept.reversed().stream()
+                .filter(each -> isOf(each.job(), call, id))
+                .findFirst();
+    }
+
+    private static boolean isOf(ImportJob job, Call call, String id) {
+        return job.id().equals(id) && job.user().equals(call.actor().user());
+    }
+
+    private static Result<ImportReport> replayed(Result<ImportReport> result) {
+        return result instanceof Result.Ok<ImportReport>(ImportReport report, Result.Basis basis)
+                ? new Result.Ok<>(report, new Result.Basis(basis.index(), true))
+                : result;
+    }
+
+    private Result<?> admit(Upload upload) {
+        return active.size() < JOBS_MAX
+                ? Inputs.check(upload.flaw())
+                : Result.failed(new Failure.Busy("importsMax", RETRY_MILLIS));
+    }
+
+    // Uses a platform thread, because long computations would keep a carrier from all other virtual threads.
+    private <T> CompletableFuture<Result<T>> start(
+            ImportJob job, Function<ImportJob, T> work, BooleanSupplier isCancelled) {
+        active.add(job);
+        var result = new CompletableFuture<Result<T>>();
+        long endNanos = System.nanoTime() + CallTimes.HOUR.toNanos();
+        return result.completeAsync(() -> run(job, work), task -> {
+            Thread thread = Thread.ofPlatform().name("import").daemon().start(task);
+            when(
+                    () -> isCancelled.getAsBoolean() || gateway.isClosed() || System.nanoTime() - endNanos > 0,
+                    result,
+                    thread::interrupt);
+        });
+    }
+
+    private <T> Result<T> run(ImportJob job, Function<ImportJob, T> work) {
+        try {
+            return job.run(same -> inTurn(job, work));
+        } finally {
+            synchronized (this) {
+                active.remove(job);
+            }
+        }
+    }
+
+    private <T> T inTurn(ImportJob job, Function<ImportJob, T> work) {
+        Semaphore turn = job.isSmall() ? smallTurn : largeTurn;
+        try {
+            turn.acquire();
+        } catch (InterruptedException e) {
+            throw new CancellationException();
+        }
+        try {
+            return work.apply(job);
+        } finally {
+            turn.release();
+        }
+    }
+
+    /** Keeps a file counted against the memory for uploads if its import outlives the call, which has counted it. */
+    private void holdAfterCall(Call call, int bytes, CompletableFuture<?> job) {
+        Permit permit = permits.upload();
+        when(call.gone(), job, () -> permit.hold(bytes));
+        job.whenComplete((result, error) -> permit.giveBack());
+    }
+
+    /** Polls a condition until the job has ended, and runs the action once if it becomes true. */
+    private static void when(BooleanSupplier condition, CompletableFuture<?> job, Runnable action) {
+        CompletableFuture.delayedExecutor(WATCH_MILLIS, TimeUnit.MILLISECONDS).execute(() -> {
+            if (job.isDone()) {
+                return;
+            }
+            if (condition.getAsBoolean()) {
+                action.run();
+            } else {
+                when(condition, job, action);
+            }
+        });
+    }
+}

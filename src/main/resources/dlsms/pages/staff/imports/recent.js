@@ -1,0 +1,96 @@
+/** The user's latest imports in this browser, so that their results and codes survive a reload. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask, key } from '../../api.js';
+import { language, say } from '../../words.js';
+import { attempt, desk, show } from '../desk.js';
+import { isRunning, pause, progressBar, progressOf } from './upload.js';
+
+/** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
+/** @typedef {{added?: number, changed?: number, unchanged?: number}} Counts */
+
+/**
+ * @typedef {object} Recent
+ * @property {string} id
+ * @property {string} name the file's name
+ * @property {number} time
+ * @property {Counts} [counts] set once the import is known to be done
+ * @property {import('./upload.js').Progress} [progress] not stored
+ */
+
+const keptMax = 3;
+
+/** The timeout for the codes, which the server derives anew for up to 100,000 accounts. */
+const codesMillisMax = 12_000;
+
+/** @param {string} kind */
+const storageKey = (kind) => `dlsms.imports.${desk.user?.id}.${kind}`;
+
+/** @param {string} kind @returns {Recent[]} */
+const load = (kind) => JSON.parse(localStorage.getItem(storageKey(kind)) ?? '[]');
+
+/** @param {string} kind @param {Recent[]} imports */
+const store = (kind, imports) => localStorage.setItem(storageKey(kind), JSON.stringify(imports.slice(0, keptMax)));
+
+/**
+ * Records the start of an import, and returns its id.
+ * @param {string} kind
+ * @param {string} name
+ */
+export function recordStart(kind, name) {
+  const id = key();
+  store(kind, [{ id, name, time: Date.now() }, ...load(kind)]);
+  return id;
+}
+
+/** @param {string} kind @param {string} id @param {Counts} counts */
+export function recordEnd(kind, id, { added, changed, unchanged }) {
+  store(kind, load(kind).map((each) => (each.id === id ? { ...each, counts: { added, changed, unchanged } } : each)));
+}
+
+/** @param {Counts} counts */
+export const summary = ({ added = 0, changed = 0, unchanged = 0 }) =>
+  say('staff.import-sum', { added, changed, unchanged });
+
+/**
+ * Returns the view of the latest imports for the open dialog, and follows those that are still running.
+ * @param {string} kind
+ * @param {(accounts: NewAccount[]) => void} showCodes
+ */
+export function recentImports(kind, showCodes) {
+  const imports = load(kind);
+  const unasked = new Set(imports.filter((each) => !each.counts));
+  unasked.forEach((each) => follow(kind, each, () => unasked.delete(each)));
+  const fetchCodes = (/** @type {Recent} */ { id }) => attempt(async () => {
+    const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesMillisMax });
+    if (accounts.length) {
+      showCodes(accounts);
+    } else {
+      desk.problem = say('staff.import-no-codes');
+    }
+  });
+  const result = (/** @type {Recent} */ each) => html`
+    <div class="row"><span class="grow">${each.counts ? summary(each.counts) : say('staff.import-unfinished')}</span>
+      ${kind === 'users' && each.counts?.added !== 0 ? html`
+        <button type="button" @click=${() => fetchCodes(each)}>${say('staff.import-codes')}</button>` : nothing}</div>`;
+  return () => (imports.length ? html`
+    <section class="recent-imports"><h3>${say('staff.import-recent')}</h3>
+      ${imports.map((each) => html`<div><b>${each.name}</b>
+        <small>${new Date(each.time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}</small>
+        ${unasked.has(each) ? nothing : isRunning(each.progress) ? progressBar(each.progress) : result(each)}</div>`)}
+    </section>` : nothing);
+}
+
+/** @param {string} kind @param {Recent} recent @param {() => void} answered */
+async function follow(kind, recent, answered) {
+  do {
+    recent.progress = await progressOf(recent.id);
+    if (recent.progress?.step === 'DONE' && !recent.progress.problem_count) {
+      recent.counts = recent.progress;
+      recordEnd(kind, recent.id, recent.progress);
+    }
+    answered();
+    show();
+    await pause();
+  } while (isRunning(recent.progress) && document.querySelector('.recent-imports'));
+}

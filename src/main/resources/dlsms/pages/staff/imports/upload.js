@@ -1,0 +1,115 @@
+/** Sends a spreadsheet, shows the progress of its import, and finds the result again after a lost connection. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask, key, Problem } from '../../api.js';
+import { write } from '../../taps.js';
+import { language, say } from '../../words.js';
+import { desk, show } from '../desk.js';
+import { inBase64 } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas['Import']} Progress */
+
+const fileBytesMax = 32 << 20;
+const pollMillis = 1_000;
+
+/** How often a file is sent before a lost connection is reported. */
+const attempts = 3;
+
+export const pause = () => new Promise((resolve) => setTimeout(resolve, pollMillis));
+
+/** @param {File} file */
+export function readTable(file) {
+  if (file.size > fileBytesMax) {
+    throw new Problem(413, { reason: 'REQUEST_ENTITY_TOO_LARGE' });
+  }
+  return inBase64(file);
+}
+
+/**
+ * Returns the progress of an import, or undefined if no reachable node knows it.
+ * @param {string} id
+ * @returns {Promise<Progress | undefined>}
+ */
+export const progressOf = (id) => ask(`/v1/imports/${id}`).catch(() => undefined);
+
+/** @param {Progress | undefined} progress */
+export const isRunning = (progress) => Boolean(progress && progress.step !== 'DONE' && progress.step !== 'FAILED');
+
+/** @type {Progress | undefined} the progress of the current upload, once it has taken a while */
+let current;
+
+/**
+ * Sends a request with a spreadsheet from a dialog, without a timeout. Closing the dialog abandons the request: a
+ * preview then stops, and an import continues on the server.
+ * @param {string} path
+ * @param {object} body
+ * @param {string} [id] the idempotency key, which identifies the import
+ * @returns {Promise<any>} the response, or undefined if the dialog was closed
+ */
+export async function upload(path, body, id = key()) {
+  const stop = new AbortController();
+  follow(id, stop);
+  try {
+    return await write(() => sendRepeatedly(path, JSON.stringify(body), id, stop.signal));
+  } finally {
+    stop.abort();
+    current = undefined;
+  }
+}
+
+/** @param {string} id @param {AbortController} stop */
+async function follow(id, stop) {
+  const { dialog } = desk;
+  for (await pause(); !stop.signal.aborted && desk.dialog === dialog; await pause()) {
+    const progress = await progressOf(id);
+    if (!stop.signal.aborted) {
+      current = progress ?? current ?? /** @type {Progress} */ ({});
+      show();
+    }
+  }
+  stop.abort();
+}
+
+/** @param {string} path @param {string} body @param {string} id @param {AbortSignal} signal */
+async function sendRepeatedly(path, body, id, signal) {
+  const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': id };
+  for (let attempt = 1; !signal.aborted; attempt++) {
+    const { status, answer } = await fetch(path, { method: 'POST', headers, body, signal })
+      .then(async (response) => ({ status: response.status, answer: await response.json() }))
+      .catch(() => ({ status: 0, answer: {} }));
+    if (status === 200) {
+      return answer;
+    }
+    const problem = new Problem(status, answer);
+    if (!signal.aborted && (!problem.isPassing || attempt === attempts)) {
+      throw problem;
+    }
+    // The first attempt may still be running. Afterwards, any node returns its codes and completes what is left.
+    do {
+      await pause();
+    } while (!signal.aborted && (!navigator.onLine || isRunning(await progressOf(id))));
+  }
+  return undefined;
+}
+
+/** @type {Record<string, import('../../words.js').Text>} */
+const steps = {
+  WAITING: 'staff.import-waiting',
+  READING: 'staff.import-reading',
+  CHECKING: 'staff.import-checking',
+  WRITING: 'staff.import-writing',
+  DONE: 'staff.import-writing',
+};
+
+/** @param {Progress} [progress] by default that of the current upload */
+export function progressBar(progress = current) {
+  if (!progress) {
+    return nothing;
+  }
+  const { step = '', rows_done: done = 0, rows_total: total = 0 } = progress;
+  const rows = { done: done.toLocaleString(language), total: total.toLocaleString(language) };
+  return html`
+    <label class="field import-progress">${say(steps[step] ?? 'staff.import-sending', rows)}
+      <progress max=${total || 1} value=${total ? done : nothing}></progress></label>
+    ${step === 'WRITING' ? html`<p class="small">${say('staff.import-continues')}</p>` : nothing}`;
+}
