@@ -30,19 +30,42 @@ final class CellText {
     /** The Unicode replacement character, which marks bytes that could not be decoded. */
     static final char BROKEN = '\ufffd';
 
+    /** Matches more combining marks in a row than any language uses (Unicode Standard Annex 15, section 13). */
+    private static final Pattern MARK_RUN = Pattern.compile("[\\p{M}\\x{ff9e}\\x{ff9f}]{31}");
+
     private CellText() {}
 
     /** Returns a cell's text with whitespace normalized and with invisible characters and formula escapes removed. */
     static String read(String cell) {
-        String visible = INVISIBLE
-                .matcher(Normalizer.normalize(cell, Normalizer.Form.NFC))
-                .replaceAll("");
+        if (isPlain(cell)) {
+            return cell;
+        }
+        String visible =
+                INVISIBLE.matcher(normalized(cell, Normalizer.Form.NFC)).replaceAll("");
         String text = BLANKS.matcher(visible).replaceAll(" ").strip();
         Matcher quoted = AS_TEXT.matcher(text);
         if (quoted.matches()) {
             return quoted.group(1).strip();
         }
         return text.startsWith("'") && FORMULA.matcher(text).matches() ? text.substring(1) : text;
+    }
+
+    /** Returns whether the cell is ASCII text that needs no change, as most of a large table's cells are. */
+    private static boolean isPlain(String cell) {
+        char before = ' ';
+        for (int at = 0; at < cell.length(); at++) {
+            char each = cell.charAt(at);
+            if (each < ' ' || each > '~' || before == ' ' && (each == ' ' || each == '=' || each == '\'')) {
+                return false;
+            }
+            before = each;
+        }
+        return cell.isEmpty() || before != ' ';
+    }
+
+    /** Normalizes the text, unless it has a long run of combining marks, which would take quadratic time to sort. */
+    static String normalized(String text, Normalizer.Form form) {
+        return MARK_RUN.matcher(text).find() ? text : Normalizer.normalize(text, form);
     }
 
     /** Escapes a string so that spreadsheets don't evaluate it as a formula. {@link #read} reverses the escaping. */

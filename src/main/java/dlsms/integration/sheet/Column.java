@@ -33,10 +33,6 @@ public record Column(String name, Set<String> titles, Set<String> vague) {
         return titles.map(Column::key).collect(Collectors.toUnmodifiableSet());
     }
 
-    boolean isCalled(String title) {
-        return titles.contains(key(title));
-    }
-
     /**
      * Returns a copy with the titles that the user has assigned by hand.
      *
@@ -55,12 +51,9 @@ public record Column(String name, Set<String> titles, Set<String> vague) {
                 vague.stream().filter(title -> !taken.contains(title)).collect(Collectors.toUnmodifiableSet()));
     }
 
-    boolean isPerhapsCalled(String title) {
-        return vague.contains(key(title));
-    }
-
-    private static String key(String title) {
-        return MARKS.matcher(Normalizer.normalize(title, Normalizer.Form.NFKC))
+    /** Returns a title in the form that {@link #titles} and {@link #vague} contain. */
+    static String key(String title) {
+        return MARKS.matcher(CellText.normalized(title, Normalizer.Form.NFKC))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
     }

@@ -118,7 +118,8 @@ public final class HolidayFile {
         if (file.length > 1 && file[0] == 'P' && file[1] == 'K') {
             return new Unreadable("this is an archive (.zip): unpack it, and take the calendar (.ics) in it");
         }
-        String text = CsvRows.text(file);
+        TextFile decoded = TextFile.of(file);
+        String text = new String(file, decoded.start(), file.length - decoded.start(), decoded.charset());
         Matcher begin = BEGIN.matcher(text);
         if (!begin.find()) {
             return new Unreadable("this is no calendar file (.ics)");

@@ -46,6 +46,11 @@ public final class RemarkLines {
         return Pattern.compile("(?:" + begin + ")" + end, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
+    /** Returns whether a cell has letters or digits and is not a number. A remark has at most one such cell. */
+    static boolean isText(String cell) {
+        return !NUMBER.matcher(cell).matches() && LETTER.matcher(cell).find();
+    }
+
     /**
      * Returns whether the line is a remark rather than a data row.
      *

@@ -1,5 +1,6 @@
 package dlsms.integration.sheet;
 
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The result of reading a spreadsheet or CSV file. */
@@ -23,7 +25,8 @@ public sealed interface SheetFile {
      * @param columns the names of the recognized columns
      * @param ignored the titles of unknown columns
      * @param titles all column titles in order, each mapped to the recognized column's name or to an empty string
-     * @param lines the non-empty rows
+     * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
+     *     collecting them.
      */
     record Table(
             String format,
@@ -37,22 +40,30 @@ public sealed interface SheetFile {
          * Returns the table without remark rows such as totals. The skipped rows are listed in the format description.
          */
         public Table without(Predicate<Line> isNote) {
-            List<Line> notes = lines.stream().filter(isNote).toList();
+            var notes = new BitSet();
+            for (int index = 0; index < lines.size(); index++) {
+                ReadBudget.stopIfInterrupted();
+                notes.set(index, isNote.test(lines.get(index)));
+            }
             if (notes.isEmpty()) {
                 return this;
             }
             String named = notes.stream()
                     .limit(NOTES_NAMED_MAX)
+                    .mapToObj(lines::get)
                     .map(line -> "row " + line.row()
                             + line.firstText().map(text -> " '" + text + "'").orElse(""))
                     .collect(Collectors.joining(", "));
-            int more = notes.size() - NOTES_NAMED_MAX;
+            int[] kept = IntStream.range(0, lines.size())
+                    .filter(index -> !notes.get(index))
+                    .toArray();
+            int more = notes.cardinality() - NOTES_NAMED_MAX;
             return new Table(
                     format + ", without " + named + (more > 0 ? " and " + more + " more" : ""),
                     columns,
                     ignored,
                     titles,
-                    lines.stream().filter(isNote.negate()).toList());
+                    new LineView(kept.length, index -> lines.get(kept[index])));
         }
     }
 
@@ -74,7 +85,8 @@ public sealed interface SheetFile {
      *
      * @param row the row number as a spreadsheet shows it, starting at 1
      * @param cells the cell values by column name, including empty values
-     * @param others the non-empty values in unknown columns, by title
+     * @param others the non-empty values in unknown columns, by title. After the first megabytes of such values, a
+     *     line has only those that distinguish data from a remark.
      */
     record Line(int row, Map<String, String> cells, Map<String, String> others) {
 

@@ -1,16 +1,19 @@
 package dlsms.integration.sheet;
 
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -64,75 +67,126 @@ public final class SheetReader {
      *
      * @param columns the recognized columns, by position
      */
-    private record Header(RawRows rows, int at, Map<Integer, Column> columns) {}
+    private record Header(RawRows rows, int at, List<String> titles, Map<Integer, Column> columns) {
+
+        /** Reads the rows below the header, except empty rows and the headers that reports repeat on each page. */
+        Optional<RawRows.Failure> readData(Predicate<RawRows.Row> visitor) throws IOException {
+            var position = new AtomicInteger();
+            return rows.read(row -> position.getAndIncrement() <= at
+                    || row.cells().isEmpty()
+                    || row.cells().equals(titles)
+                    || visitor.test(row));
+        }
+
+        boolean hasData() throws IOException {
+            var found = new AtomicBoolean();
+            readData(row -> {
+                found.set(true);
+                return false;
+            });
+            return found.get();
+        }
+    }
 
     /**
-     * Reads a file. Never throws an exception, even for a malformed file.
+     * Reads a file as a stream. A file that is malformed or exceeds a {@link FileLimit} is unreadable.
      *
      * @param encoding the encoding of a text file, or empty to detect it
+     * @throws java.util.concurrent.CancellationException if the thread is interrupted
      */
     public SheetFile read(byte[] file, Optional<Charset> encoding) {
         if (isOldExcel(file)) {
             return new SheetFile.Unreadable(
                     "this is a file of an old Excel, or has a password: save it as .xlsx or as CSV without one");
         }
-        List<RawRows> candidates = XlsxRows.isOne(file) ? XlsxRows.read(file) : CsvRows.read(file, encoding);
-        if (candidates.isEmpty()) {
+        var budget = new ReadBudget();
+        try {
+            boolean isWorkbook = ZipParts.isArchive(file);
+            List<RawRows> candidates =
+                    isWorkbook ? XlsxWorkbook.sheets(file, budget) : CsvRows.of(file, encoding, budget);
+            List<RawRows> best = bestMatches(candidates);
+            if (best.isEmpty()) {
+                return withoutHeader(candidates);
+            }
+            return isWorkbook && best.size() > 1 ? onlyOne(best, budget) : table(best.getFirst(), budget);
+        } catch (FileLimit.Exceeded e) {
+            return new SheetFile.Unreadable(e.getMessage());
+        } catch (IOException e) {
             return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged or too large");
         }
-        List<Header> headers =
-                candidates.stream().flatMap(rows -> header(rows).stream()).toList();
-        return headers.stream()
-                .max(Comparator.comparing(header -> header.columns().size()))
-                .map(best -> XlsxRows.isOne(file) ? onlyOne(best, headers) : table(best))
-                .orElseGet(() -> new SheetFile.Unreadable(
-                        "none of the first " + HEADER_ROWS + " rows has the title of a column '"
-                                + needed.getFirst().name() + "'. Titles are " + String.join(", ", names()),
-                        likelyTitles(candidates)));
     }
 
-    /**
-     * Returns the best-matching sheet's table. Fails if several sheets match equally well, such as this year's and last
-     * year's.
-     */
-    private SheetFile onlyOne(Header best, List<Header> headers) {
-        List<String> equal = headers.stream()
-                .filter(header -> header.columns().size() == best.columns().size()
-                        && !lines(header).isEmpty())
-                .map(header -> header.rows().format())
-                .toList();
-        return equal.size() > 1
-                ? new SheetFile.Unreadable("several sheets have such a table: " + String.join("; ", equal)
+    /** Returns the candidates with the most recognized columns. Their headers are not kept, as they may be large. */
+    private List<RawRows> bestMatches(List<RawRows> candidates) throws IOException {
+        var byColumns = new TreeMap<Integer, List<RawRows>>();
+        for (RawRows rows : candidates) {
+            header(rows)
+                    .ifPresent(header -> byColumns
+                            .computeIfAbsent(header.columns().size(), count -> new ArrayList<>())
+                            .add(rows));
+        }
+        return byColumns.isEmpty() ? List.of() : byColumns.lastEntry().getValue();
+    }
+
+    /** Chooses among sheets that match equally well. Fails if several have data, such as this year's and last year's. */
+    private SheetFile onlyOne(List<RawRows> sheets, ReadBudget budget) throws IOException {
+        List<RawRows> filled = new ArrayList<>();
+        for (RawRows sheet : sheets) {
+            if (header(sheet).orElseThrow().hasData()) {
+                filled.add(sheet);
+            }
+        }
+        return filled.size() > 1
+                ? new SheetFile.Unreadable("several sheets have such a table: "
+                        + filled.stream().map(RawRows::format).collect(Collectors.joining("; "))
                         + ". Save the one that is meant as a file of its own")
-                : table(best);
+                : table(sheets.getFirst(), budget);
     }
 
-    /** Guesses the column titles by taking the fullest row near the top of the file. */
-    private static List<String> likelyTitles(List<RawRows> candidates) {
-        return candidates.stream()
-                .flatMap(rows -> rows.rows().stream().limit(HEADER_ROWS))
-                .map(row -> row.cells().stream()
-                        .filter(cell -> !cell.isEmpty())
-                        .distinct()
-                        .toList())
-                .reduce(List.of(), (most, next) -> next.size() > most.size() ? next : most);
+    /** Explains why no header was found, and guesses the titles by taking the fullest row near the top of the file. */
+    private SheetFile withoutHeader(List<RawRows> candidates) throws IOException {
+        List<String> fullest = List.of();
+        for (RawRows rows : candidates) {
+            List<RawRows.Row> top = new ArrayList<>();
+            Optional<RawRows.Failure> failure = readTop(rows, top);
+            if (failure.filter(RawRows.Failure::isLimit).isPresent()) {
+                return new SheetFile.Unreadable(failure.get().why());
+            }
+            fullest = top.stream()
+                    .map(row -> row.cells().stream()
+                            .filter(cell -> !cell.isEmpty())
+                            .distinct()
+                            .toList())
+                    .reduce(fullest, (most, next) -> next.size() > most.size() ? next : most);
+        }
+        return new SheetFile.Unreadable(
+                "none of the first " + HEADER_ROWS + " rows has the title of a column '"
+                        + needed.getFirst().name() + "'. Titles are " + String.join(", ", names()),
+                fullest);
+    }
+
+    private static Optional<RawRows.Failure> readTop(RawRows rows, List<RawRows.Row> top) throws IOException {
+        return rows.read(row -> top.add(row) && top.size() < HEADER_ROWS);
     }
 
     private static boolean isOldExcel(byte[] file) {
         return file.length > 1 && (file[0] & 0xFF) == 0xD0 && (file[1] & 0xFF) == 0xCF;
     }
 
-    private Optional<Header> header(RawRows rows) {
-        return IntStream.range(0, Math.min(HEADER_ROWS, rows.rows().size()))
-                .mapToObj(at -> new Header(rows, at, columns(rows.rows().get(at))))
+    private Optional<Header> header(RawRows rows) throws IOException {
+        List<RawRows.Row> top = new ArrayList<>();
+        readTop(rows, top); // a failure is reported only if this candidate is chosen
+        return IntStream.range(0, top.size())
+                .mapToObj(at -> new Header(rows, at, top.get(at).cells(), columns(top.get(at))))
                 .filter(header -> needed.stream().anyMatch(header.columns()::containsValue))
                 .max(Comparator.comparing(header -> header.columns().size()));
     }
 
     private Map<Integer, Column> columns(RawRows.Row row) {
-        Map<Integer, Column> columns = columns(row, Column::isCalled);
+        List<String> keys = row.cells().stream().map(Column::key).toList();
+        Map<Integer, Column> columns = columns(keys, Column::titles);
         Set<Column> found = Set.copyOf(columns.values());
-        columns(row, Column::isPerhapsCalled).forEach((place, column) -> {
+        columns(keys, Column::vague).forEach((place, column) -> {
             if (!found.contains(column)) {
                 columns.putIfAbsent(place, column);
             }
@@ -140,12 +194,13 @@ public final class SheetReader {
         return columns;
     }
 
-    private Map<Integer, Column> columns(RawRows.Row row, BiPredicate<Column, String> isCalled) {
+    private Map<Integer, Column> columns(List<String> keys, Function<Column, Set<String>> accepted) {
         var columns = new TreeMap<Integer, Column>();
-        for (int place = 0; place < row.cells().size(); place++) {
-            String title = row.cells().get(place);
-            Optional<Column> column =
-                    known.stream().filter(each -> isCalled.test(each, title)).findFirst();
+        for (int place = 0; place < keys.size(); place++) {
+            String key = keys.get(place);
+            Optional<Column> column = known.stream()
+                    .filter(each -> accepted.apply(each).contains(key))
+                    .findFirst();
             if (column.isPresent()) {
                 columns.put(place, column.get());
             }
@@ -153,20 +208,23 @@ public final class SheetReader {
         return columns;
     }
 
-    private SheetFile table(Header header) {
-        RawRows rows = header.rows();
-        if (rows.brokenOff().isPresent()) {
-            return new SheetFile.Unreadable(rows.brokenOff().get());
-        }
-        if (rows.rows().size() > RawRows.MAX) {
-            return new SheetFile.Unreadable("it has more than " + RawRows.MAX + " rows: make several files of it");
-        }
+    private SheetFile table(RawRows rows, ReadBudget budget) throws IOException {
+        Header header = header(rows).orElseThrow();
+        var lines = new PackedLines(header.titles(), header.columns(), leftOut, budget);
+        Optional<RawRows.Failure> failure = header.readData(row -> {
+            lines.add(row);
+            return true;
+        });
+        return failure.isPresent() ? new SheetFile.Unreadable(failure.get().why()) : table(header, lines.lines());
+    }
+
+    private static SheetFile table(Header header, List<SheetFile.Line> lines) {
         List<String> names =
                 header.columns().values().stream().map(Column::name).toList();
         Optional<String> twice = names.stream()
                 .filter(name -> names.indexOf(name) != names.lastIndexOf(name))
                 .findFirst();
-        List<String> titles = rows.rows().get(header.at()).cells();
+        List<String> titles = header.titles();
         if (twice.isPresent()) {
             return new SheetFile.Unreadable("two columns are titled as '" + twice.get() + "': "
                     + header.columns().entrySet().stream()
@@ -190,39 +248,6 @@ public final class SheetReader {
                                 .orElse(""));
             }
         }
-        return new SheetFile.Table(rows.format(), names, ignored, all, lines(header));
-    }
-
-    private List<SheetFile.Line> lines(Header header) {
-        List<RawRows.Row> rows = header.rows().rows();
-        List<SheetFile.Line> lines = new ArrayList<>();
-        RawRows.Row titles = rows.get(header.at());
-        for (RawRows.Row row : rows.subList(header.at() + 1, rows.size())) {
-            // Skip empty rows and repeated header rows, which reports print on each page.
-            if (!row.isEmpty() && !row.cells().equals(titles.cells())) {
-                var cells = new HashMap<String, String>();
-                header.columns()
-                        .forEach((place, column) -> cells.put(
-                                column.name(),
-                                place < row.cells().size() ? row.cells().get(place) : ""));
-                lines.add(new SheetFile.Line(row.number(), cells, others(header, row)));
-            }
-        }
-        return lines;
-    }
-
-    private Map<String, String> others(Header header, RawRows.Row row) {
-        List<String> titles = header.rows().rows().get(header.at()).cells();
-        var others = new LinkedHashMap<String, String>();
-        for (int place = 0; place < row.cells().size(); place++) {
-            String cell = row.cells().get(place);
-            if (!cell.isEmpty() && !header.columns().containsKey(place)) {
-                String title = place < titles.size() ? titles.get(place) : "";
-                if (!leftOut.contains(title)) {
-                    others.putIfAbsent(title.isEmpty() ? "column " + (place + 1) : title, cell);
-                }
-            }
-        }
-        return others;
+        return new SheetFile.Table(header.rows().format(), names, ignored, all, lines);
     }
 }

@@ -18,15 +18,18 @@ public final class SheetWriter {
     /** The byte order mark, by which Excel recognizes UTF-8. */
     private static final char MARK = '\ufeff';
 
+    /** The number of rows held in memory. The first batch determines the column widths. */
+    private static final int BATCH_ROWS = 1_000;
+
     private SheetWriter() {}
 
     /** @param excel true for an Excel file, false for CSV */
-    public static byte[] file(List<List<String>> rows, boolean excel) {
+    public static byte[] file(Iterable<List<String>> rows, boolean excel) {
         return excel ? xlsx("DL-SMS", rows) : csv(rows);
     }
 
     /** Writes the rows as CSV. */
-    public static byte[] csv(List<List<String>> rows) {
+    public static byte[] csv(Iterable<List<String>> rows) {
         var file = new ByteArrayOutputStream();
         try (Writer text = new OutputStreamWriter(file, StandardCharsets.UTF_8)) {
             text.write(MARK);
@@ -42,16 +45,22 @@ public final class SheetWriter {
     }
 
     /** Writes the rows as an Excel file in which every cell is text. */
-    public static byte[] xlsx(String name, List<List<String>> rows) {
+    public static byte[] xlsx(String name, Iterable<List<String>> rows) {
         var file = new ByteArrayOutputStream();
         try (var workbook = new Workbook(file, "DL-SMS", "1.0")) {
             Worksheet sheet = workbook.newWorksheet(name);
-            for (int row = 0; row < rows.size(); row++) {
-                List<String> cells = rows.get(row);
+            int row = 0;
+            for (List<String> cells : rows) {
                 for (int column = 0; column < cells.size(); column++) {
-                    sheet.value(row, column, cells.get(column));
+                    // Shared strings would stay in memory until the workbook is closed.
+                    sheet.inlineString(row, column, cells.get(column));
+                }
+                row += 1;
+                if (row % BATCH_ROWS == 0) {
+                    sheet.flush();
                 }
             }
+            sheet.finish();
         } catch (IOException e) {
             throw new UncheckedIOException("memory has no disk that could fail", e);
         }

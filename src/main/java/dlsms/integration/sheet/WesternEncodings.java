@@ -30,13 +30,13 @@ final class WesternEncodings {
     /** Returns the most probable encoding, or Windows-1252 if the text gives no indication. */
     static Charset of(byte[] file) {
         boolean isMacs = hasMacLines(file);
-        int windows = score(new String(file, WINDOWS));
+        long windows = score(file, WINDOWS);
         if (windows >= 0 && !isMacs) {
             return WINDOWS;
         }
         List<Charset> likely = isMacs ? List.of(MAC, WINDOWS, DOS) : List.of(WINDOWS, MAC, DOS);
         return likely.stream()
-                .max(Comparator.<Charset>comparingInt(each -> score(new String(file, each)))
+                .max(Comparator.<Charset>comparingLong(each -> score(file, each))
                         .thenComparing(each -> -likely.indexOf(each)))
                 .orElse(WINDOWS);
     }
@@ -45,6 +45,10 @@ final class WesternEncodings {
     private static boolean hasMacLines(byte[] file) {
         return IntStream.range(0, file.length)
                 .anyMatch(at -> file[at] == '\r' && (at + 1 == file.length || file[at + 1] != '\n'));
+    }
+
+    private static long score(byte[] file, Charset charset) {
+        return new TextFile(file, charset).sum(WesternEncodings::score);
     }
 
     private static int score(String text) {

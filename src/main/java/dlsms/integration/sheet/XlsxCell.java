@@ -2,13 +2,12 @@ package dlsms.integration.sheet;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.DateTimeException;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import org.dhatim.fastexcel.reader.Cell;
 
 /** Converts cells of a workbook to text: numbers with all digits, dates as 2026-12-24, times as 08:00. */
 final class XlsxCell {
@@ -16,25 +15,14 @@ final class XlsxCell {
     /** Excel's maximum precision. */
     private static final MathContext DIGITS = new MathContext(15);
 
-    /** Matches a number format that pads with leading zeros. */
-    private static final Pattern ZEROS = Pattern.compile("0{2,64}");
+    /** A longer value stays as written, and a number with more decimal places keeps its exponent. */
+    private static final int NUMBER_CHARS_MAX = 100;
 
-    /**
-     * Matches the parts of a number format that don't affect the value: literal text, colours and locales, but not
-     * elapsed time such as [h].
-     */
-    private static final Pattern NO_CODE = Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+])[^]]*]");
+    private static final Pattern NUMBER =
+            Pattern.compile("[-+]?(?:[0-9]++\\.?[0-9]*+|\\.[0-9]++)(?:[eE][-+]?[0-9]{1,3})?");
 
-    private static final Pattern DATE = Pattern.compile("[yd]|mmm", Pattern.CASE_INSENSITIVE);
-    private static final Pattern TIME = Pattern.compile("[hms]", Pattern.CASE_INSENSITIVE);
-
-    /**
-     * The built-in date format ids in Chinese, Japanese and Korean Excel. Workbooks don't define these formats
-     * explicitly.
-     */
-    private static final Set<Integer> EASTERN_DATES = Set.of(27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58);
-
-    private static final Set<Integer> EASTERN_TIMES = Set.of(32, 33, 34, 35, 55, 56);
+    /** The serial number of the day after 9999-12-31, which is Excel's last date. */
+    private static final int SERIAL_DAYS_MAX = 2_958_466;
 
     /** Matches Excel's escape sequences for tab, line feed and carriage return. */
     private static final Pattern ESCAPED_BLANK = Pattern.compile("_x000[9AD]_");
@@ -46,37 +34,41 @@ final class XlsxCell {
     /** A date before this year means that the cell holds only a time of day. */
     private static final int FIRST_YEAR = 1905;
 
+    private static final int DAY_MILLIS = 86_400_000;
     private static final int DAY_MINUTES = 1_440;
     private static final int HOUR_MINUTES = 60;
 
     private XlsxCell() {}
 
-    static String text(Cell cell) {
-        if (!(cell.getValue() instanceof BigDecimal exact)) {
-            String text = Optional.ofNullable(cell.getText()).orElse("");
-            return ISO_TIME.matcher(text).matches()
-                    ? dateTime(LocalDateTime.parse(text))
-                    : ESCAPED_BLANK.matcher(text).replaceAll(" ");
+    /** Converts the value of a text cell. */
+    static String ofText(String text) {
+        if (text.indexOf(':') > 0 && ISO_TIME.matcher(text).matches()) {
+            try {
+                return dateTime(LocalDateTime.parse(text));
+            } catch (DateTimeException noSuchDate) {
+                return text;
+            }
         }
-        String format = format(cell);
-        if (DATE.matcher(format).find()) {
-            return dateTime(cell.asDate());
-        }
-        return TIME.matcher(format).find() ? time(exact) : number(exact, format);
+        return CellText.read(text.contains("_x") ? ESCAPED_BLANK.matcher(text).replaceAll(" ") : text);
     }
 
-    /** Returns the positive-number section of the cell's format. */
-    private static String format(Cell cell) {
-        Optional<Integer> number = Optional.ofNullable(cell.getDataFormatId());
-        if (number.filter(EASTERN_DATES::contains).isPresent()) {
-            return "yyyy-mm-dd";
+    /**
+     * Converts the value of a numeric cell. A value that is not a usable number stays as written.
+     *
+     * @param epoch the day with the serial number 0
+     */
+    static String ofNumber(String value, XlsxFormat format, LocalDate epoch) {
+        if (value.length() > NUMBER_CHARS_MAX || !NUMBER.matcher(value).matches()) {
+            return CellText.read(value);
         }
-        if (number.filter(EASTERN_TIMES::contains).isPresent()) {
-            return "h:mm";
+        var exact = new BigDecimal(value);
+        boolean isSerial = format.kind() != XlsxFormat.Kind.NUMBER && Math.abs(exact.doubleValue()) < SERIAL_DAYS_MAX;
+        if (!isSerial) {
+            return number(exact, format.digits());
         }
-        String format = Optional.ofNullable(cell.getDataFormatString()).orElse("");
-        String codes = NO_CODE.matcher(format).replaceAll("").split(";", 2)[0];
-        return codes.equalsIgnoreCase("General") ? "" : codes;
+        return format.kind() == XlsxFormat.Kind.TIME
+                ? time(exact)
+                : dateTime(epoch.atStartOfDay().plus(Math.round(exact.doubleValue() * DAY_MILLIS), ChronoUnit.MILLIS));
     }
 
     private static String dateTime(LocalDateTime moment) {
@@ -100,13 +92,12 @@ final class XlsxCell {
      * Formats a number. If Excel has lost digits, keeps the scientific notation, such as 1.2E+16, so that the loss is
      * visible.
      */
-    private static String number(BigDecimal exact, String format) {
+    private static String number(BigDecimal exact, int digits) {
         BigDecimal kept = exact.round(DIGITS).stripTrailingZeros();
-        if (kept.precision() - kept.scale() > DIGITS.getPrecision()) {
+        if (kept.precision() - kept.scale() > DIGITS.getPrecision() || kept.scale() > NUMBER_CHARS_MAX) {
             return kept.toString();
         }
         String number = kept.toPlainString();
-        int digits = ZEROS.matcher(format).matches() ? format.length() : 0;
         return "0".repeat(Math.max(0, digits - number.length())) + number;
     }
 }

@@ -1,111 +1,76 @@
 package dlsms.integration.sheet;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.dhatim.fastexcel.reader.ReadingOptions;
-import org.dhatim.fastexcel.reader.Row;
-import org.dhatim.fastexcel.reader.Sheet;
-import org.dhatim.fastexcel.reader.SheetVisibility;
+import java.util.function.Predicate;
 
-/** Reads Excel files. */
-final class XlsxRows {
+/** Reads the rows of one sheet of an Excel file. A formula yields the result that was saved with it. */
+record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budget) implements RawRows {
 
-    /** The maximum uncompressed size of a workbook. 50,000 rows need about a tenth of this. */
-    private static final long UNPACKED_BYTES_MAX = 100 << 20;
+    private static final int LETTERS = 26;
 
-    private XlsxRows() {}
-
-    static boolean isOne(byte[] file) {
-        return file.length > 1 && file[0] == 'P' && file[1] == 'K';
+    @Override
+    public String format() {
+        return "Excel, sheet '" + name + "'";
     }
 
-    /** Returns one table for each visible sheet, or an empty list if the file is not a valid Excel file. */
-    static List<RawRows> read(byte[] file) {
-        try {
-            return isTooLarge(file) ? List.of() : sheets(file);
-        } catch (IOException | RuntimeException e) {
-            return List.of();
-        }
-    }
-
-    private static List<RawRows> sheets(byte[] file) throws IOException {
-        try {
-            return sheets(file, true);
-            // fastexcel throws many different exception types for unsupported formats.
-        } catch (IOException | RuntimeException e) {
-            byte[] usual = XlsxForm.usual(file);
-            try {
-                return sheets(usual, true);
-            } catch (IOException | RuntimeException again) {
-                return sheets(usual, false);
+    @Override
+    public Optional<Failure> read(Predicate<Row> visitor) throws IOException {
+        try (XmlPart xml = workbook.open(part)) {
+            boolean isWanted = xml.nextInside(XmlPart.ROOT, "sheetData");
+            int data = xml.depth();
+            int number = 0;
+            while (isWanted && xml.nextInside(data, "row")) {
+                number = xml.number("r", number + 1);
+                isWanted = visitor.test(row(xml, number));
             }
         }
+        return Optional.empty();
     }
 
-    /** @param hasStyles if false, dates are read as numbers, because the styles that mark them are missing */
-    private static List<RawRows> sheets(byte[] file, boolean hasStyles) throws IOException {
-        var options = new ReadingOptions(hasStyles, false);
-        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(file), options)) {
-            List<RawRows> sheets = new ArrayList<>();
-            for (Sheet sheet : workbook.getSheets()
-                    .filter(each -> each.getVisibility() == SheetVisibility.VISIBLE)
-                    .toList()) {
-                try (Stream<Row> rows = sheet.openStream()) {
-                    List<RawRows.Row> read =
-                            rows.limit(RawRows.MAX + 1L).map(XlsxRows::row).toList();
-                    sheets.add(new RawRows("Excel, sheet '" + sheet.getName() + "'", counted(read), Optional.empty()));
-                }
-            }
-            return sheets;
+    private Row row(XmlPart xml, int number) throws IOException {
+        var row = new RowBuilder(budget);
+        int element = xml.depth();
+        int place = -1;
+        while (xml.nextInside(element, "c")) {
+            place = place(xml.attribute("r"), place + 1);
+            row.set(place, cell(xml));
         }
+        return row.build(number);
     }
 
-    /** Makes row numbers start at 1. fastexcel numbers rows from 0 if the file has no explicit row numbers. */
-    private static List<RawRows.Row> counted(List<RawRows.Row> rows) {
-        return rows.isEmpty() || rows.getFirst().number() > 0
-                ? rows
-                : rows.stream()
-                        .map(row -> new RawRows.Row(row.number() + 1, row.cells()))
-                        .toList();
-    }
-
-    private static boolean isTooLarge(byte[] file) throws IOException {
-        long left = UNPACKED_BYTES_MAX;
-        byte[] buffer = new byte[64 << 10];
-        try (ZipFile zip = ZipFile.builder().setByteArray(file).get()) {
-            for (ZipArchiveEntry part : Collections.list(zip.getEntries())) {
-                try (InputStream unpacked = zip.getInputStream(part)) {
-                    for (int read = unpacked.read(buffer); read >= 0; read = unpacked.read(buffer)) {
-                        left -= read;
-                        if (left < 0) {
-                            return true;
-                        }
-                    }
-                }
+    /** Returns the column of a reference such as AB12, counted from 0. Stops counting once it is past the limit. */
+    private static int place(String reference, int fallback) {
+        int column = 0;
+        for (int at = 0; at < reference.length() && column <= FileLimit.COLUMNS.max(); at++) {
+            char letter = Character.toUpperCase(reference.charAt(at));
+            if (letter >= 'A' && letter <= 'Z') {
+                column = column * LETTERS + letter - 'A' + 1;
             }
         }
-        return false;
+        return column == 0 ? fallback : column - 1;
     }
 
-    private static RawRows.Row row(Row row) {
-        List<String> cells = new ArrayList<>();
-        row.stream().forEach(cell -> {
-            if (cell != null) {
-                while (cells.size() < cell.getColumnIndex()) {
-                    cells.add("");
-                }
-                cells.add(CellText.read(XlsxCell.text(cell)));
+    private String cell(XmlPart xml) throws IOException {
+        String type = xml.attribute("t");
+        int style = xml.number("s", -1);
+        String value = "";
+        int element = xml.depth();
+        while (xml.nextInside(element)) {
+            if (xml.is("v")) {
+                value = xml.text();
+            } else if (xml.is("is")) {
+                value = xml.richText();
             }
-        });
-        return new RawRows.Row(row.getRowNum(), cells);
+        }
+        if (value.isEmpty()) {
+            return "";
+        }
+        return switch (type) {
+            case "", "n" -> workbook.number(value, style);
+            case "s" -> workbook.sharedString(XmlPart.number(value));
+            case "b" -> Boolean.toString(XmlPart.number(value) != 0);
+            default -> XlsxCell.ofText(value);
+        };
     }
 }

@@ -1,0 +1,76 @@
+package dlsms.integration.sheet;
+
+/** The limits that bound the memory and the time needed to read an uploaded table or calendar. */
+enum FileLimit {
+    /** Counts the non-empty rows below the header. */
+    ROWS("rowsMax", 250_000, "rows"),
+    /** Empty cells at the end of a row don't count. */
+    COLUMNS("columnsMax", 1_000, "columns", Advice.FEWER_COLUMNS),
+    CELLS("cellsMax", 20_000_000, "cells", Advice.FEWER_COLUMNS),
+    /** Excel has the same limit. */
+    CELL_CHARS("cellCharsMax", 32_767, "characters in one cell"),
+    ROW_CHARS("rowCharsMax", 100_000, "characters in one row"),
+    /** Counts what is held in memory: the stored cells and a workbook's shared strings, with their indexes. */
+    TEXT_BYTES("textBytesMax", 44 << 20, "bytes of text", Advice.FEWER_COLUMNS),
+    SHARED_STRINGS("sharedStringsMax", 2_000_000, "different texts", Advice.FEWER_COLUMNS),
+    /** Excel allows slightly fewer. */
+    STYLES("stylesMax", 65_536, "cell styles or number formats", Advice.CSV),
+    SHEETS("sheetsMax", 256, "sheets", Advice.CSV),
+    ZIP_ENTRIES("zipEntriesMax", 2_000, "parts", Advice.CSV),
+    NAME_CHARS("nameCharsMax", 512, "characters in the name of a sheet or part", Advice.CSV),
+    /** Counts only the parts that are read. A shared string counts again for each cell that uses it. */
+    UNPACKED_BYTES("unpackedBytesMax", 512 << 20, "bytes when unpacked", Advice.FEWER_COLUMNS),
+    XML_TOKEN_CHARS("xmlTokenCharsMax", 50_000, "characters in one XML tag or comment", Advice.CSV),
+    XML_ATTRIBUTES("xmlAttributesMax", 40, "attributes in one XML tag", Advice.CSV),
+    XML_DEPTH("xmlDepthMax", 32, "levels of XML elements", Advice.CSV),
+    XML_NAMES_CHARS("xmlNamesCharsMax", 20_000, "characters of different XML names", Advice.CSV);
+
+    private static final class Advice {
+        static final String FEWER_COLUMNS = ": delete the columns and sheets that are not needed";
+        static final String CSV = ": save the table as CSV";
+    }
+
+    /** Ends reading from within a parser's callback. The readers return its message as their refusal. */
+    static final class Exceeded extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private final FileLimit limit;
+
+        Exceeded(FileLimit limit) {
+            super(limit.refusal);
+            this.limit = limit;
+        }
+
+        FileLimit limit() {
+            return limit;
+        }
+    }
+
+    private final int max;
+    private final String refusal;
+
+    FileLimit(String name, int max, String unit) {
+        this(name, max, unit, "");
+    }
+
+    FileLimit(String name, int max, String unit, String advice) {
+        this.max = max;
+        this.refusal = "it has more than " + max + " " + unit + " (limit " + name + ")" + advice;
+    }
+
+    int max() {
+        return max;
+    }
+
+    String refusal() {
+        return refusal;
+    }
+
+    /** Throws {@link Exceeded} if the amount is above this limit. */
+    void check(long amount) {
+        if (amount > max) {
+            throw new Exceeded(this);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dlsms.integration.sheet;
+
+import java.util.AbstractList;
+import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.function.IntFunction;
+
+/** An unmodifiable list that builds a line each time it is asked for one. */
+final class LineView extends AbstractList<SheetFile.Line> implements RandomAccess {
+
+    private final int size;
+    private final IntFunction<SheetFile.Line> line;
+
+    LineView(int size, IntFunction<SheetFile.Line> line) {
+        this.size = size;
+        this.line = line;
+    }
+
+    @Override
+    public SheetFile.Line get(int index) {
+        return line.apply(Objects.checkIndex(index, size));
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+}

@@ -1,0 +1,23 @@
+package dlsms.integration.sheet;
+
+import java.util.concurrent.CancellationException;
+
+/** Adds up what reading one file has used of each limit. Not thread-safe. */
+final class ReadBudget {
+
+    private final long[] used = new long[FileLimit.values().length];
+
+    /** Records work. Throws if the total exceeds the limit, or if the thread has been interrupted. */
+    void spend(FileLimit limit, long amount) {
+        stopIfInterrupted();
+        used[limit.ordinal()] += amount;
+        limit.check(used[limit.ordinal()]);
+    }
+
+    /** Throws a {@link CancellationException} if the thread has been interrupted. The interrupt status stays set. */
+    static void stopIfInterrupted() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException("reading the file was interrupted");
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dlsms.integration.sheet;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+
+/**
+ * A text file with its encoding. Detection decodes the file piece by piece, and never holds the whole text.
+ *
+ * @param start the position of the first byte after the byte order mark
+ */
+record TextFile(byte[] file, int start, Charset charset) {
+
+    private static final Charset CHINESE = Charset.forName("GB18030");
+    private static final Charset TRADITIONAL = Charset.forName("Big5");
+
+    /**
+     * Matches a likely Chinese name, which has at least two characters. A wrongly decoded Western letter appears as a
+     * single Chinese character between Latin letters.
+     */
+    private static final Pattern CHINESE_WORD = Pattern.compile("(?<![A-Za-z])\\p{IsHan}{2,}(?![A-Za-z])");
+
+    private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
+
+    private static final int ASCII_MAX = 127;
+
+    private static final int PIECE_CHARS = 8_192;
+
+    TextFile(byte[] file, Charset charset) {
+        this(file, 0, charset);
+    }
+
+    /** Detects the file's encoding. */
+    static TextFile of(byte[] file) {
+        return ofByteOrder(file)
+                .or(() -> strict(file, StandardCharsets.UTF_8))
+                .or(() -> damaged(file))
+                .or(() -> strict(file, TRADITIONAL).filter(text -> isTraditional(file) && text.isChinese()))
+                .or(() -> strict(file, CHINESE).filter(TextFile::isChinese))
+                .orElseGet(() -> new TextFile(file, WesternEncodings.of(file)));
+    }
+
+    /** Detects an encoding with a byte order mark, or UTF-16 without one. */
+    static Optional<TextFile> ofByteOrder(byte[] file) {
+        return marked(file, StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF)
+                .or(() -> marked(file, StandardCharsets.UTF_16LE, 0xFF, 0xFE))
+                .or(() -> marked(file, StandardCharsets.UTF_16BE, 0xFE, 0xFF))
+                .or(() -> unmarked(file, StandardCharsets.UTF_16LE, 1))
+                .or(() -> unmarked(file, StandardCharsets.UTF_16BE, 0));
+    }
+
+    /** Opens the text. Bytes that can't be decoded become {@link CellText#BROKEN}. */
+    Reader open() {
+        return new InputStreamReader(new ByteArrayInputStream(file, start, file.length - start), charset);
+    }
+
+    /** Adds up a score over the pieces of the text. The few words that are cut in two don't affect a guess. */
+    long sum(ToLongFunction<String> score) {
+        try {
+            return sum(open(), score);
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading from memory failed", e);
+        }
+    }
+
+    private static long sum(Reader text, ToLongFunction<String> score) throws IOException {
+        long sum = 0;
+        char[] piece = new char[PIECE_CHARS];
+        for (int length = text.read(piece); length >= 0; length = text.read(piece)) {
+            ReadBudget.stopIfInterrupted();
+            sum += score.applyAsLong(new String(piece, 0, length));
+        }
+        return sum;
+    }
+
+    private static Optional<TextFile> marked(byte[] file, Charset charset, int... mark) {
+        for (int i = 0; i < mark.length; i++) {
+            if (file.length <= i || (file[i] & 0xFF) != mark[i]) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new TextFile(file, mark.length, charset));
+    }
+
+    /**
+     * Detects UTF-16 without a byte order mark, by checking whether every second byte is zero, as in Western text.
+     *
+     * @param at the position of the first byte to check
+     */
+    private static Optional<TextFile> unmarked(byte[] file, Charset charset, int at) {
+        int zeros = 0;
+        for (int i = at; i < file.length; i += 2) {
+            zeros += file[i] == 0 ? 1 : 0;
+        }
+        return zeros > file.length / 4 ? Optional.of(new TextFile(file, charset)) : Optional.empty();
+    }
+
+    private static Optional<TextFile> strict(byte[] file, Charset charset) {
+        try {
+            sum(new InputStreamReader(new ByteArrayInputStream(file), charset.newDecoder()), String::length);
+            return Optional.of(new TextFile(file, charset));
+        } catch (IOException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    /** Detects damaged UTF-8, in which most non-ASCII characters are still valid. */
+    private static Optional<TextFile> damaged(byte[] file) {
+        var text = new TextFile(file, StandardCharsets.UTF_8);
+        long broken = text.sum(
+                piece -> piece.chars().filter(each -> each == CellText.BROKEN).count());
+        long right =
+                text.sum(piece -> piece.chars().filter(each -> each > ASCII_MAX).count()) - broken;
+        return right > 2 * broken ? Optional.of(text) : Optional.empty();
+    }
+
+    /**
+     * Returns whether the file is more likely Big5 than GB18030. Both use two bytes per character, but with different
+     * ranges for common characters.
+     */
+    private static boolean isTraditional(byte[] file) {
+        int traditional = 0;
+        int simplified = 0;
+        for (int at = 0; at + 1 < file.length; at++) {
+            int first = file[at] & 0xFF;
+            if (first > ASCII_MAX) {
+                traditional += first >= 0xA4 && first <= 0xC6 ? 1 : 0;
+                simplified += first >= 0xB0 && first <= 0xD7 && (file[at + 1] & 0xFF) > 0xA0 ? 1 : 0;
+                at++;
+            }
+        }
+        return traditional > simplified;
+    }
+
+    private boolean isChinese() {
+        long letters = sum(piece -> CHINESE_LETTER.matcher(piece).results().count());
+        long inWords = sum(piece -> CHINESE_WORD
+                .matcher(piece)
+                .results()
+                .mapToLong(word -> word.end() - word.start())
+                .sum());
+        return letters > 0 && 2 * inWords > letters;
+    }
+}

@@ -1,0 +1,79 @@
+package dlsms.integration.sheet;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * What a cell's number format says about its value.
+ *
+ * @param digits the length to which a number is padded with leading zeros
+ */
+record XlsxFormat(Kind kind, int digits) {
+
+    enum Kind {
+        NUMBER,
+        DATE,
+        TIME
+    }
+
+    static final XlsxFormat GENERAL = new XlsxFormat(Kind.NUMBER, 0);
+
+    /** Excel's limit. The rest of a longer format code is ignored. */
+    private static final int CODE_CHARS_MAX = 255;
+
+    /** Matches a number format that pads with leading zeros. */
+    private static final Pattern ZEROS = Pattern.compile("0{2,64}");
+
+    /**
+     * Matches the parts of a number format that don't affect the value: literal text, colours and locales, but not
+     * elapsed time such as [h].
+     */
+    private static final Pattern NO_CODE = Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+])[^]]*]");
+
+    private static final Pattern DATE = Pattern.compile("[yd]|mmm", Pattern.CASE_INSENSITIVE);
+    private static final Pattern TIME = Pattern.compile("[hms]", Pattern.CASE_INSENSITIVE);
+
+    /** The ids of built-in date formats. Those from 27 on belong to Chinese, Japanese and Korean Excel. */
+    private static final Set<Integer> DATES =
+            Set.of(14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58);
+
+    private static final Set<Integer> TIMES = Set.of(18, 19, 20, 21, 32, 33, 34, 35, 45, 46, 47, 55, 56);
+
+    /** Reads a workbook's styles, and returns the format of each cell style. */
+    static List<XlsxFormat> ofStyles(XmlPart xml) throws IOException {
+        var defined = new HashMap<Integer, XlsxFormat>();
+        List<Integer> styles = new ArrayList<>();
+        while (xml.nextInside(XmlPart.ROOT)) {
+            if (xml.is("numFmt")) {
+                defined.putIfAbsent(xml.number("numFmtId", 0), ofCode(xml.attribute("formatCode")));
+                FileLimit.STYLES.check(defined.size());
+            } else if (xml.is("cellXfs")) {
+                int list = xml.depth();
+                while (xml.nextInside(list, "xf")) {
+                    styles.add(xml.number("numFmtId", 0));
+                    FileLimit.STYLES.check(styles.size());
+                }
+            }
+        }
+        DATES.forEach(id -> defined.put(id, new XlsxFormat(Kind.DATE, 0)));
+        TIMES.forEach(id -> defined.put(id, new XlsxFormat(Kind.TIME, 0)));
+        return styles.stream().map(id -> defined.getOrDefault(id, GENERAL)).toList();
+    }
+
+    /** Interprets the section of a format code that applies to positive numbers. */
+    private static XlsxFormat ofCode(String code) {
+        String start = code.substring(0, Math.min(code.length(), CODE_CHARS_MAX));
+        String section = NO_CODE.matcher(start).replaceAll("").split(";", 2)[0];
+        if (DATE.matcher(section).find()) {
+            return new XlsxFormat(Kind.DATE, 0);
+        }
+        if (TIME.matcher(section).find()) {
+            return new XlsxFormat(Kind.TIME, 0);
+        }
+        return ZEROS.matcher(section).matches() ? new XlsxFormat(Kind.NUMBER, section.length()) : GENERAL;
+    }
+}

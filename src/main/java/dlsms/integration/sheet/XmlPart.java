@@ -1,0 +1,187 @@
+package dlsms.integration.sheet;
+
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/**
+ * Walks through one XML part of a workbook, and limits everything that the parser keeps: the current token, the open
+ * elements and the names seen so far. Ignores namespaces, which differ in "Strict Open XML". Refuses a DTD.
+ */
+final class XmlPart implements Closeable {
+
+    /** The depth of the root element. */
+    static final int ROOT = 1;
+
+    private static final int DECLARATION_BYTES_MAX = 128;
+    private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)");
+
+    private final TokenReader text;
+    private final XMLStreamReader parser;
+    private final Set<String> names = new HashSet<>();
+    private int namesChars;
+    private int depth;
+
+    /** Opens the part and moves to its root element. */
+    XmlPart(InputStream part) throws IOException {
+        text = new TokenReader(decoded(new BufferedInputStream(part)), FileLimit.XML_TOKEN_CHARS);
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty("jdk.xml.dtd.support", "deny");
+        // These two limits also count each &amp; in the text. Without a DTD there are no other entities.
+        factory.setProperty("jdk.xml.totalEntitySizeLimit", "0");
+        factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", "0");
+        factory.setProperty("jdk.xml.elementAttributeLimit", "0"); // checked here, to name the limit
+        try {
+            parser = factory.createXMLStreamReader(text);
+        } catch (XMLStreamException e) {
+            throw new IOException(e);
+        }
+        while (depth < ROOT) {
+            advance();
+        }
+    }
+
+    /** Decodes the part here, because the parser would print encoding errors to the standard error stream. */
+    private static Reader decoded(BufferedInputStream part) throws IOException {
+        part.mark(DECLARATION_BYTES_MAX);
+        byte[] start = part.readNBytes(DECLARATION_BYTES_MAX);
+        part.reset();
+        Optional<TextFile> unicode = TextFile.ofByteOrder(start);
+        if (unicode.isPresent()) {
+            part.skipNBytes(unicode.get().start());
+            return new InputStreamReader(part, unicode.get().charset());
+        }
+        Matcher declared = ENCODING.matcher(new String(start, StandardCharsets.ISO_8859_1));
+        return new InputStreamReader(part, declared.lookingAt() ? declared.group(1) : "UTF-8");
+    }
+
+    int depth() {
+        return depth;
+    }
+
+    /** Moves to the next element within the open element at the given depth. Returns false at the end of the latter. */
+    boolean nextInside(int parent) throws IOException {
+        while (depth >= parent) {
+            if (advance() == XMLStreamConstants.START_ELEMENT) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Like {@link #nextInside(int)}, but passes over elements with other names. */
+    boolean nextInside(int parent, String name) throws IOException {
+        while (nextInside(parent)) {
+            if (is(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean is(String name) {
+        return parser.getLocalName().equals(name);
+    }
+
+    /** Returns an attribute of the current element, or an empty string. */
+    String attribute(String name) {
+        return Objects.requireNonNullElse(parser.getAttributeValue(null, name), "");
+    }
+
+    int number(String attribute, int fallback) throws IOException {
+        String value = attribute(attribute);
+        return value.isEmpty() ? fallback : number(value);
+    }
+
+    static int number(String value) throws IOException {
+        try {
+            return Integer.parseInt(value.strip());
+        } catch (NumberFormatException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Reads to the end of the current element, and returns all text in it. */
+    String text() throws IOException {
+        var all = new StringBuilder();
+        int element = depth;
+        while (depth >= element) {
+            if (advance() == XMLStreamConstants.CHARACTERS) {
+                all.append(parser.getTextCharacters(), parser.getTextStart(), parser.getTextLength());
+                FileLimit.CELL_CHARS.check(all.length());
+            }
+        }
+        return all.toString();
+    }
+
+    /** Reads to the end of a string element, and returns its formatted runs without the phonetic guides. */
+    String richText() throws IOException {
+        var all = new StringBuilder();
+        int element = depth;
+        while (nextInside(element)) {
+            if (is("t")) {
+                FileLimit.CELL_CHARS.check(all.append(text()).length());
+            } else if (is("rPh")) {
+                text();
+            }
+        }
+        return all.toString();
+    }
+
+    private int advance() throws IOException {
+        text.startToken();
+        try {
+            int event = parser.next();
+            if (event == XMLStreamConstants.START_ELEMENT) {
+                enterElement();
+            } else if (event == XMLStreamConstants.END_ELEMENT) {
+                depth -= 1;
+            } else if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
+                countName("", parser.getPITarget());
+            }
+            return event;
+        } catch (XMLStreamException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private void enterElement() {
+        depth += 1;
+        FileLimit.XML_DEPTH.check(depth);
+        FileLimit.XML_ATTRIBUTES.check(parser.getAttributeCount());
+        countName(parser.getPrefix(), parser.getLocalName());
+        for (int i = 0; i < parser.getAttributeCount(); i++) {
+            countName(parser.getAttributePrefix(i), parser.getAttributeLocalName(i));
+        }
+        for (int i = 0; i < parser.getNamespaceCount(); i++) {
+            countName(parser.getNamespacePrefix(i), Objects.requireNonNullElse(parser.getNamespaceURI(i), ""));
+        }
+    }
+
+    private void countName(String prefix, String local) {
+        String name = prefix == null || prefix.isEmpty() ? local : prefix + ":" + local;
+        if (names.add(name)) {
+            namesChars += name.length();
+            FileLimit.XML_NAMES_CHARS.check(namesChars);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        text.close();
+    }
+}
