@@ -225,7 +225,7 @@ final class RequestBodies {
             }
         }
 
-        /** Replaces compressed chunks by their content, within the same limits. Returns false if the body is refused. */
+        /** Replaces compressed chunks by their content, within the same limits. Returns false after a refusal. */
         private boolean decompress() {
             if (!isCompressed || size == 0) {
                 return true;

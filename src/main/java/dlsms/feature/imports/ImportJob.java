@@ -26,7 +26,8 @@ import java.util.function.Supplier;
 
 /**
  * One import or preview, as seen by the code that performs it on the thread of the {@link ImportQueue}. Its reads and
- * writes block, and end the job if they fail. Only {@link #id}, {@link #user} and {@link #progress} may be used by other threads.
+ * writes block, and end the job if they fail. Only {@link #id}, {@link #user} and {@link #progress} may be
+ * used by other threads.
  */
 final class ImportJob {
 

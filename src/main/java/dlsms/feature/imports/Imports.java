@@ -10,10 +10,10 @@ import dlsms.service.Exports;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import java.nio.charset.Charset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Imports and exports spreadsheets of people and seats. An import validates the whole file first. Thread-safe. */
 public final class Imports {
@@ -100,17 +100,19 @@ public final class Imports {
     }
 
     private static <W, R extends StateRecord> byte[] file(ImportTable<W, R> table, ExportData<R> known, boolean excel) {
-        List<List<String>> rows = new ArrayList<>();
         // Skip erased accounts: they are removed soon, and importing their rows would then create new accounts.
-        known.records().stream()
+        List<R> records = known.records().stream()
                 .filter(record -> !(record instanceof User user && user.isNobody()))
-                .forEach(record -> {
-                    List<ImportTable.Cell> cells = table.cells(record, known.calendars());
-                    if (rows.isEmpty()) {
-                        rows.add(cells.stream().map(ImportTable.Cell::column).toList());
-                    }
-                    rows.add(cells.stream().map(ImportTable.Cell::text).toList());
-                });
-        return SheetWriter.file(rows, excel);
+                .toList();
+        Stream<List<String>> header = records.stream()
+                .limit(1)
+                .map(first -> table.cells(first, known.calendars()).stream()
+                        .map(ImportTable.Cell::column)
+                        .toList());
+        Stream<List<String>> rows = records.stream()
+                .map(record -> table.cells(record, known.calendars()).stream()
+                        .map(ImportTable.Cell::text)
+                        .toList());
+        return SheetWriter.file(Stream.concat(header, rows)::iterator, excel);
     }
 }

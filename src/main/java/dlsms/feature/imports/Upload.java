@@ -19,7 +19,7 @@ public record Upload(ByteString file, String encoding) {
 
     private static final int SMALL_BYTES_MAX = 64 << 10;
 
-    /** Returns whether this is a short text. A workbook, which begins with "PK", may unpack to far more than its size. */
+    /** Returns whether this is a short text. A workbook, which begins with "PK", may unpack to far more. */
     boolean isSmall() {
         return file.size() <= SMALL_BYTES_MAX && !file.startsWith(ByteString.copyFromUtf8("PK"));
     }

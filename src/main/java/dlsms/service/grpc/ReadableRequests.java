@@ -1,7 +1,5 @@
 package dlsms.service.grpc;
 
-import io.grpc.Status;
-import java.util.Optional;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dlsms.service.Problem;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -11,7 +9,9 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -46,7 +46,9 @@ final class ReadableRequests implements ServerInterceptor {
                 } catch (StatusRuntimeException e) {
                     if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
                         refused = true;
-                        call.close(e.getStatus(), Optional.ofNullable(e.getTrailers()).orElseGet(Metadata::new));
+                        call.close(
+                                e.getStatus(),
+                                Optional.ofNullable(e.getTrailers()).orElseGet(Metadata::new));
                         return;
                     }
                     if (!(e.getCause() instanceof InvalidProtocolBufferException why)) {

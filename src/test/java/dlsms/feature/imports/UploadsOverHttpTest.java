@@ -113,7 +113,7 @@ class UploadsOverHttpTest {
                 new Socket(InetAddress.getLoopbackAddress(), node.port().port())) {
             socket.setSoTimeout(60_000);
             String head =
-                    "POST /v1/users:import HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n";
+                    "POST /v1/users:import HTTP/1.1\r\nHost: x\r\n" + "Authorization: Bearer %s\r\nContent-Length: %d\r\n\r\n";
             socket.getOutputStream().write(head.formatted(token, length).getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readNBytes(13), StandardCharsets.US_ASCII);
         }
