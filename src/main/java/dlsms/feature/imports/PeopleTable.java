@@ -93,7 +93,9 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         SheetFile.Line repaired = line.with(ID, Digits.repaired(line.cell(ID)));
         for (ProfileField field : ProfileField.values()) {
             Column column = PeopleColumns.of(field);
-            repaired = repaired.with(column, PeopleColumns.repaired(field, line.cell(column)));
+            String cell = line.cell(column);
+            String text = cell.isEmpty() ? cell : PeopleColumns.repaired(field, cell);
+            repaired = text.equals(cell) ? repaired : repaired.with(column, text);
         }
         return repaired;
     }
@@ -166,12 +168,14 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     /** Reports IDs that a spreadsheet has corrupted. IDs of existing users are always accepted. */
     private static void compare(List<SheetFile.Line> lines, Column column, Stream<String> known, TableRows rows) {
         var digits = new Digits(known.filter(text -> !text.isEmpty()).map(TypedText::key));
-        Supplier<Stream<SheetFile.Line>> unknown =
-                () -> withValue(lines, column).filter(line -> !digits.isKnown(TypedText.key(line.cell(column))));
-        boolean areCut = Digits.areCut(unknown.get().map(line -> line.cell(column)));
-        unknown.get()
-                .forEach(line -> digits.problem(line.cell(column), areCut)
-                        .ifPresent(text -> rows.problem(line, column, "'" + line.cell(column) + "' " + text)));
+        record Suspect(int row, String id) {}
+        List<Suspect> suspects = withValue(lines, column)
+                .map(line -> new Suspect(line.row(), line.cell(column)))
+                .filter(each -> !digits.isKnown(TypedText.key(each.id())) && digits.problem(each.id(), true).isPresent())
+                .toList();
+        boolean areCut = Digits.areCut(suspects.stream().map(Suspect::id));
+        suspects.forEach(each -> digits.problem(each.id(), areCut)
+                .ifPresent(text -> rows.problem(each.row(), column.name(), "'" + each.id() + "' " + text)));
     }
 
     @Override
