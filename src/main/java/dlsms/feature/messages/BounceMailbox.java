@@ -28,9 +28,6 @@ public final class BounceMailbox implements AutoCloseable {
 
     private static final int MAILS_PER_READ_MAX = 500;
 
-    /** The number of bytes read from each email. The rest is ignored. */
-    private static final int MAIL_BYTES_MAX = 256 << 10;
-
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final MailSettings.Mailbox mailbox;
@@ -124,7 +121,7 @@ public final class BounceMailbox implements AutoCloseable {
     private static void read(IMAPMessage mail, Consumer<DeliveryReport> handler)
             throws MessagingException, IOException {
         try (InputStream bytes = mail.getMimeStream()) {
-            Optional<DeliveryReport> report = DeliveryReport.read(bytes.readNBytes(MAIL_BYTES_MAX));
+            Optional<DeliveryReport> report = DeliveryReport.read(bytes.readNBytes(DeliveryReport.MAIL_BYTES_MAX));
             if (report.isPresent()) {
                 handler.accept(report.get());
                 mail.setFlag(Flags.Flag.SEEN, true);

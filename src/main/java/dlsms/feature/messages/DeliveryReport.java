@@ -3,6 +3,7 @@ package dlsms.feature.messages;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Part;
 import jakarta.mail.Session;
+import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.InternetHeaders;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.IntStream;
 
 /**
  * A delivery status notification (RFC 3464) about an email that the library sent.
@@ -24,6 +26,21 @@ import java.util.Properties;
  */
 record DeliveryReport(String token, List<String> failures) {
 
+    /** The number of bytes read from each email. The rest is ignored. */
+    static final int MAIL_BYTES_MAX = 256 << 10;
+
+    /** An email with more lines that may start a MIME part is not a report. */
+    static final int BOUNDARY_LINES_MAX = 1_000;
+
+    /** The number of characters used from the human-readable explanation. */
+    private static final int EXPLANATION_CHARS_MAX = 10_000;
+
+    /** An email with a longer content type is not a report. The parser takes quadratic time for a long boundary. */
+    static final int CONTENT_TYPE_CHARS_MAX = 2_000;
+
+    /** An email whose status has more blocks (one per recipient, and one for the server) is not a report. */
+    static final int STATUS_BLOCKS_MAX = 100;
+
     /** The maximum MIME nesting depth. Gateways that add a warning to external emails wrap the report in a part. */
     private static final int DEPTH_MAX = 4;
 
@@ -32,7 +49,10 @@ record DeliveryReport(String token, List<String> failures) {
     /** Parses a delivery report. Returns empty for other emails, such as replies, auto-replies and malformed emails. */
     static Optional<DeliveryReport> read(byte[] mail) {
         try {
-            List<Part> parts = parts(new MimeMessage(SESSION, new ByteArrayInputStream(mail)), 0);
+            int length = Math.min(mail.length, MAIL_BYTES_MAX);
+            check(boundaryLines(mail, length), BOUNDARY_LINES_MAX);
+            var start = new ByteArrayInputStream(mail, 0, length);
+            List<Part> parts = parts(new MimeMessage(SESSION, start), 0);
             String status = text(parts, "message/delivery-status", "message/global-delivery-status");
             String returned =
                     text(parts, "message/rfc822", "text/rfc822-headers", "message/global", "message/global-headers");
@@ -49,9 +69,20 @@ record DeliveryReport(String token, List<String> failures) {
         return !failures.isEmpty() && failures.stream().allMatch(UnknownAddress::isMeantBy);
     }
 
+    /** Counts the lines that start with two hyphens, because the parser builds all parts before it can count them. */
+    private static long boundaryLines(byte[] mail, int length) {
+        return IntStream.range(0, length - 2)
+                .filter(at -> (mail[at] == '\n' || mail[at] == '\r') && mail[at + 1] == '-' && mail[at + 2] == '-')
+                .count();
+    }
+
     private static List<Part> parts(Part whole, int depth) throws MessagingException {
+        check(whole.getContentType().length(), CONTENT_TYPE_CHARS_MAX);
         if (depth == DEPTH_MAX || !whole.isMimeType("multipart/*")) {
             return List.of(whole);
+        }
+        if (new ContentType(whole.getContentType()).getParameter("boundary") == null) {
+            return List.of(whole); // the parser would take a line of any length as the boundary
         }
         var inner = new MimeMultipart(whole.getDataHandler().getDataSource());
         List<Part> parts = new ArrayList<>();
@@ -59,6 +90,12 @@ record DeliveryReport(String token, List<String> failures) {
             parts.addAll(parts(inner.getBodyPart(i), depth + 1));
         }
         return parts;
+    }
+
+    private static void check(long amount, int max) throws MessagingException {
+        if (amount > max) {
+            throw new MessagingException(amount + " exceeds the limit of " + max);
+        }
     }
 
     /** Returns the content of the first part that has one of the MIME types, or an empty string. */
@@ -77,11 +114,14 @@ record DeliveryReport(String token, List<String> failures) {
      * Lists the failures. Falls back on the human-readable explanation, where Exim puts the errors it detects itself.
      */
     private static List<String> failures(String status, String explanation) throws MessagingException {
+        String fallback = explanation.substring(0, Math.min(explanation.length(), EXPLANATION_CHARS_MAX));
         List<String> failures = new ArrayList<>();
-        for (String recipient : status.split("\r?\n\\s*\n")) {
+        String[] blocks = status.split("\r?\n\\s*\n");
+        check(blocks.length, STATUS_BLOCKS_MAX);
+        for (String recipient : blocks) {
             if (field(recipient, "Action").toLowerCase(Locale.ROOT).startsWith("failed")) {
                 String words = field(recipient, "Diagnostic-Code");
-                failures.add(PlainLine.of(field(recipient, "Status") + " " + (words.isEmpty() ? explanation : words)));
+                failures.add(PlainLine.of(field(recipient, "Status") + " " + (words.isEmpty() ? fallback : words)));
             }
         }
         return failures;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +101,36 @@ class DeliveryReportTest {
         String wrapped = "Content-Type: multipart/mixed; boundary=gateway\n\n--gateway\n" + mail + "--gateway--\n";
         assertThat(List.of(mail, wrapped))
                 .allMatch(each -> read(each).orElseThrow().isAddressUnknown());
+    }
+
+    @Test
+    void emailBeyondALimitIsNotAReport() {
+        String failure = failed("5.1.1", "550");
+        String mail = report("t", failure);
+        assertThat(read(mail.replace("Explanation", "x".repeat(DeliveryReport.MAIL_BYTES_MAX))))
+                .isEmpty();
+        assertThat(read(mail.replace("Explanation", "x\n--outer\n\n".repeat(DeliveryReport.BOUNDARY_LINES_MAX))))
+                .isEmpty();
+        assertThat(read(mail.replace("outer", "x".repeat(DeliveryReport.CONTENT_TYPE_CHARS_MAX))))
+                .isEmpty();
+        assertThat(read(report("t", (failure + "\n\n").repeat(DeliveryReport.STATUS_BLOCKS_MAX))))
+                .isEmpty();
+        String wrappers = IntStream.range(0, 900)
+                .mapToObj(i -> "Content-Type: multipart/mixed; boundary=b" + i + "x\n\n--b" + i + "x\n")
+                .collect(Collectors.joining());
+        assertThat(read(wrappers + mail)).isEmpty();
+    }
+
+    @Test
+    void undeclaredBoundaryIsNotGuessed() {
+        assertThat(read(report("t", failed("5.1.1", "550")).replace("; boundary=outer", "")))
+                .isEmpty();
+    }
+
+    @Test
+    void fuzzSeedsAreReports() {
+        assertThat(BounceFuzzer.seeds())
+                .allMatch(seed -> DeliveryReport.read(seed).isPresent());
     }
 
     @Test
