@@ -63,6 +63,16 @@ final class CellText {
         return cell.isEmpty() || before != ' ';
     }
 
+    /** Returns whether the text has only ASCII digits. Saves a regular expression for most numbers. */
+    static boolean isDigits(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) < '0' || text.charAt(at) > '9') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Normalizes the text, unless it has a long run of combining marks, which would take quadratic time to sort. */
     static String normalized(String text, Normalizer.Form form) {
         return MARK_RUN.matcher(text).find() ? text : Normalizer.normalize(text, form);

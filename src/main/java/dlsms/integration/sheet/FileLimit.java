@@ -11,7 +11,7 @@ enum FileLimit {
     CELL_CHARS("cellCharsMax", 32_767, "characters in one cell"),
     ROW_CHARS("rowCharsMax", 100_000, "characters in one row"),
     /** Counts what is held in memory: the stored cells and a workbook's shared strings, with their indexes. */
-    TEXT_BYTES("textBytesMax", 44 << 20, "bytes of text", Advice.FEWER_COLUMNS),
+    TEXT_BYTES("textBytesMax", 48 << 20, "bytes of text", Advice.FEWER_COLUMNS),
     SHARED_STRINGS("sharedStringsMax", 2_000_000, "different texts", Advice.FEWER_COLUMNS),
     /** Excel allows slightly fewer. */
     STYLES("stylesMax", 65_536, "cell styles or number formats", Advice.CSV),
@@ -21,12 +21,25 @@ enum FileLimit {
     /** Counts only the parts that are read. A shared string counts again for each cell that uses it. */
     UNPACKED_BYTES("unpackedBytesMax", 512 << 20, "bytes when unpacked", Advice.FEWER_COLUMNS),
     XML_TOKEN_CHARS("xmlTokenCharsMax", 50_000, "characters in one XML tag or comment", Advice.CSV),
-    XML_ATTRIBUTES("xmlAttributesMax", 40, "attributes in one XML tag", Advice.CSV),
+    XML_ATTRIBUTES("xmlAttributesMax", 48, "attributes in one XML tag", Advice.CSV),
     XML_DEPTH("xmlDepthMax", 32, "levels of XML elements", Advice.CSV),
-    XML_NAMES_CHARS("xmlNamesCharsMax", 20_000, "characters of different XML names", Advice.CSV);
+    XML_NAMES_CHARS("xmlNamesCharsMax", 20_000, "characters of different XML names", Advice.CSV),
+
+    CALENDAR_BYTES("calendarBytesMax", 4 << 20, "bytes", Advice.HOLIDAYS),
+    CALENDAR_EVENTS("calendarEventsMax", 5_000, "events", Advice.HOLIDAYS),
+    /** Counts the properties that are used, with their parameters and list items. */
+    CALENDAR_VALUES("calendarValuesMax", 100_000, "values", Advice.HOLIDAYS),
+    CALENDAR_LINE_CHARS("calendarLineCharsMax", 100_000, "characters in one property"),
+    CALENDAR_DEPTH("calendarDepthMax", 16, "levels of components"),
+    /** A step is a day of an event, a month that a rule searches, or a comparison of two versions of an event. */
+    CALENDAR_STEPS("calendarStepsMax", 2_000_000, "days and repetitions to calculate", Advice.HOLIDAYS),
+    RULE_CHARS("ruleCharsMax", 500, "characters in one recurrence rule"),
+    RULE_INTERVAL("ruleIntervalMax", 10_000, "as the interval of a recurrence rule"),
+    RULE_OCCURRENCES("ruleOccurrencesMax", 50_000, "repetitions of one event");
 
     private static final class Advice {
         static final String FEWER_COLUMNS = ": delete the columns and sheets that are not needed";
+        static final String HOLIDAYS = ": export a calendar that has only the holidays";
         static final String CSV = ": save the table as CSV";
     }
 

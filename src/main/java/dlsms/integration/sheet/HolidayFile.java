@@ -1,56 +1,41 @@
 package dlsms.integration.sheet;
 
-import static java.util.regex.Pattern.CASE_INSENSITIVE;
-import static java.util.regex.Pattern.MULTILINE;
-
 import biweekly.Biweekly;
 import biweekly.ICalendar;
 import biweekly.component.VEvent;
 import biweekly.property.ValuedProperty;
-import biweekly.util.Frequency;
-import biweekly.util.Recurrence;
-import biweekly.util.com.google.ical.compat.javautil.DateIterator;
 import dlsms.core.hours.ZoneOffsets;
+import java.io.IOException;
+import java.io.StringReader;
+import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.Collection;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads holidays, which are all-day events, from calendar files (.ics). */
 public final class HolidayFile {
 
-    private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
-
-    private static final Pattern BEGIN = Pattern.compile("^BEGIN:VCALENDAR", CASE_INSENSITIVE | MULTILINE);
-    private static final Pattern END = Pattern.compile("^END:VCALENDAR", CASE_INSENSITIVE | MULTILINE);
-
-    /** Matches trailing whitespace, except before a continuation line, where it is part of the text. */
-    private static final Pattern TRAILING_BLANKS = Pattern.compile("[ \\t]+(?=\\r?\\n[^ \\t])");
-
-    /** The supported recurrence frequencies. All other frequencies are sub-daily and can't apply to all-day events. */
-    private static final Set<Frequency> FREQUENCIES =
-            Set.of(Frequency.DAILY, Frequency.WEEKLY, Frequency.MONTHLY, Frequency.YEARLY);
+    /** A longer title is cut off, because each day of the event repeats it. */
+    private static final int TITLE_CHARS_MAX = 1_000;
 
     private final List<VEvent> events;
     // The dates of each recurring event's overridden occurrences, by UID.
     private final Map<String, Set<LocalDate>> exceptions = new HashMap<>();
     private final boolean marksHolidays;
     private final Window window;
+    private final ReadBudget budget;
 
-    private HolidayFile(List<Event> all, Window window) {
+    private HolidayFile(List<Event> all, Window window, ReadBudget budget) {
+        this.budget = budget;
         this.window = window;
         this.events = valid(all);
         this.marksHolidays =
@@ -113,27 +98,61 @@ public final class HolidayFile {
      */
     public record Window(LocalDate first, LocalDate last, ZoneOffsets zone) {}
 
-    /** Reads the holidays within a window, including recurring ones. */
+    /**
+     * Reads the holidays within a window, including recurring ones. A file that is malformed or exceeds a {@link
+     * FileLimit} is unreadable.
+     *
+     * @throws java.util.concurrent.CancellationException if the thread is interrupted
+     */
     public static Read read(byte[] file, Window window) {
-        if (file.length > 1 && file[0] == 'P' && file[1] == 'K') {
+        if (ZipParts.isArchive(file)) {
             return new Unreadable("this is an archive (.zip): unpack it, and take the calendar (.ics) in it");
         }
-        TextFile decoded = TextFile.of(file);
-        String text = new String(file, decoded.start(), file.length - decoded.start(), decoded.charset());
-        Matcher begin = BEGIN.matcher(text);
-        if (!begin.find()) {
+        try {
+            FileLimit.CALENDAR_BYTES.check(file.length);
+            return read(TextFile.of(file), window, new ReadBudget());
+        } catch (FileLimit.Exceeded e) {
+            return new Unreadable(e.getMessage());
+        } catch (IOException e) {
+            return new Unreadable("the calendar is damaged: save or download it once more");
+        } catch (DateTimeException e) {
+            return new Unreadable("the calendar has an invalid date: " + e.getMessage());
+        }
+    }
+
+    private static Read read(TextFile file, Window window, ReadBudget budget) throws IOException {
+        var lines = new CalendarLines(file, budget);
+        String text = lines.text();
+        if (text.isEmpty()) {
             return new Unreadable("this is no calendar file (.ics)");
         }
-        if (!END.matcher(text).find()) {
+        if (!lines.hasEnd()) {
             return new Unreadable("the calendar breaks off: save or download it once more");
         }
-        String lines = TRAILING_BLANKS.matcher(text.substring(begin.start())).replaceAll("");
-        List<ICalendar> calendars = Biweekly.parse(lines).all();
+        List<ICalendar> calendars = parse(text);
         List<Event> events = calendars.stream()
                 .flatMap(calendar ->
                         calendar.getEvents().stream().map(event -> new Event(event, isCalledOff(calendar, event))))
                 .toList();
-        return new HolidayFile(events, window).read();
+        return new HolidayFile(events, window, budget).read();
+    }
+
+    private static List<ICalendar> parse(String text) throws IOException {
+        var interruptible = new StringReader(text) {
+            @Override
+            public int read() throws IOException {
+                ReadBudget.stopIfInterrupted();
+                return super.read();
+            }
+        };
+        try {
+            return Biweekly.parse(interruptible).all();
+        } catch (CancellationException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // biweekly skips most malformed values, but throws various unchecked exceptions for the others.
+            throw new IOException(e);
+        }
     }
 
     private static boolean isCalledOff(ICalendar calendar, VEvent event) {
@@ -142,15 +161,19 @@ public final class HolidayFile {
     }
 
     /** Removes events that were cancelled or replaced by a newer version. */
-    private static List<VEvent> valid(List<Event> all) {
+    private List<VEvent> valid(List<Event> all) {
         Map<String, List<Event>> byId = all.stream().collect(Collectors.groupingBy(Event::id));
         return all.stream()
                 .filter(event -> !event.isCalledOff())
                 .filter(event -> event.id().isEmpty()
-                        || byId.get(event.id()).stream()
-                                .noneMatch(other -> other.replaces(event) || other.callsOff(event)))
+                        || byId.get(event.id()).stream().noneMatch(other -> supersedes(other, event)))
                 .map(Event::entry)
                 .toList();
+    }
+
+    private boolean supersedes(Event other, Event event) {
+        budget.spend(FileLimit.CALENDAR_STEPS, 1);
+        return other.replaces(event) || other.callsOff(event);
     }
 
     private static <T> Optional<T> value(ValuedProperty<T> property) {
@@ -180,13 +203,16 @@ public final class HolidayFile {
     }
 
     private Stream<Day> days(VEvent event, WholeDays whole) {
-        String title = value(event.getSummary()).map(CellText::read).orElse("");
+        String title = value(event.getSummary())
+                .map(text -> CellText.read(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
+                .orElse("");
         HolidayGuess guess = HolidayGuess.of(event, title, whole.count(), marksHolidays);
         return begins(event, whole.first()).stream()
                 .flatMap(begin -> {
                     LocalDate from = begin.isBefore(window.first()) ? window.first() : begin;
                     LocalDate until = begin.plusDays(whole.count());
                     LocalDate end = until.isAfter(window.last()) ? window.last().plusDays(1) : until;
+                    budget.spend(FileLimit.CALENDAR_STEPS, Math.max(0, end.toEpochDay() - from.toEpochDay()));
                     return from.isBefore(end) ? from.datesUntil(end) : Stream.empty();
                 })
                 .map(date -> new Day(date, title, guess));
@@ -197,47 +223,23 @@ public final class HolidayFile {
      * account.
      */
     private Set<LocalDate> begins(VEvent event, LocalDate first) {
+        var recurring = new RecurringDays(window, budget);
         Set<LocalDate> begins = new TreeSet<>(Set.of(first));
         value(event.getRecurrenceRule())
                 .filter(rule -> event.getRecurrenceId() == null)
-                .ifPresent(rule -> addAll(begins, rule, first));
+                .ifPresent(rule -> recurring.expand(rule, first, begins::add));
         event.getRecurrenceDates()
                 .forEach(added -> Stream.concat(
                                 added.getDates().stream(),
                                 added.getPeriods().stream().map(period -> period.getStartDate()))
                         .forEach(date -> begins.add(WholeDays.day(date, window.zone()))));
-        Set<LocalDate> except = new TreeSet<>();
-        event.getExceptionRules().forEach(rule -> addAll(except, rule.getValue(), first));
+        event.getExceptionRules().forEach(rule -> recurring.expand(rule.getValue(), first, begins::remove));
         event.getExceptionDates().stream()
                 .flatMap(dates -> dates.getValues().stream())
-                .forEach(date -> except.add(WholeDays.day(date, window.zone())));
+                .forEach(date -> begins.remove(WholeDays.day(date, window.zone())));
         if (event.getRecurrenceId() == null) {
-            except.addAll(exceptions.getOrDefault(value(event.getUid()).orElse(""), Set.of()));
+            begins.removeAll(exceptions.getOrDefault(value(event.getUid()).orElse(""), Set.of()));
         }
-        begins.removeAll(except);
         return begins;
-    }
-
-    /** Adds the dates of a recurrence rule. Calculates in UTC, where every day has 24 hours. */
-    private void addAll(Collection<LocalDate> begins, Recurrence typed, LocalDate first) {
-        if (typed.getFrequency() == null || !FREQUENCIES.contains(typed.getFrequency())) {
-            return;
-        }
-        var rule = new Recurrence.Builder(typed);
-        if (typed.getUntil() != null) {
-            rule.until(midnight(WholeDays.day(typed.getUntil(), window.zone())), true);
-        }
-        DateIterator dates = rule.build().getDateIterator(midnight(first), UTC);
-        while (dates.hasNext()) {
-            LocalDate date = LocalDate.ofInstant(dates.next().toInstant(), ZoneOffset.UTC);
-            if (date.isAfter(window.last())) {
-                break; // some events repeat forever
-            }
-            begins.add(date);
-        }
-    }
-
-    private static Date midnight(LocalDate date) {
-        return Date.from(date.atStartOfDay(ZoneOffset.UTC).toInstant());
     }
 }

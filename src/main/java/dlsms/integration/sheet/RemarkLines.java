@@ -48,7 +48,9 @@ public final class RemarkLines {
 
     /** Returns whether a cell has letters or digits and is not a number. A remark has at most one such cell. */
     static boolean isText(String cell) {
-        return !NUMBER.matcher(cell).matches() && LETTER.matcher(cell).find();
+        return !CellText.isDigits(cell)
+                && !NUMBER.matcher(cell).matches()
+                && LETTER.matcher(cell).find();
     }
 
     /**

@@ -112,7 +112,7 @@ public final class SheetReader {
         } catch (FileLimit.Exceeded e) {
             return new SheetFile.Unreadable(e.getMessage());
         } catch (IOException e) {
-            return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged or too large");
+            return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged");
         }
     }
 

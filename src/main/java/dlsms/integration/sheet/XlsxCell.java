@@ -58,6 +58,10 @@ final class XlsxCell {
      * @param epoch the day with the serial number 0
      */
     static String ofNumber(String value, XlsxFormat format, LocalDate epoch) {
+        boolean isPlain = value.length() <= DIGITS.getPrecision() && !value.startsWith("0") && CellText.isDigits(value);
+        if (isPlain && format.equals(XlsxFormat.GENERAL)) {
+            return value;
+        }
         if (value.length() > NUMBER_CHARS_MAX || !NUMBER.matcher(value).matches()) {
             return CellText.read(value);
         }

@@ -162,7 +162,7 @@ final class XmlPart implements Closeable {
     private void enterElement() {
         depth += 1;
         FileLimit.XML_DEPTH.check(depth);
-        FileLimit.XML_ATTRIBUTES.check(parser.getAttributeCount());
+        FileLimit.XML_ATTRIBUTES.check(parser.getAttributeCount() + parser.getNamespaceCount());
         countName(parser.getPrefix(), parser.getLocalName());
         for (int i = 0; i < parser.getAttributeCount(); i++) {
             countName(parser.getAttributePrefix(i), parser.getAttributeLocalName(i));

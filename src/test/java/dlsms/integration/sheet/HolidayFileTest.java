@@ -24,14 +24,14 @@ class HolidayFileTest {
                     new ZoneOffsets.Change(Instant.parse("2027-10-31T01:00:00Z"), 3_600)),
             Instant.MAX);
 
-    private static final HolidayFile.Window WINDOW =
+    static final HolidayFile.Window WINDOW =
             new HolidayFile.Window(LocalDate.parse("2026-12-01"), LocalDate.parse("2028-12-31"), BERLIN);
 
-    private static String event(String... lines) {
+    static String event(String... lines) {
         return "BEGIN:VEVENT\r\n" + String.join("\r\n", lines) + "\r\nEND:VEVENT\r\n";
     }
 
-    private static String calendar(String... events) {
+    static String calendar(String... events) {
         return "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n" + String.join("", events) + "END:VCALENDAR\r\n";
     }
 

@@ -1,0 +1,118 @@
+package dlsms.integration.sheet;
+
+import biweekly.util.ByDay;
+import biweekly.util.Frequency;
+import biweekly.util.Recurrence;
+import biweekly.util.com.google.ical.compat.javautil.DateIterator;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Date;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TimeZone;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Expands the recurrence rules of all-day events with bounded work. Calculates in UTC, where every day has 24 hours. */
+final class RecurringDays {
+
+    private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
+
+    /** The supported recurrence frequencies. All other frequencies are sub-daily and can't apply to all-day events. */
+    private static final Set<Frequency> FREQUENCIES =
+            Set.of(Frequency.DAILY, Frequency.WEEKLY, Frequency.MONTHLY, Frequency.YEARLY);
+
+    /** How far biweekly searches for the next occurrence before it gives up. */
+    private static final int SEARCH_MONTHS_MAX = 1_200;
+
+    private static final int YEAR_MONTHS = 12;
+    private static final int YEAR_WEEKS = 53;
+    private static final int YEAR_DAYS = 366;
+    private static final int MONTH_DAYS = 31;
+
+    private final HolidayFile.Window window;
+    private final ReadBudget budget;
+
+    RecurringDays(HolidayFile.Window window, ReadBudget budget) {
+        this.window = window;
+        this.budget = budget;
+    }
+
+    /**
+     * Passes each day of a rule to the consumer, up to the end of the window.
+     *
+     * @throws DateTimeException if the rule has a value that is out of range
+     */
+    void expand(Recurrence typed, LocalDate first, Consumer<LocalDate> consumer) {
+        if (typed.getFrequency() == null || !FREQUENCIES.contains(typed.getFrequency())) {
+            return;
+        }
+        Recurrence rule = forWholeDays(typed);
+        long monthSteps = 1
+                + Stream.of(
+                                rule.getByDay(),
+                                rule.getByMonthDay(),
+                                rule.getByYearDay(),
+                                rule.getByWeekNo(),
+                                rule.getBySetPos())
+                        .mapToLong(List::size)
+                        .sum();
+        // The last search may find nothing, so its length can't be measured.
+        budget.spend(FileLimit.CALENDAR_STEPS, SEARCH_MONTHS_MAX * monthSteps);
+        DateIterator dates = rule.getDateIterator(midnight(first), UTC);
+        LocalDate previous = first;
+        for (int count = 1; dates.hasNext(); count++) {
+            LocalDate date = LocalDate.ofInstant(dates.next().toInstant(), ZoneOffset.UTC);
+            if (date.isAfter(window.last())) {
+                break; // some events repeat forever
+            }
+            FileLimit.RULE_OCCURRENCES.check(count);
+            budget.spend(
+                    FileLimit.CALENDAR_STEPS, monthSteps * (1 + Math.abs(ChronoUnit.MONTHS.between(previous, date))));
+            consumer.accept(date);
+            previous = date;
+        }
+    }
+
+    /** Checks the rule and removes its times of day, which could repeat each day 86,400 times. */
+    private Recurrence forWholeDays(Recurrence typed) {
+        FileLimit.RULE_INTERVAL.check(Objects.requireNonNullElse(typed.getInterval(), 1));
+        within(
+                typed.getByDay().stream()
+                        .map(ByDay::getNum)
+                        .filter(Objects::nonNull)
+                        .toList(),
+                -YEAR_WEEKS,
+                YEAR_WEEKS);
+        var rule = new Recurrence.Builder(typed.getFrequency())
+                .interval(typed.getInterval())
+                .count(typed.getCount())
+                .workweekStarts(typed.getWorkweekStarts())
+                .byMonth(within(typed.getByMonth(), 1, YEAR_MONTHS))
+                .byMonthDay(within(typed.getByMonthDay(), -MONTH_DAYS, MONTH_DAYS))
+                .byYearDay(within(typed.getByYearDay(), -YEAR_DAYS, YEAR_DAYS))
+                .byWeekNo(within(typed.getByWeekNo(), -YEAR_WEEKS, YEAR_WEEKS))
+                .bySetPos(within(typed.getBySetPos(), -YEAR_DAYS, YEAR_DAYS));
+        typed.getByDay().forEach(day -> rule.byDay(day.getNum(), day.getDay()));
+        if (typed.getUntil() != null) {
+            rule.until(midnight(WholeDays.day(typed.getUntil(), window.zone())), true);
+        }
+        return rule.build();
+    }
+
+    private static List<Integer> within(List<Integer> values, int min, int max) {
+        for (Integer value : values) {
+            if (value == null || value < min || value > max) {
+                throw new DateTimeException("a recurrence rule has " + value + ", expected " + min + " to " + max);
+            }
+        }
+        return values;
+    }
+
+    private static Date midnight(LocalDate date) {
+        return Date.from(date.atStartOfDay(ZoneOffset.UTC).toInstant());
+    }
+}
