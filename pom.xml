@@ -60,6 +60,7 @@
     <selenium.version>4.53.0</selenium.version>
     <axe-core.version>4.10.2</axe-core.version>
     <snakeyaml.version>2.5</snakeyaml.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <zxing.version>3.5.4</zxing.version>
 
     <ecj.version>3.46.100</ecj.version>
@@ -244,9 +245,11 @@
       <version>${fastexcel.version}</version>
     </dependency>
     <dependency>
+      <!-- An independent reader for the workbooks that we write. Tests also use its commons-compress. -->
       <groupId>org.dhatim</groupId>
       <artifactId>fastexcel-reader</artifactId>
       <version>${fastexcel.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>net.sf.biweekly</groupId>
@@ -834,6 +837,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Only bin/fuzz uses this class path. The fuzz targets compile without Jazzer. -->
+      <id>fuzz</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer</artifactId>
+          <version>${jazzer.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -61,7 +61,6 @@ class ArchitectureTest {
         LIBRARIES.put("jakarta.activation.", "mail");
         LIBRARIES.put("org.eclipse.angus.", "mail");
         LIBRARIES.put("org.dhatim.fastexcel.", "fastexcel");
-        LIBRARIES.put("org.apache.commons.compress.", "fastexcel"); // a dependency of fastexcel
     }
 
     /** The JDK packages that pure packages may use. Time values are allowed; see {@link #NONDETERMINISTIC_CALLS}. */
