@@ -72,9 +72,16 @@ public final class Accounts {
                 .thenApply(result -> result.flatMap(user -> early && user.isEmpty() ? TOO_EARLY : Result.ok(user)));
     }
 
-    /** Returns a failure if the cluster can't store the assignment yet. */
-    Optional<Failure> tooNew(Assignment assignment) {
-        return gateway.tooNew(assignment.since());
+    /** Checks that the cluster can store the assignment, and returns it with the stored names of its branches. */
+    CompletableFuture<Result<Assignment>> validated(Call call, Assignment typed) {
+        return Inputs.check(gateway.tooNew(typed.since()))
+                .then(valid -> gateway.read(
+                        call,
+                        state -> Result.each(
+                                        typed.branches(),
+                                        name -> Result.of(state.places().namedBranch(name), Refusal.BRANCH_UNKNOWN))
+                                .map(known -> typed.renamed(state.places()::branch))))
+                .thenApply(result -> result.flatMap(found -> found));
     }
 
     /** Returns whether the university may assign staff roles. */

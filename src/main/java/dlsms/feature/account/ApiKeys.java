@@ -44,16 +44,15 @@ public final class ApiKeys {
     }
 
     /**
-     * @param assignment the program's staff role; empty to leave it unchanged
+     * Creates a key. The role and the assignment replace those of an existing program, also for its earlier keys.
+     *
      * @param days the key's lifetime in days; 0 for one year
      */
     public CompletableFuture<Result<ApiKey>> create(
-            Call call, String name, Role role, Optional<Assignment> assignment, int days) {
-        return Inputs.check(assignment.flatMap(accounts::tooNew))
-                .then(valid -> account(call, name, Optional.of(role), days))
-                .thenCompose(result -> result.then(user -> assignment.isEmpty()
-                        ? CompletableFuture.completedFuture(result)
-                        : accounts.change(call.as(""), user.id(), UserChange.NONE.assigned(assignment))))
+            Call call, String name, Role role, Assignment assignment, int days) {
+        UserChange change = UserChange.described(Optional.of(name), Optional.of(role), Optional.empty());
+        return accounts.validated(call, assignment)
+                .thenCompose(result -> result.then(valid -> put(call, name, change.assigned(Optional.of(valid)), days)))
                 .thenApply(result -> result.flatMap(user -> tokens.issue(user, lifetime(days))
                         .map(key -> Result.ok(new ApiKey(user, key.text(), key.until())))
                         .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET))));
@@ -64,13 +63,12 @@ public final class ApiKeys {
         return Duration.ofDays(days == 0 ? DAYS_DEFAULT : days);
     }
 
-    /**
-     * Finds or creates the account of a program that gets a key for the given number of days.
-     *
-     * @param role the account's role; empty to leave it unchanged
-     */
-    public CompletableFuture<Result<User>> account(Call call, String name, Optional<Role> role, int days) {
-        var change = UserChange.described(Optional.of(name), role, Optional.empty());
+    /** Finds or creates the account of a device that gets a key for the given number of days. Its rights stay. */
+    public CompletableFuture<Result<User>> account(Call call, String name, int days) {
+        return put(call, name, UserChange.described(Optional.of(name), Optional.empty(), Optional.empty()), days);
+    }
+
+    private CompletableFuture<Result<User>> put(Call call, String name, UserChange change, int days) {
         return Inputs.check(
                         Inputs.required(TextRule.NAME, name),
                         Inputs.required(TextRule.STUDENT_ID, OwnIds.PROGRAM + name),

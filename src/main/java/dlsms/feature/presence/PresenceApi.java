@@ -36,7 +36,6 @@ import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 
 /** Implements the gRPC service dlsms.v1.PresenceService. */
 public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
@@ -65,10 +64,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                 incoming -> kind(request)
                         .then(kind -> screens.place(incoming.read(), new Scope(request.getBranch(), request.getArea()))
                                 .thenCompose(result -> result.then(place -> programs.account(
-                                                incoming.call(""),
-                                                request.getName(),
-                                                Optional.empty(),
-                                                request.getDays())
+                                                incoming.call(""), request.getName(), request.getDays())
                                         .thenApply(found -> found.map(
                                                 account -> new DeviceKeys.Device(kind, account, place, until)))))),
                 device -> DeviceKey.newBuilder()

@@ -4,7 +4,9 @@ import static dlsms.http.JsonCalls.account;
 import static dlsms.http.JsonCalls.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import dlsms.feature.notices.NoticeList;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import java.io.BufferedReader;
@@ -81,6 +83,54 @@ class StaffRolesTest {
 
         program.get("/v1/branches/Science Library/report");
         assertThat(program.outcome("GET /v1/users", "")).isEqualTo(NOT_ALLOWED);
+    }
+
+    @Test
+    void newApiKeyHasOnlyTheRequestedRights() {
+        staff.ok("POST /v1/apiKeys", "{'name':'reused','staff_of':{'role':'ADMINISTRATOR'}}");
+        JsonObject key = staff.ok("POST /v1/apiKeys", "{'name':'reused'}");
+
+        assertThat(new JsonCalls(node, key.get("token").getAsString()).outcome("GET /v1/users", ""))
+                .isEqualTo(NOT_ALLOWED);
+    }
+
+    @Test
+    void refusedApiKeyLeavesNoAccount() {
+        assertThat(staff.outcome("POST /v1/apiKeys", "{'name':'typo','staff_of':{'branches':['Nowhere']}}"))
+                .isEqualTo("BRANCH_UNKNOWN");
+        assertThat(staff.get("/v1/users?query=typo").getAsJsonArray("users")).isEmpty();
+    }
+
+    @Test
+    void noticesOfOtherBranchesDoNotDisplaceThoseThatTheDeskMaySee() {
+        JsonCalls desk = account(node, "reader", DESK);
+        JsonCalls owner = student(node, "notified");
+        cancelReservations("notified", "Main Library", 1);
+        String path = "/v1/users/student:notified/notices";
+        JsonArray before = desk.get(path).getAsJsonArray("notices");
+        cancelReservations("notified", "Science Library", NoticeList.LISTED_MAX);
+
+        assertThat(desk.get(path).getAsJsonArray("notices")).isNotEmpty().isEqualTo(before);
+        assertThat(owner.get(path).getAsJsonArray("notices")).hasSize(NoticeList.LISTED_MAX);
+    }
+
+    private static void cancelReservations(String user, String branch, int count) {
+        JsonObject seat = staff.ok("POST /v1/branches/" + branch + "/seats", "{'area':'Annex'}");
+        Instant start = node.one.clock.now().plus(1, ChronoUnit.DAYS);
+        String request = "{'user':'student:%s','seat_id':%s,'start_time':'%s','end_time':'%s'}"
+                .formatted(user, seat.get("id"), start, start.plusSeconds(3_600));
+        for (int made = 0; made < count; made++) {
+            JsonObject reservation = staff.ok("POST /v1/reservations", request);
+            staff.ok("POST /v1/reservations/" + reservation.get("id") + ":cancel", "{}");
+        }
+    }
+
+    @Test
+    void onlyFullStaffGetAnotherUsersCalendarAddress() {
+        String call = "GET /v1/users/" + student(node, "followed").id() + "/calendarAddress";
+
+        assertThat(account(node, "follower", ADMINISTRATOR).outcome(call, "")).isEqualTo(NOT_ALLOWED);
+        assertThat(staff.outcome(call, "")).isEqualTo("OK");
     }
 
     @Test

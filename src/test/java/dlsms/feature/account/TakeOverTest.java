@@ -122,6 +122,32 @@ class TakeOverTest {
     }
 
     @Test
+    void staffAccountIsLinkedOnlyIfTheUniversityConfirmsAllOfItsRights() {
+        List<String> both = List.of("Main Library", "Science Library");
+        var desk = new Assignment(StaffRole.DESK, both, false);
+        var allDesks = new Assignment(StaffRole.DESK, List.of(), true);
+        var administrator = new Assignment(StaffRole.ADMINISTRATOR, List.of(), true);
+
+        assertThat(links("higher", administrator, allDesks)).isFalse();
+        assertThat(links("other-job", new Assignment(StaffRole.ANALYST, both, false), desk))
+                .isFalse();
+        assertThat(links("more-branches", desk, Assignment.managerOf(List.of("Main Library"))))
+                .isFalse();
+        assertThat(links("all-branches", allDesks, desk)).isFalse();
+        assertThat(links("same", desk, desk.renamed(name -> name.replace('L', 'l'))))
+                .isTrue();
+        assertThat(links("lower", desk, administrator)).isTrue();
+    }
+
+    private static boolean links(String id, Assignment held, Assignment reported) {
+        changed(imported(id), UserChange.NONE.assigned(Optional.of(held)));
+        var person = new Person(Optional.of(at(CAMPUS, id)), id, "Somebody", Optional.empty(), NOTHING);
+        return people.account(CALL, HERE, person.assigned(Optional.of(reported)))
+                        .join()
+                instanceof Result.Ok<User>;
+    }
+
+    @Test
     void universityEmailAddressNeverReplacesAnExistingAddress() {
         var who = Optional.of(at("https://login.uni.example", "mail-1"));
         for (String told : List.of("", "eve@uni.example", "other@uni.example")) {
@@ -199,7 +225,7 @@ class TakeOverTest {
 
     private static Result<User> key(String name) {
         return new ApiKeys(access)
-                .create(CALL, name, Role.STAFF, Optional.empty(), 1)
+                .create(CALL, name, Role.STAFF, Assignment.NONE, 1)
                 .join()
                 .map(made -> account(made.user()));
     }
