@@ -43,13 +43,14 @@ final class LinkRules {
             return added(context, command);
         }
         boolean hasCode = hasCode(context, known.get(), command);
-        return refused(known.get(), command, hasCode).map(Decision::of).orElseGet(() -> {
+        return refused(state, known.get(), command, hasCode).map(Decision::of).orElseGet(() -> {
             User own = hasCode ? withoutPassword(context, known.get()) : known.get();
             return changed(Cause.USER_LINKED, known.get(), linked(told(context, own, command), command.identity()));
         });
     }
 
-    private static Optional<Outcome> refused(User user, SeatCommand.LinkPerson command, boolean hasCode) {
+    private static Optional<Outcome> refused(
+            SeatState state, User user, SeatCommand.LinkPerson command, boolean hasCode) {
         if (user.isErased()) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
@@ -58,16 +59,16 @@ final class LinkRules {
             return Optional.of(Refusal.LINKED_TO_ANOTHER.rejected());
         }
         boolean isProven = user.passwordHash().isEmpty()
-                ? hasRightsOf(user, command.told())
+                ? hasRightsOf(state, user, command.told())
                 : user.passwordHash().equals(command.proof());
         return hasCode || isProven ? Optional.empty() : Optional.of(Refusal.LINK_NEEDS_PASSWORD.rejected());
     }
 
-    /** Returns whether the reported role includes every right that the account has, or replaces it. */
-    private static boolean hasRightsOf(User user, UserChange told) {
+    /** Returns whether the reported roles include every right that the account has. */
+    private static boolean hasRightsOf(SeatState state, User user, UserChange told) {
+        Assignment reported = told.assignment().orElse(Assignment.NONE).renamed(state.places()::branch);
         return told.role().equals(Optional.of(Role.STAFF))
-                || (!user.assignment().isGiven()
-                                || told.assignment().filter(Assignment::isGiven).isPresent())
+                || reported.includes(user.assignment())
                         && (user.role() == Role.STUDENT || told.role().equals(Optional.of(user.role())));
     }
 

@@ -28,6 +28,13 @@ public record Assignment(StaffRole role, List<String> branches, boolean everywhe
         return everywhere || !branches.isEmpty();
     }
 
+    /** Returns whether this assignment gives every permission of the other one, in each of its branches. */
+    public boolean includes(Assignment other) {
+        return !other.isGiven()
+                || role.permissions().containsAll(other.role.permissions())
+                        && (everywhere || !other.everywhere && branches.containsAll(other.branches));
+    }
+
     /** Returns the assignment with each branch name replaced, in sorted order. */
     public Assignment renamed(UnaryOperator<String> name) {
         return new Assignment(
