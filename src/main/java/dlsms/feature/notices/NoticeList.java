@@ -19,9 +19,7 @@ import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,12 +66,12 @@ public final class NoticeList {
                                 .map(found -> new Reader(found, state.timetable(), gateway.appliedIndex()))))
                 .thenCompose(result -> result.then(reader -> gateway.runAsync(() -> new Result.Ok<>(
                         reader.stream()
-                                .flatMap(found -> newest(found, max).stream())
+                                .flatMap(found -> newestFirst(found).stream())
                                 .filter(notice -> !namesRemovedHost(notice))
                                 .toList(),
                         result.basis()))))
-                .thenCompose(result ->
-                        gateway.readAfter(call, result, (state, found) -> shown(state, call.actor(), user, found)));
+                .thenCompose(result -> gateway.readAfter(
+                        call, result, (state, found) -> shown(state, call.actor(), user, found, max)));
     }
 
     /** @param applied the index of the last log entry to search */
@@ -91,9 +89,11 @@ public final class NoticeList {
     }
 
     /** Returns the notices that the reader may see. Invitations get the host's current name, which may be erased. */
-    private static List<PersonalNotice> shown(SeatState state, Actor reader, UserId user, List<PersonalNotice> found) {
+    private static List<PersonalNotice> shown(
+            SeatState state, Actor reader, UserId user, List<PersonalNotice> found, int max) {
         return found.stream()
                 .filter(notice -> reader.maySee(user, branchOf(state, notice)))
+                .limit(max)
                 .map(notice -> notice.kind() == PersonalNotice.Kind.INVITED
                         ? notice.because("").withHostName(state::user)
                         : notice)
@@ -164,15 +164,8 @@ public final class NoticeList {
         forgetOld();
     }
 
-    private synchronized List<PersonalNotice> newest(Reader reader, int max) {
+    private synchronized List<PersonalNotice> newestFirst(Reader reader) {
         readUpTo(reader.applied());
-        List<PersonalNotice> found = new ArrayList<>();
-        for (Iterator<PersonalNotice> each = remembered.descendingIterator(); each.hasNext() && found.size() < max; ) {
-            PersonalNotice notice = each.next();
-            if (reader.gets(notice)) {
-                found.add(notice);
-            }
-        }
-        return found;
+        return remembered.reversed().stream().filter(reader::gets).toList();
     }
 }
