@@ -284,14 +284,12 @@ final class Projector implements AutoCloseable {
 
     private boolean sweep(Position position) {
         if (!swept) {
+            Optional<AuditSeal> seal = tools.source().seal();
+            int rowsMax = tools.limits().rowsMax();
             swept = !tools.database()
-                    .inTransaction(handle -> Sweep.some(
-                                    handle, 0, position.epoch(), tools.limits().rowsMax())
-                            || new OldNames(
-                                            handle,
-                                            position.cluster(),
-                                            tools.source().seal())
-                                    .dropSome());
+                    .inTransaction(handle -> Sweep.some(handle, 0, position.epoch(), rowsMax)
+                            || new OldNames(handle, position.cluster(), seal).dropSome()
+                            || ErasedGroups.dropSome(handle, position.cluster(), seal));
         }
         return !swept;
     }

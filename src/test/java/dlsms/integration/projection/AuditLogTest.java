@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,32 @@ class AuditLogTest {
         site.library.apply(new SeatCommand.EraseUser(new UserId(2)));
         site.caughtUp();
         assertThat(differences()).singleElement().asString().contains("changed since it was written");
+    }
+
+    @Test
+    void groupThatAnEarlierErasureLeftIsRemovedWithoutHidingTampering() {
+        site.library.apply(new SeatCommand.EraseUser(new UserId(1)));
+        site.library.apply(new SeatCommand.EraseUser(new UserId(2)));
+        site.caughtUp();
+        projection.close();
+        String addGroup = """
+                UPDATE projection.audit_log SET after = after || '{"user_group":"access needs"}'
+                WHERE event = 'UserRegistered' AND (after->>'id')::integer = %d RETURNING number""";
+        int cluster = (int) site.number("SELECT max(cluster) FROM projection.audit_log");
+        AuditSeal seal = site.library.source("n1").seal().orElseThrow();
+        long sealed = site.number(addGroup.formatted(1));
+        Jdbi.create(site.database::connect)
+                .useHandle(handle -> new AuditSeals(handle, cluster, seal).renew(List.of(sealed)));
+        sql(addGroup.formatted(2));
+        sql("UPDATE projection.audit_log SET actor = 'somebody else' WHERE after->>'user_group' <> '' AND number <> "
+                + sealed);
+
+        projection = site.start("n1");
+        site.until(
+                () -> site.number("SELECT count(*) FROM projection.audit_log WHERE after->>'user_group' <> ''") == 0);
+        assertThat(differences()).singleElement().asString().contains("changed since it was written");
+        assertThat(site.rows("SELECT after->>'id' FROM projection.audit_log WHERE jsonb_exists(after, 'user_group')"))
+                .containsExactly("3");
     }
 
     private List<String> found(Optional<Integer> user, String... words) {
