@@ -3,9 +3,11 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.service.OneNode;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.net.URI;
@@ -28,10 +30,18 @@ class DeskShiftTest {
     private static WebNode node;
     private static JsonCalls staff;
     private static Browser browser;
+    private static int accounts;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        node = WebNode.withSampleData(folder.resolve("node"));
+        node = new WebNode(OneNode.ofTheFirstLevel(folder.resolve("node")));
+        // Accounts can get the same card only below level 3.
+        node.one.raiseTo(Level.TWO);
+        JsonCalls.account(node, "Ida", "{'card':'4711'}");
+        JsonCalls.account(node, "Jon", "{'card':'c815'}");
+        JsonCalls.account(node, "Kim", "{'card':'4711'}");
+        JsonCalls.account(node, "Lea", "{'card':'C815'}");
+        node.one.raiseTo(Level.NEWEST);
         staff = JsonCalls.staff(node);
         browser = new Browser(folder.resolve("profile"), 1280, 820);
     }
@@ -44,7 +54,9 @@ class DeskShiftTest {
 
     /** Opens the staff pages as a new user with this role in the main library, and returns the menu. */
     private static List<String> signIn(String role) {
-        int user = JsonCalls.account(node, role, "{'staff_of':{'role':'" + role + "','branches':['Main Library']}}")
+        accounts += 1;
+        int user = JsonCalls.account(
+                        node, role + accounts, "{'staff_of':{'role':'" + role + "','branches':['Main Library']}}")
                 .id();
         browser.open(URI.create("about:blank"));
         node.giveSession(browser, user, Role.STUDENT);
@@ -110,11 +122,33 @@ class DeskShiftTest {
     }
 
     @Test
+    void administratorSeesWhoSharesACardAndGivesOneOfThemAnother() {
+        signIn("ADMINISTRATOR");
+        browser.press("nav a[href='#people']");
+        browser.await("#content > .sheets", "Lea");
+        browser.press(".shared-cards summary");
+        browser.await(".shared-cards tbody", "Lea");
+        browser.picture(StaffPagesTest.PICTURES.resolve("shared-cards.png"));
+        assertThat(browser.texts(".shared-cards button")).containsExactly("Ida", "Kim", "Jon", "Lea");
+        assertThat(browser.barriers()).isEmpty();
+
+        browser.press(".shared-cards button");
+        browser.press("dialog footer button:nth-child(2)");
+        browser.set("dialog input[name=card]", "4712");
+        browser.press("dialog button.main");
+        browser.awaitNo(".shared-cards tr:nth-child(3)");
+        assertThat(browser.texts(".shared-cards button")).containsExactly("Jon", "Lea");
+        browser.awaitResponses();
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
     void administratorGivesAUserTheDeskRole() {
         assertThat(signIn("ADMINISTRATOR"))
                 .contains("#people", "#library", "#log")
                 .doesNotContain("#cluster", "#messages");
         browser.press("nav a[href='#people']");
+        browser.find(".shared-cards"); // it moves the table down when it appears
         browser.pressText("Bob Smith");
         browser.press("dialog footer button:nth-child(2)");
         assertThat(browser.texts("dialog select[name=role] option")).doesNotContain("Full access", "Server operator");
@@ -123,7 +157,7 @@ class DeskShiftTest {
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-role.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.press("dialog button.main");
-        browser.await("tbody", "Desk assistant");
+        browser.await("#content > .sheets", "Desk assistant");
 
         assertThat(staff.get("/v1/users/2").getAsJsonArray("staff_branches")).hasSize(1);
         assertThat(browser.complaints()).isEmpty();

@@ -3,8 +3,10 @@ package dlsms.service;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.statemachine.LogTail;
 import dlsms.core.statemachine.PersonalNotices;
@@ -272,6 +274,13 @@ public final class OneNode implements AutoCloseable {
     /** Returns a reader of the users' notices on disk. */
     public PersonalNotices personalNotices() {
         return new PersonalNotices(new Outbox(database));
+    }
+
+    /** Raises the level of a node that was started with {@link #ofTheFirstLevel}. */
+    public void raiseTo(Level level) {
+        var raise = new SeatCommand.RaiseLevel(level, 0);
+        gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), raise, Outcome.class, done -> done)
+                .join();
     }
 
     public RocksDatabase database() {

@@ -16,6 +16,7 @@ import { importTable } from '../imports/tables.js';
 
 const debounceMillis = 120;
 const pageSize = 50;
+const sharingMax = 1_000;
 
 const state = {
   query: '',
@@ -54,7 +55,10 @@ const refresh = (token = '') => look(async () => {
 export const people = {
   enter: () => {
     refresh();
-    glance(async () => { state.sharing = (await ask('/v1/users?shared_cards=true')).users; });
+    glance(async () => {
+      state.sharing = (await ask(`/v1/users?shared_cards=true&page_size=${sharingMax}`)).users;
+      state.sharing.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
+    });
   },
   view: () => (state.codes.length ? codes() : html`
     <div class="title"><h1>${say('staff.people')}</h1>
@@ -70,23 +74,26 @@ export const people = {
         clearTimeout(state.next);
         state.next = setTimeout(refresh, debounceMillis);
       }}></p>
-    ${state.isKnown ? table() : nothing}`),
+    ${state.isKnown ? results() : nothing}`),
 };
 
 const sharedCards = () => html`
-  <details class="alert shared-cards"><summary>${say('staff.shared-cards')}</summary>
-    <ul>${state.sharing.map((each) => html`<li>${each.card}:
-      <button class="name" @click=${() => openPerson(each)}>${each.name}</button></li>`)}</ul></details>`;
+  <details class="shared-cards"><summary class="alert">${say('staff.shared-cards')}</summary>
+    ${table(state.sharing, say('staff.shared-cards'))}</details>`;
 
-const table = () => (state.users.length ? html`
-  <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.people')}><table class="table">
+/** @param {User[]} users @param {string} label */
+const table = (users, label) => html`
+  <div class="sheets" tabindex="0" role="region" aria-label=${label}><table class="table">
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
       <th scope="col">${say('staff.card')}</th><th scope="col">${say('staff.group')}</th>
       <th scope="col">${say('staff.standing')}</th></tr></thead>
-    <tbody>${state.users.map((each) => html`<tr>
+    <tbody>${users.map((each) => html`<tr>
       <td><button class="name" @click=${() => openPerson(each)}>${each.name}</button></td>
       <td>${each.student_id}</td><td>${each.card}</td><td>${each.group}</td><td>${standing(each)}</td></tr>`)}</tbody>
-  </table></div>
+  </table></div>`;
+
+const results = () => (state.users.length ? html`
+  ${table(state.users, say('staff.people'))}
   ${state.more ? html`<p><button @click=${() => refresh(state.more)}>${say('staff.more')}</button></p>` : nothing}`
   : html`<p class="lead">${say('staff.nobody-found', { text: state.query })}</p>`);
 
