@@ -61,7 +61,11 @@ public final class CommandCodec {
         };
     }
 
-    /** Like {@link #describe}, but without anything that could identify a person other than by number. */
+    public static String describe(Request request) {
+        return CommandTexts.describe(request);
+    }
+
+    /** Like {@link #describe(Request)}, but without anything that could identify a person other than by number. */
     public static String describeAnonymously(Request request) {
         return CommandTexts.describeAnonymously(request);
     }

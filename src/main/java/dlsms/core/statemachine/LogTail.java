@@ -58,6 +58,7 @@ public final class LogTail {
         Optional<Request> request = Optional.of(entry)
                 .filter(any -> entry.kind() == LogEntry.Kind.COMMAND)
                 .map(any -> CommandCodec.decode(entry.command()));
-        return new Line(entry.index(), entry.term(), stamp, CommandCodec.describe(entry), entry.chain(), request);
+        String text = request.map(CommandCodec::describe).orElseGet(() -> CommandCodec.describe(entry));
+        return new Line(entry.index(), entry.term(), stamp, text, entry.chain(), request);
     }
 }
