@@ -36,8 +36,10 @@ final class PartyCodec {
     private static dlsms.wire.command.Party.Builder encode(int people, List<Guest> guests) {
         var record = dlsms.wire.command.Party.newBuilder().setPeople(people);
         for (Guest guest : guests) {
-            var added =
-                    record.addGuestsBuilder().setUserId(guest.user().value()).setByMail(guest.byMail());
+            var added = record.addGuestsBuilder()
+                    .setUserId(guest.user().value())
+                    .setByMail(guest.byMail())
+                    .setRevision(guest.revision());
             guest.accepted().ifPresent(added::setAccepted);
         }
         return record;
@@ -62,6 +64,7 @@ final class PartyCodec {
                 .map(guest -> new Guest(
                         new UserId(guest.getUserId()),
                         guest.getByMail(),
+                        guest.getRevision(),
                         Optional.of(guest.getAccepted()).filter(any -> guest.hasAccepted())))
                 .toList();
     }

@@ -67,7 +67,9 @@ public final class UserCodec {
         var record = dlsms.wire.command.Standing.newBuilder()
                 .addAllNoShows(standing.noShows().stream().map(Micros::of).toList())
                 .setRightsBlocked(standing.access().rightsBlocked())
-                .setCalendarRenewals(standing.access().calendarRenewals());
+                .setCalendarRenewals(standing.access().calendarRenewals())
+                .setIdChanges(standing.access().idChanges())
+                .setEmailChanges(standing.access().emailChanges());
         Assignment assignment = standing.access().assignment();
         if (assignment.since() == Level.THREE) {
             record.setAssignment(encode(assignment));
@@ -104,7 +106,9 @@ public final class UserCodec {
                                 ? decode(standing.getAssignment())
                                 : Assignment.managerOf(standing.getBranchesList()),
                         standing.getRightsBlocked(),
-                        standing.getCalendarRenewals()),
+                        standing.getCalendarRenewals(),
+                        standing.getIdChanges(),
+                        standing.getEmailChanges()),
                 HistoryCodec.read(standing),
                 standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
                 standing.getSubscriptionsList().stream()

@@ -18,9 +18,9 @@ import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** Rules for rooms: the number of people, guests who must confirm, and approval by staff. */
 final class PartyRules {
@@ -80,11 +80,14 @@ final class PartyRules {
         if (wish.guests().size() > PartyWish.GUESTS_MAX) {
             return Optional.of(Refusal.limitReached("guestsMax", PartyWish.GUESTS_MAX));
         }
-        var named = new TreeSet<>(List.of(host));
+        var named = new LinkedHashSet<Guest>();
         return wish.guests().stream()
+                // Below level 3 a user may have only one entry.
+                .map(guest -> context.isFrom(Level.THREE) ? guest.unanswered() : Guest.invited(guest.user(), false))
+                .filter(guest -> guest.user().equals(host)
+                        || !named.add(guest)
+                        || context.state().user(guest.user()).isEmpty())
                 .map(Guest::user)
-                .filter(guest ->
-                        !named.add(guest) || context.state().user(guest).isEmpty())
                 .findFirst()
                 .map(guest -> Refusal.GUEST_UNKNOWN.rejected("guest", guest.toString()));
     }
@@ -168,10 +171,7 @@ final class PartyRules {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_CHANGE_PARTY, status -> !status.isOpen());
         return reservations.change(context, command.reservation(), wrong, found -> {
             List<Guest> guests = command.party().guests().stream()
-                    .map(named -> found.party()
-                            .guest(named.user())
-                            .map(known -> asNamed(context, known, named))
-                            .orElse(named))
+                    .map(named -> withKnownAnswer(context, found.party(), named))
                     .toList();
             var wish = new PartyWish(command.party().people(), guests);
             return refused(
@@ -184,9 +184,11 @@ final class PartyRules {
         });
     }
 
-    /** Keeps a guest's answer. From level 3 on, the host sees the ID or address that they entered last. */
-    private static Guest asNamed(RuleContext context, Guest known, Guest named) {
-        return context.isFrom(Level.THREE) ? new Guest(known.user(), named.byMail(), known.accepted()) : known;
+    /** Keeps a guest's answer. From level 3 on, it does not carry over to another identifier of the same user. */
+    private static Guest withKnownAnswer(RuleContext context, Party known, Guest named) {
+        return context.isFrom(Level.THREE)
+                ? known.entry(named).orElse(named.unanswered())
+                : known.guest(named.user()).orElse(named);
     }
 
     private Decision changed(RuleContext context, Cause cause, Reservation before, PartyWish wish) {
@@ -257,9 +259,7 @@ final class PartyRules {
         }
         UserId guest = command.guest();
         Party party = room.party();
-        List<Guest> guests = party.guests().stream()
-                .map(each -> each.user().equals(guest) ? each.answering(command.accepted()) : each)
-                .toList();
+        List<Guest> guests = party.guestsWithAnswer(guest, command.accepted());
         Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
         Decision answered = GuestChecks.refused(context, guest, room, confirmed)
                 .filter(any -> command.accepted())

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.MessageChoices;
@@ -81,7 +82,18 @@ final class UserRules {
         boolean isOldBlock =
                 isBlockedStaff(before) && !before.standing().access().rightsBlocked();
         boolean withholds = context.isFrom(Level.THREE) && isBlockedStaff(after) && !isOldBlock;
-        return after.with(after.standing().with(after.standing().access().withRightsBlocked(withholds)));
+        AccountAccess access = countedChanges(context, before, after).withRightsBlocked(withholds);
+        return after.with(after.standing().with(access));
+    }
+
+    /** Counts a replaced ID or address from level 3 on, so that hosts who entered the old one don't see the new one. */
+    private static AccountAccess countedChanges(RuleContext context, User before, User after) {
+        AccountAccess access = after.standing().access();
+        String email = before.standing().profile().get(ProfileField.EMAIL);
+        boolean ofId = !TypedText.same(before.studentId(), after.studentId());
+        boolean ofEmail = !email.isEmpty()
+                && !TypedText.same(email, after.standing().profile().get(ProfileField.EMAIL));
+        return context.isFrom(Level.THREE) ? access.withChangesCounted(ofId, ofEmail) : access;
     }
 
     private static UserChange withStoredNames(RuleContext context, UserChange change) {
@@ -132,7 +144,7 @@ final class UserRules {
             SortedMap<ProfileField, String> texts = new TreeMap<>(command.texts());
             String known = before.standing().profile().get(ProfileField.MESSAGES);
             texts.computeIfPresent(ProfileField.MESSAGES, (field, text) -> MessageChoices.merged(known, text));
-            User after = UserChange.NONE.with(texts).of(before);
+            User after = applied(context, UserChange.NONE.with(texts), before);
             // The user has entered a code that was sent to this address, which proves that it works.
             return texts.containsKey(ProfileField.EMAIL)
                     ? after.with(after.standing().withBounce(Optional.empty()))

@@ -4,20 +4,40 @@ import dlsms.core.seat.value.UserId;
 import java.util.Optional;
 
 /**
- * A user who is invited to a reservation.
+ * An entry of a reservation's guest list. From level 3 on, a user has one entry for each identifier that the host
+ * entered, because merging them would reveal that they belong to one person. At most one of them has an answer.
  *
  * @param byMail true if the host entered the guest's email address, false for the student ID. The host sees only the
  *     identifier that they entered
+ * @param revision how often that identifier had changed before the invitation. The identifier itself is not stored,
+ *     because past reservations outlast the guest's erasure
  * @param accepted the guest's answer, or empty if the guest has not answered yet
  */
-public record Guest(UserId user, boolean byMail, Optional<Boolean> accepted) {
+public record Guest(UserId user, boolean byMail, int revision, Optional<Boolean> accepted) {
 
     public static Guest invited(UserId user, boolean byMail) {
-        return new Guest(user, byMail, Optional.empty());
+        return new Guest(user, byMail, 0, Optional.empty());
+    }
+
+    /** Returns the entry for the account's current address or student ID. */
+    public static Guest invited(User account, boolean byMail) {
+        AccountAccess access = account.standing().access();
+        return new Guest(account.id(), byMail, byMail ? access.emailChanges() : access.idChanges(), Optional.empty());
+    }
+
+    /** Returns the address or student ID that the host entered, or empty if the account no longer has it. */
+    public Optional<String> identifier(User account) {
+        return Optional.of(byMail ? account.standing().profile().get(ProfileField.EMAIL) : account.studentId())
+                .filter(any -> invited(account, byMail).equals(unanswered()));
     }
 
     public Guest answering(boolean accepts) {
-        return new Guest(user, byMail, Optional.of(accepts));
+        return new Guest(user, byMail, revision, Optional.of(accepts));
+    }
+
+    /** Returns the entry without its answer, which identifies it within a guest list. */
+    public Guest unanswered() {
+        return new Guest(user, byMail, revision, Optional.empty());
     }
 
     public boolean hasConfirmed() {

@@ -37,8 +37,37 @@ public record Party(
                 : confirmBy;
     }
 
+    /** Returns the entry that has the user's answer, or else the user's first entry. */
     public Optional<Guest> guest(UserId user) {
-        return guests.stream().filter(each -> each.user().equals(user)).findFirst();
+        return guests.stream()
+                .filter(each -> each.user().equals(user))
+                .reduce((first, later) -> later.accepted().isPresent() ? later : first);
+    }
+
+    /** Returns the entry for the same user and identifier, with its answer. */
+    public Optional<Guest> entry(Guest named) {
+        return guests.stream()
+                .filter(each -> each.unanswered().equals(named.unanswered()))
+                .findFirst();
+    }
+
+    /** Returns one entry for each invited user; see {@link #guest}. */
+    public List<Guest> distinctGuests() {
+        return guests.size() < 2
+                ? guests
+                : guests.stream()
+                        .map(Guest::user)
+                        .distinct()
+                        .map(user -> guest(user).orElseThrow())
+                        .toList();
+    }
+
+    /** Returns the guest list with an invited user's answer. Only one entry gets it, so that it counts once. */
+    public List<Guest> guestsWithAnswer(UserId user, boolean accepts) {
+        Guest own = guest(user).orElseThrow();
+        return guests.stream()
+                .map(each -> each.equals(own) ? each.answering(accepts) : each)
+                .toList();
     }
 
     public boolean isConfirmedBy(UserId user) {
@@ -92,7 +121,12 @@ public record Party(
         hash.add("party").add(people).add(confirmationsNeeded).add(approved);
         hash.add(confirmBy.map(Micros::of).orElse(0L))
                 .add(approveBy.map(Micros::of).orElse(0L));
-        guests.forEach(each -> hash.add(each.user().value()).add(each.byMail()).add(hashedAnswer(each)));
+        for (Guest each : guests) {
+            hash.add(each.user().value()).add(each.byMail()).add(hashedAnswer(each));
+            if (each.revision() > 0) {
+                hash.add("revision").add(each.revision());
+            }
+        }
     }
 
     /**

@@ -62,10 +62,16 @@ final class RoomNotices {
             }
             case CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED -> add(now, Kind.MEETING_CANCELLED, after);
             case PARTY_CHANGED -> {
-                List<UserId> before =
-                        expectedGuests((Reservation) changed.before().orElseThrow());
+                var old = (Reservation) changed.before().orElseThrow();
+                List<UserId> before = expectedGuests(old);
                 invite(without(now, before), after);
                 add(without(before, now), Kind.MEETING_CANCELLED, after);
+                // A guest whom the host now names by another identifier has to confirm again.
+                invite(
+                        old.party().confirmedGuests().stream()
+                                .filter(after.party()::awaitsAnswerOf)
+                                .toList(),
+                        after);
             }
             default -> {}
         }
@@ -155,7 +161,7 @@ final class RoomNotices {
     }
 
     private static List<UserId> expectedGuests(Reservation reservation) {
-        return reservation.party().guests().stream()
+        return reservation.party().distinctGuests().stream()
                 .filter(guest -> !guest.hasDeclined())
                 .map(Guest::user)
                 .toList();

@@ -24,7 +24,8 @@ final class InvitationLimit {
     private static final Duration EACH = Duration.ofHours(1);
     private static final int PAIRS_MAX = 100_000;
 
-    private record Pair(UserId host, UserId guest) {}
+    /** An ID and an address count separately, or a refusal would reveal that they belong to one person. */
+    private record Pair(UserId host, Guest guest) {}
 
     private final Gateway gateway;
     private final RateLimiter<Pair> sent = new RateLimiter<>(System::nanoTime, AT_ONCE, EACH, PAIRS_MAX);
@@ -59,8 +60,9 @@ final class InvitationLimit {
         return guests.stream()
                 .filter(guest -> state.parties()
                         .confirmedBy(guest.user())
-                        .noneMatch(room -> room.user().equals(host)))
-                .map(guest -> new Pair(host, guest.user()))
+                        .noneMatch(room -> room.user().equals(host)
+                                && room.party().guests().contains(guest.answering(true))))
+                .map(guest -> new Pair(host, guest))
                 .toList();
     }
 }

@@ -95,29 +95,31 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 to,
                 incoming -> Convert.slot(request.getStartTime(), request.getEndTime())
                         .then(slot -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user -> reserve(incoming, user, slot, request))))
-                        .thenCompose(written -> reservations.detailed(incoming.read(), written)),
-                detail -> request.getValidateOnly()
-                        ? ReservationMessages.ofTrial(detail, Rooms.entered(request.getGuestsList()))
-                        : ReservationMessages.of(detail));
+                                .thenCompose(result -> result.then(user -> reserve(incoming, user, slot, request)))),
+                message -> message);
     }
 
-    private CompletableFuture<Result<dlsms.core.seat.Reservation>> reserve(
+    private CompletableFuture<Result<Reservation>> reserve(
             CallContext incoming, UserId user, Slot slot, CreateReservationRequest request) {
         Function<PartyWish, SeatCommand.Reserve> command =
                 party -> new SeatCommand.Reserve(user, new SeatId(request.getSeatId()), slot, false, party);
         if (request.getValidateOnly()) {
             return rooms.trial(incoming.read(), user, request.getPeople(), request.getGuestsList())
-                    .thenCompose(result ->
-                            result.then(party -> reservations.tryToReserve(incoming.read(), command.apply(party))));
+                    .thenCompose(result -> result.then(trial -> reservations
+                            .tryToReserve(incoming.read(), command.apply(trial.party()))
+                            .thenCompose(tried -> reservations.detailed(incoming.read(), tried))
+                            .thenApply(tried ->
+                                    tried.map(detail -> ReservationMessages.ofTrial(detail, trial.entered())))));
         }
-        return rooms.wish(incoming.read(), user, request.getPeople(), request.getGuestsList())
-                .thenCompose(result -> result.then(party -> rooms.inviting(
+        return rooms.invite(
                         incoming.read(),
                         user,
-                        party,
-                        () -> reservations.reserve(
-                                incoming.call("").because(request.getReason()), command.apply(party)))));
+                        request.getPeople(),
+                        request.getGuestsList(),
+                        party -> reservations.reserve(
+                                incoming.call("").because(request.getReason()), command.apply(party)))
+                .thenCompose(written -> reservations.detailed(incoming.read(), written))
+                .thenApply(written -> written.map(ReservationMessages::of));
     }
 
     @Override
@@ -142,12 +144,12 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             List<SeatCommand.SeatTime> wanted,
             BatchCreateReservationsRequest request) {
         int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
-        return rooms.wish(incoming.read(), user, request.getPeople(), request.getGuestsList())
-                .thenCompose(result -> result.then(party -> rooms.inviting(
-                        incoming.read(),
-                        user,
-                        party,
-                        () -> several.reserve(incoming.call(""), user, wanted, weeks, party))));
+        return rooms.invite(
+                incoming.read(),
+                user,
+                request.getPeople(),
+                request.getGuestsList(),
+                party -> several.reserve(incoming.call(""), user, wanted, weeks, party));
     }
 
     private static Result<SeatCommand.SeatTime> seatTime(SeatTime wanted) {

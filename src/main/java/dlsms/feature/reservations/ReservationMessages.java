@@ -2,7 +2,6 @@ package dlsms.feature.reservations;
 
 import com.google.protobuf.Timestamp;
 import dlsms.core.seat.Actor;
-import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.UserId;
 import dlsms.service.grpc.Convert;
@@ -122,10 +121,9 @@ public final class ReservationMessages {
                 .filter(account -> account.id().equals(guest.user()))
                 .findFirst()
                 .ifPresent(account -> message.setName(guest.hasConfirmed() ? account.name() : "")
-                        .setInvitedAs(
-                                guest.byMail()
-                                        ? account.standing().profile().get(ProfileField.EMAIL)
-                                        : account.studentId()));
+                        .setInvitedAs(guest.identifier(account)
+                                .orElseGet(() ->
+                                        Rooms.placeholder(detail.reservation().party(), guest))));
         return message.build();
     }
 }

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -297,20 +298,23 @@ public final class Reservations {
     /**
      * The state needed to list one user's reservations. Seat lookups always succeed, because seats are never removed.
      */
-    private record OfUser(Held held, User user, Timetable seats, List<User> guests) {
+    private record OfUser(Held held, User user, Timetable seats, Map<ReservationId, List<User>> guests) {
 
         static OfUser of(SeatState state, UserId user) {
             Held held = Held.of(state, user);
-            List<User> guests = held.live().stream()
-                    .flatMap(each -> guestsOf(state, each).stream())
-                    .toList();
+            // Kept per reservation, or inviting an ID would make its owner's address appear in a past reservation.
+            Map<ReservationId, List<User>> guests = new TreeMap<>();
+            held.live().forEach(each -> guests.put(each.id(), guestsOf(state, each)));
             return new OfUser(held, state.accounts().orErased(user), state.timetable(), guests);
         }
 
         List<Detail> details(Actor reader, List<Reservation> shown) {
             return shown.stream()
                     .map(each -> new Detail(
-                            each, seats.seat(each.seat()).orElseThrow().seat(), user, guests))
+                            each,
+                            seats.seat(each.seat()).orElseThrow().seat(),
+                            user,
+                            guests.getOrDefault(each.id(), List.of())))
                     .filter(each -> each.isVisibleTo(reader))
                     .toList();
         }
@@ -368,7 +372,7 @@ public final class Reservations {
     }
 
     private static List<User> guestsOf(SeatState state, Reservation reservation) {
-        List<Guest> guests = reservation.party().guests();
+        List<Guest> guests = reservation.party().distinctGuests();
         return guests.isEmpty()
                 ? List.of()
                 : guests.stream()

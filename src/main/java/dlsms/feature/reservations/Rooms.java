@@ -9,11 +9,11 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.TextRule;
-import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.RateLimiter;
 import dlsms.service.Call;
@@ -27,7 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Manages the guests of reservations and the approval of reservations by staff. Thread-safe. */
 public final class Rooms {
@@ -55,54 +55,73 @@ public final class Rooms {
         this.invitations = new InvitationLimit(gateway);
     }
 
+    /** A guest, and the student ID or address that the host entered. */
+    private record Named(String typed, Guest guest) {}
+
+    /** The party for a dry run, and its guests as the host entered them. */
+    record Trial(PartyWish party, List<String> entered) {}
+
     /**
-     * Finds the accounts of guests.
+     * Finds the accounts of guests and runs a write that invites them, unless the host has invited one too often.
      *
      * @param people the size of the party; 0 to count the host and the guests
      * @param named the guests' student IDs or email addresses
      */
-    public CompletableFuture<Result<PartyWish>> wish(Call call, UserId host, int people, List<String> named) {
-        return guests(call, host, people, named)
-                .thenApply(result -> result.map(all -> {
-                    var once = new LinkedHashMap<UserId, Guest>();
-                    all.forEach(guest -> once.putIfAbsent(guest.user(), guest));
-                    return new PartyWish(people, List.copyOf(once.values()));
-                }));
+    <T> CompletableFuture<Result<T>> invite(
+            Call call,
+            UserId host,
+            int people,
+            List<String> named,
+            Function<PartyWish, CompletableFuture<Result<T>>> write) {
+        return guests(call, host, people, named, Party.NONE)
+                .thenCompose(result -> result.map(found -> entries(found, Party.NONE))
+                        .then(guests -> invitations.limit(
+                                call, host, guests, () -> write.apply(new PartyWish(people, guests)))));
     }
 
     /**
-     * Like {@link #wish}, for a dry run, of which nobody is notified. Its result must not reveal that an ID and an
-     * address belong to one person, so other accounts stand in for all guests.
+     * Finds the party for a dry run. Its result must not reveal at any level that an ID and an address belong to one
+     * person, so other accounts stand in for all guests.
      */
-    public CompletableFuture<Result<PartyWish>> trial(Call call, UserId host, int people, List<String> named) {
-        return guests(call, host, people, named)
+    CompletableFuture<Result<Trial>> trial(Call call, UserId host, int people, List<String> named) {
+        return guests(call, host, people, named, Party.NONE)
                 .thenCompose(result -> result.then(all -> all.isEmpty()
-                        ? CompletableFuture.completedFuture(Result.ok(new PartyWish(people, all)))
+                        ? CompletableFuture.completedFuture(
+                                Result.ok(new Trial(new PartyWish(people, List.of()), List.of())))
                         : gateway.read(
                                 call.here(result.index()),
-                                state -> new PartyWish(
-                                        people,
-                                        state.users().stream()
-                                                .filter(user -> !user.id().equals(host))
-                                                .limit(all.size())
-                                                .map(user -> Guest.invited(user.id(), false))
-                                                .toList()))));
+                                state -> new Trial(
+                                        new PartyWish(people, standIns(state, host, all.size())),
+                                        all.stream().map(Named::typed).toList()))));
     }
 
-    /** Returns the guests as the host entered them, without blanks and repetitions. */
-    static List<String> entered(List<String> named) {
-        var once = new LinkedHashMap<String, String>();
-        named.stream()
-                .map(String::strip)
-                .filter(each -> !each.isEmpty())
-                .forEach(each -> once.putIfAbsent(TypedText.key(each), each));
+    private static List<Guest> standIns(SeatState state, UserId host, int count) {
+        return state.users().stream()
+                .filter(user -> !user.id().equals(host))
+                .limit(count)
+                .map(user -> Guest.invited(user, false))
+                .toList();
+    }
+
+    /** Returns the entries of the new guest list. Below level 3 a user has only one, which keeps its identifier. */
+    private List<Guest> entries(List<Named> found, Party before) {
+        List<Guest> guests = found.stream().map(Named::guest).toList();
+        return gateway.tooNew(Level.THREE).isEmpty()
+                ? guests
+                : distinct(guests, Guest::user).stream()
+                        .map(guest -> before.guest(guest.user()).orElse(guest).unanswered())
+                        .toList();
+    }
+
+    private static <T, K> List<T> distinct(List<T> all, Function<T, K> key) {
+        var once = new LinkedHashMap<K, T>();
+        all.forEach(each -> once.putIfAbsent(key.apply(each), each));
         return List.copyOf(once.values());
     }
 
-    /** Runs a write that invites the party's guests, unless the host has invited one of them too often. */
-    <T> CompletableFuture<Result<T>> inviting(
-            Call call, UserId host, PartyWish party, Supplier<CompletableFuture<Result<T>>> write) {
-        return invitations.limit(call, host, party.guests(), write);
+    /** Returns what the host sees, and can enter again, in place of an ID or address that has changed. */
+    static String placeholder(Party party, Guest guest) {
+        return "#" + (party.guests().indexOf(guest) + 1);
     }
 
     private static Optional<Failure> validate(int people, List<String> typed) {
@@ -117,34 +136,52 @@ public final class Rooms {
                 .findFirst();
     }
 
-    private CompletableFuture<Result<List<Guest>>> guests(Call call, UserId host, int people, List<String> named) {
-        List<String> typed = entered(named);
+    private CompletableFuture<Result<List<Named>>> guests(
+            Call call, UserId host, int people, List<String> named, Party before) {
+        List<String> typed = named.stream()
+                .map(String::strip)
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList();
         return Inputs.check(validate(people, typed))
                 .then(valid -> typed.isEmpty()
                         ? CompletableFuture.completedFuture(Result.ok(List.of()))
-                        : find(call, host, typed));
+                        : find(call, host, typed, before));
     }
 
-    private CompletableFuture<Result<List<Guest>>> find(Call call, UserId host, List<String> typed) {
+    private CompletableFuture<Result<List<Named>>> find(Call call, UserId host, List<String> typed, Party before) {
         long waitMillis = unknownGuests.waitMillis(call.actor().user());
         if (waitMillis > 0) {
             return CompletableFuture.completedFuture(Result.failed(new Failure.Busy(UNKNOWN_GUESTS_MAX, waitMillis)));
         }
-        return gateway.read(call, state -> Result.each(typed, each -> guest(call, state, host, each)))
-                .thenApply(result -> result.flatMap(found -> found));
+        return gateway.read(call, state -> Result.each(typed, each -> guest(call, state, host, each, before)))
+                .thenApply(result -> result.flatMap(found -> found).map(all -> distinct(all, Named::guest)));
     }
 
-    private Result<Guest> guest(Call call, SeatState state, UserId host, String typed) {
-        Optional<User> byId = state.userByStudentId(typed);
-        Optional<Guest> guest = byId.or(() -> state.userWith(ProfileField.EMAIL, typed))
-                .filter(user -> !user.id().equals(host) && !user.isErased())
-                .filter(user -> !OwnIds.isProgram(user.studentId()) && !OwnIds.isScreen(user.studentId()))
-                .map(user -> Guest.invited(user.id(), byId.isEmpty()));
+    private Result<Named> guest(Call call, SeatState state, UserId host, String typed, Party before) {
+        Optional<Guest> guest = byPlaceholder(state, before, typed).or(() -> byIdentifier(state, host, typed));
         if (guest.isEmpty()) {
             unknownGuests.spend(call.actor().user());
         }
-        return guest.map(Result::ok)
+        return guest.map(found -> Result.ok(new Named(typed, found)))
                 .orElseGet(() -> Result.failed(new Failure.Rejected(Refusal.GUEST_UNKNOWN.rejected("guest", typed))));
+    }
+
+    private static Optional<Guest> byPlaceholder(SeatState state, Party party, String typed) {
+        return party.guests().stream()
+                .filter(guest -> placeholder(party, guest).equals(typed))
+                .filter(guest -> guest.identifier(state.accounts().orErased(guest.user()))
+                        .isEmpty())
+                .map(Guest::unanswered)
+                .findFirst();
+    }
+
+    private static Optional<Guest> byIdentifier(SeatState state, UserId host, String typed) {
+        Optional<User> byId = state.userByStudentId(typed);
+        return byId.or(() -> state.userWith(ProfileField.EMAIL, typed))
+                .filter(user -> !user.id().equals(host) && !user.isErased())
+                .filter(user -> !OwnIds.isProgram(user.studentId()) && !OwnIds.isScreen(user.studentId()))
+                .map(user -> Guest.invited(user, byId.isEmpty()));
     }
 
     public CompletableFuture<Result<Reservation>> change(Call call, ReservationId id, int people, List<String> named) {
@@ -154,19 +191,16 @@ public final class Rooms {
                             room.map(Reservation::user).orElse(call.actor().user());
                     Party before = room.map(Reservation::party).orElse(Party.NONE);
                     return Inputs.check(Inputs.mayAskFor(call, host))
-                            .then(valid -> wish(call, host, people, named))
-                            .thenCompose(result -> result.then(wish -> invitations.limit(
-                                    call,
-                                    host,
-                                    wish.guests().stream()
-                                            .filter(guest ->
-                                                    before.guest(guest.user()).isEmpty())
-                                            .toList(),
-                                    () -> gateway.change(
-                                            call,
-                                            new PartyCommand.ChangeParty(
-                                                    id, withDeclines(people, wish.guests(), before)),
-                                            Reservation.class))));
+                            .then(valid -> guests(call, host, people, named, before))
+                            .thenCompose(result -> result.then(found -> {
+                                List<Guest> guests = entries(found, before);
+                                List<Guest> added = guests.stream()
+                                        .filter(guest -> before.entry(guest).isEmpty())
+                                        .toList();
+                                var command = new PartyCommand.ChangeParty(id, withDeclines(people, guests, before));
+                                return invitations.limit(
+                                        call, host, added, () -> gateway.change(call, command, Reservation.class));
+                            }));
                 }));
     }
 
@@ -175,12 +209,12 @@ public final class Rooms {
      * again. Those whom the host leaves out are dropped only if the list is full.
      */
     private static PartyWish withDeclines(int people, List<Guest> named, Party before) {
-        var all = new LinkedHashMap<UserId, Guest>();
-        named.forEach(guest -> all.put(guest.user(), guest));
+        var all = new LinkedHashMap<Guest, Guest>();
+        named.forEach(guest -> all.put(guest.unanswered(), guest));
         before.guests().stream()
-                .filter(guest ->
-                        guest.hasDeclined() && (all.containsKey(guest.user()) || all.size() < PartyWish.GUESTS_MAX))
-                .forEach(guest -> all.put(guest.user(), guest));
+                .filter(guest -> guest.hasDeclined()
+                        && (all.containsKey(guest.unanswered()) || all.size() < PartyWish.GUESTS_MAX))
+                .forEach(guest -> all.put(guest.unanswered(), guest));
         return new PartyWish(people, List.copyOf(all.values()));
     }
 

@@ -226,7 +226,7 @@ final class RecordColumns {
         var json = new JsonObject();
         json.addProperty("people", party.people());
         var guests = new JsonObject();
-        party.guests()
+        party.distinctGuests()
                 .forEach(guest -> guests.addProperty(
                         guest.user().toString(), guest.accepted().orElse(null)));
         json.add("guests", guests);

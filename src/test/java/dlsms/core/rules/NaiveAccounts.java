@@ -136,10 +136,11 @@ final class NaiveAccounts {
         boolean keepsId =
                 user.studentId().strip().equalsIgnoreCase(command.studentId().strip())
                         || isTaken(command.studentId().strip(), user.id());
-        return command.told()
+        User after = command.told()
                 .role(command.told().role().filter(any -> !keepsRole))
                 .studentId(Optional.of(command.studentId().strip()).filter(any -> !keepsId))
                 .of(user);
+        return counted(library, user, after);
     }
 
     Outcome messages(Actor actor, Instant now, SeatCommand.OwnMessages command) {
@@ -181,7 +182,7 @@ final class NaiveAccounts {
                     : text.getValue();
             change = change.with(text.getKey(), Optional.of(next));
         }
-        User after = change.of(known.get());
+        User after = counted(library, known.get(), change.of(known.get()));
         boolean isConfirmed = command.texts().containsKey(ProfileField.EMAIL);
         return changed(isConfirmed ? after.with(after.standing().withBounce(Optional.empty())) : after);
     }
@@ -233,12 +234,24 @@ final class NaiveAccounts {
 
     /** Applies a change. From level 3 on, staff lose their rights when they become both blocked and staff. */
     static User changed(NaiveLibrary library, User before, UserChange change) {
-        User after = (library.isAtLevelThree() ? named(library, change) : change).of(before);
+        User after = counted(library, before, (library.isAtLevelThree() ? named(library, change) : change).of(before));
         boolean was = before.standing().blocked() && before.isPrivileged();
         boolean is = after.standing().blocked() && after.isPrivileged();
         return !library.isAtLevelThree() || was == is
                 ? after
                 : after.with(after.standing().with(after.standing().access().withRightsBlocked(is)));
+    }
+
+    /** Counts a replaced student ID or address, from level 3 on. */
+    private static User counted(NaiveLibrary library, User before, User after) {
+        if (!library.isAtLevelThree()) {
+            return after;
+        }
+        String email = before.standing().profile().get(ProfileField.EMAIL);
+        boolean ofId = !library.areSame(before.studentId(), after.studentId());
+        boolean ofEmail = !email.isEmpty()
+                && !library.areSame(email, after.standing().profile().get(ProfileField.EMAIL));
+        return after.with(after.standing().with(after.standing().access().withChangesCounted(ofId, ofEmail)));
     }
 
     static UserChange named(NaiveLibrary library, UserChange change) {

@@ -62,13 +62,15 @@ final class NaiveParties {
         if (wish.guests().size() > 20) {
             return Optional.of(Refusal.limitReached("guestsMax", 20));
         }
-        var named = new ArrayList<>(List.of(command.user()));
+        var named = new ArrayList<Guest>();
         for (Guest guest : wish.guests()) {
-            if (named.contains(guest.user()) || library.user(guest.user()).isEmpty()) {
+            if (guest.user().equals(command.user())
+                    || named.stream().anyMatch(other -> isSameEntry(other, guest))
+                    || library.user(guest.user()).isEmpty()) {
                 return Optional.of(
                         Refusal.GUEST_UNKNOWN.rejected("guest", guest.user().toString()));
             }
-            named.add(guest.user());
+            named.add(guest);
         }
         int room = library.seat(command.seat()).orElseThrow().details().people();
         if (!actor.staff() && wish.people() > room) {
@@ -167,9 +169,7 @@ final class NaiveParties {
             return Refusal.CANNOT_CHANGE_PARTY.rejected(found.status());
         }
         List<Guest> guests = asked.guests().stream()
-                .map(named -> guest(found, named.user())
-                        .map(old ->
-                                library.isAtLevelThree() ? new Guest(old.user(), named.byMail(), old.accepted()) : old)
+                .map(named -> NaiveLibrary.first(found.party().guests(), old -> isSameEntry(old, named))
                         .orElse(named))
                 .toList();
         SeatCommand.Reserve wanted = with(found, new PartyWish(asked.people(), guests));
@@ -180,9 +180,17 @@ final class NaiveParties {
         return new SeatCommand.Reserve(found.user(), found.seat(), found.slot(), false, wish);
     }
 
+    private boolean isSameEntry(Guest one, Guest other) {
+        return one.user().equals(other.user())
+                && (!library.isAtLevelThree() || one.byMail() == other.byMail() && one.revision() == other.revision());
+    }
+
     private static Optional<Guest> guest(Reservation reservation, UserId user) {
-        return NaiveLibrary.first(
-                reservation.party().guests(), each -> each.user().equals(user));
+        List<Guest> own = reservation.party().guests().stream()
+                .filter(each -> each.user().equals(user))
+                .toList();
+        return NaiveLibrary.first(own, each -> each.accepted().isPresent())
+                .or(() -> own.stream().findFirst());
     }
 
     private Outcome changed(Actor actor, Instant now, Reservation found, SeatCommand.Reserve wanted) {
@@ -233,8 +241,8 @@ final class NaiveParties {
             return busy.get();
         }
         var guests = new ArrayList<>(found.party().guests());
-        guests.replaceAll(each ->
-                each.user().equals(guest) ? new Guest(guest, each.byMail(), Optional.of(command.accepted())) : each);
+        Guest own = guest(found, guest).orElseThrow();
+        guests.set(guests.indexOf(own), own.answering(command.accepted()));
         return changed(
                 actor, now, found, with(found, new PartyWish(found.party().people(), guests)));
     }

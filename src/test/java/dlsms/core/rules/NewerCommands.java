@@ -25,6 +25,7 @@ import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,11 +148,12 @@ final class NewerCommands {
                 IntStream.rangeClosed(4, step.pause() == 0 ? 4 : 24).boxed().toList();
             default -> step.length() % 5 < 3 ? List.of(next, next % 3 + 1) : List.of(next);
         };
-        return new PartyWish(
-                Math.floorMod(step.length(), 7) / 2,
-                guests.stream()
-                        .map(guest -> Guest.invited(new UserId(guest), guest == 2))
-                        .toList());
+        var entries = new ArrayList<Guest>();
+        guests.forEach(guest -> entries.add(Guest.invited(new UserId(guest), guest == 2)));
+        if (guests.equals(List.of(next, next)) && step.length() % 3 != 0) {
+            entries.set(0, Guest.invited(new UserId(next), next != 2)); // one user by both ID and address
+        }
+        return new PartyWish(Math.floorMod(step.length(), 7) / 2, entries);
     }
 
     private static Optional<Proof> proof(Step step) {

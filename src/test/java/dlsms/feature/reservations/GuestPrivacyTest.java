@@ -5,13 +5,16 @@ import static dlsms.http.JsonCalls.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import dlsms.core.seat.value.Level;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.service.OneNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +30,11 @@ class GuestPrivacyTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        node = WebNode.withSampleData(folder);
+        node = new WebNode(OneNode.ofTheFirstLevel(folder));
+        // Only level 0 accepts IDs that look alike.
+        student(node, "twin");
+        student(node, "TWIN");
+        node.one.raiseTo(Level.NEWEST);
         staff = JsonCalls.staff(node);
     }
 
@@ -51,9 +58,9 @@ class GuestPrivacyTest {
                 .formatted(room, start, start.plusSeconds(3_600), more);
     }
 
-    private String invite(JsonCalls host, String guest) {
+    private String invite(JsonCalls host, String... guests) {
         return "POST /v1/reservations/"
-                + host.ok("POST /v1/reservations", request("'guests':['" + guest + "']"))
+                + host.ok("POST /v1/reservations", request("'guests':['" + String.join("','", guests) + "']"))
                         .get("id");
     }
 
@@ -72,6 +79,95 @@ class GuestPrivacyTest {
                         .replace(id, "ID"))
                 .toList();
         assertThat(parties.getFirst()).contains("known@example.org", "ID").isEqualTo(parties.getLast());
+    }
+
+    /** Returns each guest's identifier, answer and name. */
+    private static List<String> guests(JsonObject reservation) {
+        return reservation.getAsJsonObject("party").getAsJsonArray("guests").asList().stream()
+                .map(guest -> Stream.of("invited_as", "answer", "name")
+                        .map(field -> guest.getAsJsonObject().get(field).getAsString())
+                        .collect(Collectors.joining(" "))
+                        .strip())
+                .toList();
+    }
+
+    private static List<String> guests(JsonCalls host, String meeting) {
+        return guests(host.ok(meeting.replace("POST", "GET"), ""));
+    }
+
+    @Test
+    void personNamedByIdAndAddressLooksLikeTwoGuestsButIsInvitedAndConfirmsOnce() {
+        JsonCalls host = student(node, "prober");
+        JsonCalls guest = account(node, "both", "{'email':'both@example.org','name':'Bo'}");
+        String meeting = invite(host, "both@example.org", "both");
+        assertThat(guests(host, meeting)).containsExactly("both@example.org INVITED", "both INVITED");
+        assertThat(guest.get("/v1/users/me/notices").getAsJsonArray("notices")).hasSize(1);
+
+        guest.ok(meeting + ":answer", "{'accept':true}");
+        host.ok(meeting + ":setParty", "{'guests':['both','both@example.org']}");
+        guest.ok(meeting + ":answer", "{'accept':true}");
+        assertThat(guests(host, meeting)).containsExactly("both INVITED", "both@example.org CONFIRMED Bo");
+    }
+
+    @Test
+    void answerDoesNotCarryOverToAnotherIdentifier() {
+        JsonCalls host = student(node, "swapper");
+        JsonCalls guest = account(node, "swapped", "{'email':'swapped@example.org'}");
+        String meeting = invite(host, "swapped@example.org");
+        guest.ok(meeting + ":answer", "{'accept':true}");
+        assertThat(guests(host.ok(meeting + ":setParty", "{'guests':['swapped']}")))
+                .containsExactly("swapped INVITED");
+
+        guest.ok(meeting + ":answer", "{'accept':false}");
+        assertThat(guests(host.ok(meeting + ":setParty", "{'guests':['swapped@example.org']}")))
+                .containsExactly("swapped@example.org INVITED", "swapped DECLINED");
+        assertThat(guest.get("/v1/users/me/notices").getAsJsonArray("notices"))
+                .as("the guest is asked again after the first change, but not after declining")
+                .filteredOn(notice ->
+                        notice.getAsJsonObject().get("kind").getAsString().equals("INVITED"))
+                .hasSize(2);
+    }
+
+    @Test
+    void hostDoesNotSeeANewAddressOrIdButCanKeepTheGuest() {
+        JsonCalls host = student(node, "follower");
+        JsonCalls mover = account(node, "mover", "{'email':'old@example.org','name':'Mo'}");
+        account(node, "old-id", "{'email':'first@example.org'}");
+        String meeting = invite(host, "old@example.org", "old-id");
+        mover.ok(meeting + ":answer", "{'accept':true}");
+        staff.ok("PATCH /v1/users/student:mover", "{'email':'new@example.org'}");
+        staff.ok("PATCH /v1/users/student:old-id", "{'email':'second@example.org'}");
+        assertThat(guests(host, meeting)).containsExactly("#1 CONFIRMED Mo", "old-id INVITED");
+
+        staff.ok("PATCH /v1/users/student:old-id", "{'student_id':'new-id'}");
+        assertThat(host.get("/v1/users/me/personalData").toString()).doesNotContain("new@", "new-id");
+        assertThat(guests(host.ok(meeting + ":setParty", "{'guests':['#1','new-id']}")))
+                .containsExactly("#1 CONFIRMED Mo", "new-id INVITED");
+        assertThat(host.outcome(meeting + ":setParty", "{'guests':['#2']}")).isEqualTo("GUEST_UNKNOWN");
+    }
+
+    @Test
+    void idsThatDifferOnlyInCaseAreTwoGuestsIfTheyAreTwoAccounts() {
+        JsonCalls host = student(node, "speller");
+        student(node, "single");
+        for (boolean isDryRun : List.of(true, false)) {
+            String body = request("'guests':['twin','TWIN','single','SINGLE'],'validate_only':" + isDryRun);
+            assertThat(guests(host.ok("POST /v1/reservations", body)))
+                    .containsExactly("twin INVITED", "TWIN INVITED", "single INVITED");
+        }
+    }
+
+    @Test
+    void personNamedTwiceIsOneGuestBelowLevelThree(@TempDir Path folder) throws IOException {
+        try (var old = new WebNode(OneNode.ofTheFirstLevel(folder))) {
+            old.one.raiseTo(Level.TWO);
+            account(old, "both", "{'email':'both@example.org'}");
+            room = 1;
+
+            assertThat(guests(JsonCalls.staff(old)
+                            .ok("POST /v1/reservations", request("'user':'1','guests':['both','both@example.org']"))))
+                    .containsExactly("both INVITED");
+        }
     }
 
     @Test
@@ -98,7 +194,7 @@ class GuestPrivacyTest {
     @Test
     void onePersonCanBeInvitedOnlyTenTimesInARow() {
         JsonCalls host = student(node, "pest");
-        student(node, "victim");
+        account(node, "victim", "{'email':'victim@example.org'}");
         student(node, "friend");
         for (int round = 0; round < 10; round++) {
             host.ok(invite(host, "victim") + ":cancel", "{}");
@@ -107,8 +203,11 @@ class GuestPrivacyTest {
         assertThat(host.send("POST /v1/reservations", request("'guests':['victim']"))
                         .body())
                 .contains("invitationsMax");
-        assertThat(host.outcome(invite(host, "friend") + ":setParty", "{'guests':['victim']}"))
-                .isEqualTo("BUSY");
+        String meeting = invite(host, "friend");
+        assertThat(host.outcome(meeting + ":setParty", "{'guests':['victim']}")).isEqualTo("BUSY");
+        assertThat(host.outcome(meeting + ":setParty", "{'guests':['victim@example.org']}"))
+                .as("a refusal would reveal whose address it is")
+                .isEqualTo("OK");
     }
 
     @Test

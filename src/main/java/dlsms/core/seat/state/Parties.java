@@ -14,7 +14,9 @@ public final class Parties {
 
     void add(LiveReservation live) {
         if (live.status().isOpen()) {
-            live.party().guests().forEach(guest -> byGuest.add(guest.user().value(), live.id, live));
+            live.party()
+                    .distinctGuests()
+                    .forEach(guest -> byGuest.add(guest.user().value(), live.id, live));
         }
         if (live.status() == Reservation.Status.CONFIRMED) {
             live.party().approveBy().ifPresent(by -> byApprovalDeadline.add(Micros.of(by), live.id, live));

@@ -158,9 +158,9 @@ public final class PinnedState {
 
     private static Reservation reservation() {
         List<Guest> guests = List.of(
-                new Guest(BEN, true, Optional.of(true)),
-                new Guest(new UserId(3), false, Optional.of(false)),
-                new Guest(new UserId(4), false, Optional.empty()));
+                new Guest(BEN, true, 0, Optional.of(true)),
+                new Guest(new UserId(3), false, 0, Optional.of(false)),
+                new Guest(new UserId(4), false, 0, Optional.empty()));
         var details = new ReservationDetails(
                 Optional.of(new ReservationDetails.Origin(new ReservationId(2), time(1))),
                 Optional.of(Proof.GATE),
