@@ -4,6 +4,7 @@ import static dlsms.http.JsonCalls.account;
 import static dlsms.http.JsonCalls.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dlsms.core.seat.value.Level;
 import dlsms.http.JsonCalls;
@@ -144,6 +145,18 @@ class GuestPrivacyTest {
         assertThat(guests(host.ok(meeting + ":setParty", "{'guests':['#1','new-id']}")))
                 .containsExactly("#1 CONFIRMED Mo", "new-id INVITED");
         assertThat(host.outcome(meeting + ":setParty", "{'guests':['#2']}")).isEqualTo("GUEST_UNKNOWN");
+    }
+
+    @Test
+    void invitingAnIdDoesNotChangeHowAPastInvitationByAddressIsListed() {
+        JsonCalls host = student(node, "historian");
+        account(node, "earlier", "{'email':'earlier@example.org'}");
+        host.ok(invite(host, "earlier@example.org") + ":cancel", "{}");
+        JsonArray before = host.get("/v1/users/me/reservations").getAsJsonArray("reservations");
+        invite(host, "earlier");
+
+        assertThat(host.get("/v1/users/me/reservations").getAsJsonArray("reservations"))
+                .contains(before.get(0));
     }
 
     @Test

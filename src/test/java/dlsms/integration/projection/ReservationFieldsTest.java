@@ -54,7 +54,7 @@ class ReservationFieldsTest {
                     "party",
                     ReservationDetails.USUAL.with(new Party(
                             3,
-                            List.of(Guest.invited(new UserId(2), true).answering(false)),
+                            List.of(new Guest(new UserId(2), true, 1, Optional.of(false))),
                             2,
                             Optional.of(NOW),
                             Optional.of(NOW.plusSeconds(60)),
