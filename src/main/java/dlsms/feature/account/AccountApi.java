@@ -141,12 +141,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         Replies.send(
                 to,
                 incoming -> Masks.applied(request)
-                        .then(changed -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user -> assignment(incoming, user, changed)
+                        .then(changed -> accounts.withUser(
+                                incoming.read(),
+                                request.getUser(),
+                                user -> assignment(incoming, user, changed)
                                         .thenCompose(given -> given.then(assignment -> accounts.change(
                                                 incoming.call("").because(request.getReason()),
                                                 user,
-                                                change(changed, assignment))))))),
+                                                change(changed, assignment)))))),
                 AccountApi::user);
     }
 
@@ -186,13 +188,15 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void setPassword(SetPasswordRequest request, StreamObserver<User> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> logIns.setPassword(
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        user -> logIns.setPassword(
                                 incoming.call(""),
                                 incoming.origin(),
                                 user,
                                 request.getOldPassword(),
-                                request.getPassword()))),
+                                request.getPassword())),
                 AccountApi::user);
     }
 
@@ -200,9 +204,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void eraseUser(EraseUserRequest request, StreamObserver<User> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(
-                                user -> accounts.erase(incoming.call("").because(request.getReason()), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        user -> accounts.erase(incoming.call("").because(request.getReason()), user)),
                 AccountApi::user);
     }
 
@@ -210,8 +215,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void signOutEverywhere(SignOutEverywhereRequest request, StreamObserver<User> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> accounts.signOut(incoming.call(""), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> accounts.signOut(incoming.call(""), user)),
                 AccountApi::user);
     }
 
@@ -219,8 +224,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void createCode(CreateCodeRequest request, StreamObserver<OneTimeCode> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> accounts.createCode(incoming.call(""), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> accounts.createCode(incoming.call(""), user)),
                 made -> OneTimeCode.newBuilder()
                         .setCode(made.code())
                         .setExpireTime(Convert.timestamp(made.until()))

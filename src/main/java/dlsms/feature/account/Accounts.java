@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Manages the accounts of students and staff. Thread-safe. */
@@ -135,6 +136,12 @@ public final class Accounts {
                         .orElseGet(() -> !call.actor().rights().isNone()
                                 ? unknown()
                                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())))));
+    }
+
+    /** Resolves a reference as {@link #resolve} does, and continues with the account's number. */
+    public <T> CompletableFuture<Result<T>> withUser(
+            Call call, String reference, Function<UserId, CompletableFuture<Result<T>>> next) {
+        return resolve(call, reference).thenCompose(result -> result.then(next));
     }
 
     /** A retry must find its account even if the first attempt has erased it or changed its student ID. */

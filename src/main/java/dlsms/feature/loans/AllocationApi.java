@@ -118,8 +118,8 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
     public void listUserApplications(ListUserApplicationsRequest request, StreamObserver<ListApplicationsResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> allocations.of(incoming.read(), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> allocations.of(incoming.read(), user)),
                 all -> AllocationMessages.list(all).build());
     }
 

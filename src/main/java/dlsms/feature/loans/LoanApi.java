@@ -156,8 +156,8 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     public void listUserLoans(ListUserLoansRequest request, StreamObserver<ListLoansResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> loans.of(incoming.read(), user))),
+                incoming ->
+                        accounts.withUser(incoming.read(), request.getUser(), user -> loans.of(incoming.read(), user)),
                 all -> LoanMessages.list(all).build());
     }
 

@@ -62,8 +62,8 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     public void getMessageSettings(GetMessageSettingsRequest request, StreamObserver<MessageSettings> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> accounts.get(incoming.read(), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user)),
                 this::message);
     }
 
@@ -73,9 +73,10 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         Replies.send(
                 to,
                 incoming -> choices(request.getChoicesList())
-                        .then(choices -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(
-                                        user -> settings.choose(incoming.call(""), user, language, choices)))),
+                        .then(choices -> accounts.withUser(
+                                incoming.read(),
+                                request.getUser(),
+                                user -> settings.choose(incoming.call(""), user, language, choices))),
                 this::message);
     }
 
@@ -107,9 +108,10 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     public void sendEmailCode(SendEmailCodeRequest request, StreamObserver<Empty> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result ->
-                                result.then(user -> settings.sendCode(incoming.read(), user, request.getEmail()))),
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        user -> settings.sendCode(incoming.read(), user, request.getEmail())),
                 sent -> Empty.getDefaultInstance());
     }
 
@@ -117,9 +119,10 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     public void confirmEmail(ConfirmEmailRequest request, StreamObserver<MessageSettings> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user ->
-                                settings.confirm(incoming.call(""), user, request.getEmail(), request.getCode()))),
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        user -> settings.confirm(incoming.call(""), user, request.getEmail(), request.getCode())),
                 this::message);
     }
 
@@ -127,8 +130,8 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     public void resumeMail(ResumeMailRequest request, StreamObserver<MessageSettings> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> accounts.get(incoming.read(), user)))
+                incoming -> accounts.withUser(
+                                incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user))
                         .thenCompose(result -> result.then(user -> settings.resume(incoming.call(""), user))),
                 this::message);
     }
@@ -172,8 +175,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
             BiFunction<Call, UserId, CompletableFuture<Result<Inputs.Success>>> work) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), account)
-                        .thenCompose(result -> result.then(user -> work.apply(incoming.call(""), user))),
+                incoming -> accounts.withUser(incoming.read(), account, user -> work.apply(incoming.call(""), user)),
                 done -> Empty.getDefaultInstance());
     }
 

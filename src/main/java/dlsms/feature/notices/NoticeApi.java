@@ -26,8 +26,8 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
     public void listNotices(ListNoticesRequest request, StreamObserver<ListNoticesResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> notices.of(incoming.read(), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> notices.of(incoming.read(), user)),
                 found -> ListNoticesResponse.newBuilder()
                         .addAllNotices(found.stream().map(NoticeApi::notice).toList())
                         .build());

@@ -37,10 +37,12 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
     public void getPersonalData(GetPersonalDataRequest request, StreamObserver<PersonalData> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> files.of(incoming.read(), user)
-                                .thenCompose(
-                                        file -> Exports.recorded(gateway, incoming.read(), Optional.of(user), file))))
+                incoming -> accounts.withUser(
+                                incoming.read(),
+                                request.getUser(),
+                                user -> files.of(incoming.read(), user)
+                                        .thenCompose(file ->
+                                                Exports.recorded(gateway, incoming.read(), Optional.of(user), file)))
                         .thenCompose(
                                 result -> buildAsync(result, file -> PersonalDataMessages.of(file, gateway.now()))),
                 data -> data);

@@ -94,8 +94,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(
                 to,
                 incoming -> Convert.slot(request.getStartTime(), request.getEndTime())
-                        .then(slot -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user -> reserve(incoming, user, slot, request)))),
+                        .then(slot -> accounts.withUser(
+                                incoming.read(), request.getUser(), user -> reserve(incoming, user, slot, request))),
                 message -> message);
     }
 
@@ -129,9 +129,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(
                 to,
                 incoming -> Result.each(request.getReservationsList(), ReservationApi::seatTime)
-                        .then(wanted -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result ->
-                                        result.then(user -> reserveSeveral(incoming, user, wanted, request)))),
+                        .then(wanted -> accounts.withUser(
+                                incoming.read(),
+                                request.getUser(),
+                                user -> reserveSeveral(incoming, user, wanted, request))),
                 made -> BatchCreateReservationsResponse.newBuilder()
                         .addAllReservations(
                                 made.stream().map(ReservationMessages::of).toList())
@@ -186,9 +187,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(
                 to,
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
-                        .then(page -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result ->
-                                        result.then(user -> reservations.agenda(incoming.read(), user, wanted, now)))
+                        .then(page -> accounts.withUser(
+                                        incoming.read(),
+                                        request.getUser(),
+                                        user -> reservations.agenda(incoming.read(), user, wanted, now))
                                 .thenApply(result -> result.flatMap(all -> list(page, all, now)))),
                 response -> response);
     }
@@ -259,9 +261,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         write(
                 to,
                 incoming -> Convert.instant(END_TIME, request.getEndTime())
-                        .then(end -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user ->
-                                        reservations.sitDown(incoming.call(""), user, seat, end, request.getCode())))));
+                        .then(end -> accounts.withUser(
+                                incoming.read(),
+                                request.getUser(),
+                                user -> reservations.sitDown(incoming.call(""), user, seat, end, request.getCode()))));
     }
 
     @Override
@@ -301,9 +304,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public void getSeatActions(GetSeatActionsRequest request, StreamObserver<SeatActions> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(
-                                user -> actions.at(incoming.read(), user, new SeatId(request.getSeatId())))),
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        user -> actions.at(incoming.read(), user, new SeatId(request.getSeatId()))),
                 found -> SeatActions.newBuilder()
                         .setReservationId(found.reservation()
                                 .map(dlsms.core.seat.Reservation::number)
@@ -374,8 +378,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public void getCalendarAddress(GetCalendarAddressRequest request, StreamObserver<CalendarAddress> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> calendars.address(incoming.read(), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> calendars.address(incoming.read(), user)),
                 ReservationApi::calendarAddress);
     }
 
@@ -383,8 +387,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public void renewCalendarAddress(GetCalendarAddressRequest request, StreamObserver<CalendarAddress> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> calendars.renew(incoming.call(""), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> calendars.renew(incoming.call(""), user)),
                 ReservationApi::calendarAddress);
     }
 

@@ -42,11 +42,13 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
     public void listInvitations(ListInvitationsRequest request, StreamObserver<ListInvitationsResponse> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(guest -> rooms.invitations(incoming.read(), guest)
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        guest -> rooms.invitations(incoming.read(), guest)
                                 .thenApply(found -> found.map(all -> all.stream()
                                         .map(each -> ReservationMessages.forGuest(each, guest))
-                                        .toList())))),
+                                        .toList()))),
                 all -> ListInvitationsResponse.newBuilder()
                         .addAllReservations(all)
                         .build());

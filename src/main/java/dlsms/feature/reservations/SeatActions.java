@@ -83,15 +83,19 @@ public final class SeatActions {
             Refusal unknown = user.isEmpty() ? Refusal.USER_UNKNOWN : Refusal.SEAT_UNKNOWN;
             return Result.failed(new Failure.Rejected(unknown.rejected()));
         }
-        if (!call.actor().maySee(id, state.seat(seat).orElseThrow().branch())) {
-            return Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
-        }
+        String branch = state.seat(seat).orElseThrow().branch();
+        return Inputs.check(Inputs.allowedIf(call.actor().maySee(id, branch)))
+                .map(allowed -> actions(state, call, user.get(), seat, now));
+    }
+
+    private Actions actions(SeatState state, Call call, User user, SeatId seat, Instant now) {
+        UserId id = user.id();
         Optional<Reservation> own = state.schedule(seat).stream()
                 .flatMap(schedule -> schedule.after(now, Integer.MAX_VALUE).stream())
                 .filter(each -> each.user().equals(id) && each.status().isOpen())
                 .findFirst();
         // Evaluate with the user's rights, because staff who ask on a user's behalf want to know what that user can do.
-        Actor actor = Actor.of(user.get());
+        Actor actor = Actor.of(user);
         Proofs.Target target = Proofs.Target.of(state, seat, id, now).orElseThrow();
         Optional<Proof> proof = target.byAddress(call.from());
         Map<Action, List<? extends SeatCommand>> attempts =
@@ -114,7 +118,7 @@ public final class SeatActions {
                     attempt.refused().map(Problem::of),
                     attempt.lacksAtMostProof() ? end(attempt.command()) : Optional.empty()));
         });
-        return Result.ok(new Actions(own, all));
+        return new Actions(own, all);
     }
 
     private static Optional<Instant> end(SeatCommand command) {

@@ -66,8 +66,8 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
             ListWaitlistEntriesRequest request, StreamObserver<ListWaitlistEntriesResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> waitlist.placesOf(incoming.read(), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> waitlist.placesOf(incoming.read(), user)),
                 entries -> ListWaitlistEntriesResponse.newBuilder()
                         .addAllEntries(entries.stream().map(WaitlistApi::entry).toList())
                         .build());

@@ -148,11 +148,10 @@ public final class RuleTrials {
             decision.events().forEach(state::apply);
             tried.add((BookingRules) ((Outcome.Changed) decision.outcome()).record());
         }
-        if (tried.stream()
-                .anyMatch(each -> !call.actor().rights().applyTo(each.scope().branch()))) {
-            return Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
-        }
-        return Result.ok(run(state, tried, made(moment, since), since));
+        return Result.each(
+                        tried,
+                        each -> Inputs.check(Inputs.worksAt(call, each.scope().branch())))
+                .map(allowed -> run(state, tried, made(moment, since), since));
     }
 
     /**
