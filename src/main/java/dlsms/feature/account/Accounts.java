@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Manages the accounts of students and staff. Thread-safe. */
@@ -72,9 +73,16 @@ public final class Accounts {
                 .thenApply(result -> result.flatMap(user -> early && user.isEmpty() ? TOO_EARLY : Result.ok(user)));
     }
 
-    /** Returns a failure if the cluster can't store the assignment yet. */
-    Optional<Failure> tooNew(Assignment assignment) {
-        return gateway.tooNew(assignment.since());
+    /** Checks that the cluster can store the assignment, and returns it with the stored names of its branches. */
+    CompletableFuture<Result<Assignment>> validated(Call call, Assignment typed) {
+        return Inputs.check(gateway.tooNew(typed.since()))
+                .then(valid -> gateway.read(
+                        call,
+                        state -> Result.each(
+                                        typed.branches(),
+                                        name -> Result.of(state.places().namedBranch(name), Refusal.BRANCH_UNKNOWN))
+                                .map(known -> typed.renamed(state.places()::branch))))
+                .thenApply(result -> result.flatMap(found -> found));
     }
 
     /** Returns whether the university may assign staff roles. */
@@ -128,6 +136,12 @@ public final class Accounts {
                         .orElseGet(() -> !call.actor().rights().isNone()
                                 ? unknown()
                                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())))));
+    }
+
+    /** Resolves a reference as {@link #resolve} does, and continues with the account's number. */
+    public <T> CompletableFuture<Result<T>> withUser(
+            Call call, String reference, Function<UserId, CompletableFuture<Result<T>>> next) {
+        return resolve(call, reference).thenCompose(result -> result.then(next));
     }
 
     /** A retry must find its account even if the first attempt has erased it or changed its student ID. */

@@ -94,30 +94,32 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(
                 to,
                 incoming -> Convert.slot(request.getStartTime(), request.getEndTime())
-                        .then(slot -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user -> reserve(incoming, user, slot, request))))
-                        .thenCompose(written -> reservations.detailed(incoming.read(), written)),
-                detail -> request.getValidateOnly()
-                        ? ReservationMessages.ofTrial(detail, Rooms.entered(request.getGuestsList()))
-                        : ReservationMessages.of(detail));
+                        .then(slot -> accounts.withUser(
+                                incoming.read(), request.getUser(), user -> reserve(incoming, user, slot, request))),
+                message -> message);
     }
 
-    private CompletableFuture<Result<dlsms.core.seat.Reservation>> reserve(
+    private CompletableFuture<Result<Reservation>> reserve(
             CallContext incoming, UserId user, Slot slot, CreateReservationRequest request) {
         Function<PartyWish, SeatCommand.Reserve> command =
                 party -> new SeatCommand.Reserve(user, new SeatId(request.getSeatId()), slot, false, party);
         if (request.getValidateOnly()) {
             return rooms.trial(incoming.read(), user, request.getPeople(), request.getGuestsList())
-                    .thenCompose(result ->
-                            result.then(party -> reservations.tryToReserve(incoming.read(), command.apply(party))));
+                    .thenCompose(result -> result.then(trial -> reservations
+                            .tryToReserve(incoming.read(), command.apply(trial.party()))
+                            .thenCompose(tried -> reservations.detailed(incoming.read(), tried))
+                            .thenApply(tried ->
+                                    tried.map(detail -> ReservationMessages.ofTrial(detail, trial.entered())))));
         }
-        return rooms.wish(incoming.read(), user, request.getPeople(), request.getGuestsList())
-                .thenCompose(result -> result.then(party -> rooms.inviting(
+        return rooms.invite(
                         incoming.read(),
                         user,
-                        party,
-                        () -> reservations.reserve(
-                                incoming.call("").because(request.getReason()), command.apply(party)))));
+                        request.getPeople(),
+                        request.getGuestsList(),
+                        party -> reservations.reserve(
+                                incoming.call("").because(request.getReason()), command.apply(party)))
+                .thenCompose(written -> reservations.detailed(incoming.read(), written))
+                .thenApply(written -> written.map(ReservationMessages::of));
     }
 
     @Override
@@ -127,9 +129,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(
                 to,
                 incoming -> Result.each(request.getReservationsList(), ReservationApi::seatTime)
-                        .then(wanted -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result ->
-                                        result.then(user -> reserveSeveral(incoming, user, wanted, request)))),
+                        .then(wanted -> accounts.withUser(
+                                incoming.read(),
+                                request.getUser(),
+                                user -> reserveSeveral(incoming, user, wanted, request))),
                 made -> BatchCreateReservationsResponse.newBuilder()
                         .addAllReservations(
                                 made.stream().map(ReservationMessages::of).toList())
@@ -142,12 +145,12 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             List<SeatCommand.SeatTime> wanted,
             BatchCreateReservationsRequest request) {
         int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
-        return rooms.wish(incoming.read(), user, request.getPeople(), request.getGuestsList())
-                .thenCompose(result -> result.then(party -> rooms.inviting(
-                        incoming.read(),
-                        user,
-                        party,
-                        () -> several.reserve(incoming.call(""), user, wanted, weeks, party))));
+        return rooms.invite(
+                incoming.read(),
+                user,
+                request.getPeople(),
+                request.getGuestsList(),
+                party -> several.reserve(incoming.call(""), user, wanted, weeks, party));
     }
 
     private static Result<SeatCommand.SeatTime> seatTime(SeatTime wanted) {
@@ -184,9 +187,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(
                 to,
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
-                        .then(page -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result ->
-                                        result.then(user -> reservations.agenda(incoming.read(), user, wanted, now)))
+                        .then(page -> accounts.withUser(
+                                        incoming.read(),
+                                        request.getUser(),
+                                        user -> reservations.agenda(incoming.read(), user, wanted, now))
                                 .thenApply(result -> result.flatMap(all -> list(page, all, now)))),
                 response -> response);
     }
@@ -257,9 +261,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         write(
                 to,
                 incoming -> Convert.instant(END_TIME, request.getEndTime())
-                        .then(end -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user ->
-                                        reservations.sitDown(incoming.call(""), user, seat, end, request.getCode())))));
+                        .then(end -> accounts.withUser(
+                                incoming.read(),
+                                request.getUser(),
+                                user -> reservations.sitDown(incoming.call(""), user, seat, end, request.getCode()))));
     }
 
     @Override
@@ -299,9 +304,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public void getSeatActions(GetSeatActionsRequest request, StreamObserver<SeatActions> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(
-                                user -> actions.at(incoming.read(), user, new SeatId(request.getSeatId())))),
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        user -> actions.at(incoming.read(), user, new SeatId(request.getSeatId()))),
                 found -> SeatActions.newBuilder()
                         .setReservationId(found.reservation()
                                 .map(dlsms.core.seat.Reservation::number)
@@ -372,8 +378,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public void getCalendarAddress(GetCalendarAddressRequest request, StreamObserver<CalendarAddress> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> calendars.address(incoming.read(), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> calendars.address(incoming.read(), user)),
                 ReservationApi::calendarAddress);
     }
 
@@ -381,8 +387,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public void renewCalendarAddress(GetCalendarAddressRequest request, StreamObserver<CalendarAddress> to) {
         Replies.send(
                 to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.then(user -> calendars.renew(incoming.call(""), user))),
+                incoming -> accounts.withUser(
+                        incoming.read(), request.getUser(), user -> calendars.renew(incoming.call(""), user)),
                 ReservationApi::calendarAddress);
     }
 
