@@ -10,8 +10,10 @@ import dlsms.wire.v1.Import;
 import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.NewAccount;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,17 +65,20 @@ final class ImportStatusCommand implements Callable<Integer> {
                 accounts.isEmpty() ? "there are no unused codes" : "codes saved in " + file + ": " + accounts.size());
     }
 
-    /** Asks each node, because only the one that received an import knows it. */
+    /** Asks each node, because only the one that received an import knows it. A retry outranks a failed attempt. */
     static Optional<Import> find(LibraryClient client, String id) {
         return client.nodes().stream()
                 .flatMap(node -> findAt(client, node, id).stream())
-                .findFirst();
+                .min(Comparator.comparing(each -> each.getStep() == Import.Step.FAILED));
     }
 
     private static Optional<Import> findAt(LibraryClient client, NodeAddress node, String id) {
         try {
             return Optional.of(client.callAt(node, ImportServiceGrpc.getGetImportMethod(), request(id)));
         } catch (ClusterError e) {
+            if (Set.of("UNAUTHENTICATED", "PERMISSION_DENIED").contains(e.code())) {
+                throw e;
+            }
             return Optional.empty();
         }
     }

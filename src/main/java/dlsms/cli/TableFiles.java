@@ -40,6 +40,9 @@ final class TableFiles {
     /** The maximum number of rows to print. */
     private static final int LINES_MAX = 50;
 
+    /** The size up to which an import usually ends before anybody could interrupt it and need its id. */
+    private static final int QUICK_BYTES_MAX = 64 << 10;
+
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
     /** The largest file that a node accepts. */
@@ -101,6 +104,9 @@ final class TableFiles {
             LibraryClient client, MethodDescriptor<ImportRequest, ImportReport> method, ImportRequest request) {
         String id = UUID.randomUUID().toString();
         String name = request.getValidateOnly() ? "preview" : "import " + id;
+        if (!request.getValidateOnly() && request.getFile().size() > QUICK_BYTES_MAX) {
+            output.remark(name + ": sending the file");
+        }
         Thread progress = Thread.startVirtualThread(() -> printProgress(client, id, name));
         try {
             return client.callLong(method, request, id);
@@ -121,8 +127,8 @@ final class TableFiles {
                 ImportStatusCommand.find(client, id)
                         .ifPresent(found -> output.remark(name + ": " + ImportStatusCommand.text(found)));
             }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+        } catch (InterruptedException | ClusterError ended) {
+            Thread.currentThread().interrupt(); // the import itself reports any error
         }
     }
 
@@ -156,10 +162,13 @@ final class TableFiles {
 
     /**
      * Creates the file for the one-time codes. Called before the import, because the codes would be lost if the file
-     * later proved unwritable.
+     * later proved unwritable. The empty file of an interrupted import is reused.
      */
     static void createCodes(Path path, int accounts) {
-        if (accounts > 0) {
+        boolean isLeftOver = Files.isRegularFile(path)
+                && Files.isWritable(path)
+                && path.toFile().length() == 0;
+        if (accounts > 0 && !isLeftOver) {
             try {
                 Files.createFile(path);
             } catch (IOException e) {

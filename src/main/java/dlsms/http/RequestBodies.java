@@ -186,8 +186,8 @@ final class RequestBodies {
                 refuseAsTooLarge();
             } else {
                 permit.tooLargeFor()
-                        .ifPresent(limit ->
-                                refuse(() -> Responses.problem(context, Problem.of(new Failure.Busy(limit.text())))));
+                        .ifPresent(
+                                limit -> refuse(() -> Responses.problem(context, Problem.of(Failure.Busy.of(limit)))));
             }
         }
 
@@ -214,6 +214,9 @@ final class RequestBodies {
                 while (!chunks.isEmpty()) {
                     body.add(chunks.remove().getBytes());
                 }
+                permit.hold(body.file().map(ByteString::size).orElse(0)
+                        + body.json().length()
+                        - size);
                 thread.runOnContext(nothing -> {
                     if (!context.response().closed()) {
                         body.file().ifPresent(file -> context.put(FILE_KEY, file));
@@ -234,6 +237,7 @@ final class RequestBodies {
             while (!chunks.isEmpty()) {
                 packed = packed.concat(ByteString.copyFrom(chunks.remove().getBytes()));
             }
+            permit.hold(-size);
             size = 0;
             try (var gzip = new GZIPInputStream(packed.newInput())) {
                 for (byte[] more = gzip.readNBytes(CHUNK_BYTES);

@@ -2,6 +2,7 @@ package dlsms.service;
 
 import dlsms.core.seat.Outcome;
 import dlsms.integration.auth.AccountFault;
+import dlsms.net.gate.Limit;
 import java.util.OptionalLong;
 
 /** The reason why a use case failed. {@link Problem} converts it to the error that callers see. */
@@ -74,6 +75,13 @@ public sealed interface Failure {
 
         /** The default retry delay, used when the duration of the overload is unknown. */
         private static final long RETRY_MILLIS_USUAL = 200;
+
+        /** The retry delay for uploads, which are slow and costly to repeat. */
+        public static final long RETRY_MILLIS_UPLOAD = 10_000;
+
+        public static Busy of(Limit limit) {
+            return new Busy(limit.text(), limit == Limit.UPLOAD_BYTES ? RETRY_MILLIS_UPLOAD : RETRY_MILLIS_USUAL);
+        }
 
         public Busy(String limit) {
             this(limit, RETRY_MILLIS_USUAL);

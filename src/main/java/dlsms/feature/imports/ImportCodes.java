@@ -1,5 +1,6 @@
 package dlsms.feature.imports;
 
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.UserId;
@@ -29,9 +30,14 @@ final class ImportCodes {
         return codes.hash(codes.code(seed, studentId), studentId);
     }
 
-    /** Returns the codes of those users who got theirs from this import and have not used or replaced it. */
+    /**
+     * Returns the codes of those users who got theirs from this import and have not used or replaced it. Omits users
+     * who have been given a role, which may exceed the importer's.
+     */
     List<ImportReport.Code> of(Stream<User> users) {
-        return users.flatMap(user -> of(user).stream()).toList();
+        return users.filter(user -> Actor.of(user).rights().isNone())
+                .flatMap(user -> of(user).stream())
+                .toList();
     }
 
     private Optional<ImportReport.Code> of(User user) {

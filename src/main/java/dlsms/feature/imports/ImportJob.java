@@ -26,8 +26,7 @@ import java.util.function.Supplier;
 
 /**
  * One import or preview, as seen by the code that performs it on the thread of the {@link ImportQueue}. Its reads and
- * writes block, and end the job if they fail. Only {@link #id}, {@link #user} and {@link #progress} may be
- * used by other threads.
+ * writes block, and end the job if they fail. Other threads may use only its accessors.
  */
 final class ImportJob {
 
@@ -38,6 +37,7 @@ final class ImportJob {
 
     private final Gateway gateway;
     private final Call call;
+    private final boolean isSmall;
     private Upload upload;
     private long index;
     private volatile ImportProgress progress = ImportProgress.WAITING;
@@ -48,6 +48,7 @@ final class ImportJob {
         // Each step has its own timeout, independent of the caller's connection.
         this.call = new Call(call.actor(), id, CallTimes.MAX, call.freshness());
         this.upload = upload;
+        this.isSmall = upload.isSmall();
     }
 
     /** Ends a job with a failure. */
@@ -65,7 +66,8 @@ final class ImportJob {
 
     /** Performs the work, and records its end. Interrupting the thread stops it. */
     <T> Result<T> run(Function<ImportJob, T> work) {
-        Result<T> result = Result.failed(new Failure.NotNow("The import was stopped before it had finished"));
+        Result<T> result =
+                Result.failed(new Failure.Unavailable(Failure.Reason.OUTCOME_UNKNOWN, "the import was stopped"));
         try {
             T value = work.apply(this);
             result = new Result.Ok<>(value, index);
@@ -85,9 +87,8 @@ final class ImportJob {
         return call.requestId();
     }
 
-    /** Returns whether the file, which has not been read yet, is small. */
     boolean isSmall() {
-        return upload.isSmall();
+        return isSmall;
     }
 
     UserId user() {

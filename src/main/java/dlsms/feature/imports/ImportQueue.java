@@ -31,12 +31,11 @@ public final class ImportQueue {
     /** The maximum number of jobs that are running or waiting. */
     static final int JOBS_MAX = 16;
 
-    /** The number of finished imports that are remembered. */
+    /** The number of imports that are remembered, counting small and large files separately. */
     private static final int KEPT_MAX = 20;
 
     private static final Duration KEPT_TIME_MAX = Duration.ofDays(1);
     private static final long WATCH_MILLIS = 100;
-    private static final long RETRY_MILLIS = 5_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ImportQueue.class);
 
@@ -71,9 +70,20 @@ public final class ImportQueue {
         }
     }
 
-    /** Runs work that changes nothing. */
+    /** Runs work that changes nothing. Only a failure is kept, because a slow HTTP response cannot report it. */
     synchronized <T> CompletableFuture<Result<T>> preview(Call call, Upload upload, Function<ImportJob, T> work) {
-        return admit(upload).then(admitted -> start(new ImportJob(gateway, call, upload), work, call.gone()));
+        return admit(upload).then(admitted -> {
+            var job = new ImportJob(gateway, call, upload);
+            return start(job, work, call.gone()).whenComplete((result, error) -> {
+                if (result instanceof Result.Failed<T> failed && !call.gone().getAsBoolean()) {
+                    keep(new Kept(
+                            job,
+                            "",
+                            gateway.now(),
+                            CompletableFuture.completedFuture(Result.failed(failed.failure()))));
+                }
+            });
+        });
     }
 
     /**
@@ -97,7 +107,7 @@ public final class ImportQueue {
             var job = new ImportJob(gateway, call, upload);
             CompletableFuture<Result<ImportReport>> report = start(job, work, () -> false);
             holdAfterCall(call, upload.file().size(), report);
-            kept.add(new Kept(
+            keep(new Kept(
                     job, content, gateway.now(), report.thenApply(result -> result.map(ImportReport::withoutCodes))));
             return report.whenComplete((result, error) -> LOG.info(
                     "event=import-ended kind={} user={} result={} rows={}",
@@ -118,12 +128,19 @@ public final class ImportQueue {
                 .orElseGet(() -> Result.failed(new Failure.ImportUnknown()));
     }
 
+    private synchronized void keep(Kept newest) {
+        kept.add(newest);
+        List<Kept> alike = kept.stream()
+                .filter(each -> each.job().isSmall() == newest.job().isSmall())
+                .toList();
+        if (alike.size() > KEPT_MAX) {
+            kept.remove(alike.getFirst());
+        }
+    }
+
     private Optional<Kept> kept(Call call, String id) {
         Instant oldest = gateway.now().minus(KEPT_TIME_MAX);
-        while (!kept.isEmpty()
-                && (kept.size() > KEPT_MAX || kept.getFirst().began().isBefore(oldest))) {
-            kept.removeFirst();
-        }
+        kept.removeIf(each -> each.began().isBefore(oldest));
         return kept.reversed().stream()
                 .filter(each -> isOf(each.job(), call, id))
                 .findFirst();
@@ -142,7 +159,7 @@ public final class ImportQueue {
     private Result<?> admit(Upload upload) {
         return active.size() < JOBS_MAX
                 ? Inputs.check(upload.flaw())
-                : Result.failed(new Failure.Busy("importsMax", RETRY_MILLIS));
+                : Result.failed(new Failure.Busy("importsMax", Failure.Busy.RETRY_MILLIS_UPLOAD));
     }
 
     // Uses a platform thread, because long computations would keep a carrier from all other virtual threads.

@@ -25,33 +25,33 @@ public final class MissingPeople {
      * already ended are left out. Changes nothing.
      */
     public CompletableFuture<Result<List<User>>> find(Call call, Upload upload) {
-        return queue.preview(call, upload, MissingPeople::find).thenApply(result -> result.flatMap(found -> found));
+        return queue.preview(call, upload, MissingPeople::find);
     }
 
-    private static Result<List<User>> find(ImportJob job) {
+    private static List<User> find(ImportJob job) {
         return switch (job.readFile((file, encoding) -> Imports.read(TABLE, file, encoding))) {
-            case SheetFile.Unreadable unreadable -> bad(unreadable.why());
+            case SheetFile.Unreadable unreadable -> throw bad(unreadable.why());
             case SheetFile.Table table -> missing(table, job.read(TABLE::all));
         };
     }
 
     /** Refuses a table with any invalid row, because that row's person would wrongly appear to be missing. */
-    private static Result<List<User>> missing(SheetFile.Table table, List<User> known) {
+    private static List<User> missing(SheetFile.Table table, List<User> known) {
         var rows = new CheckedRows<>(TABLE, table, known, Calendars.NONE);
         List<ImportReport.Problem> problems = rows.cells().problems();
         if (!problems.isEmpty()) {
-            return bad("row " + problems.getFirst().row() + ": "
+            throw bad("row " + problems.getFirst().row() + ": "
                     + problems.getFirst().text());
         }
         if (known.stream().allMatch(user -> rows.rowOf(user) == 0)) {
-            return bad("nobody in the table has an account, so it can't be the list of all people");
+            throw bad("nobody in the table has an account, so it can't be the list of all people");
         }
-        return Result.ok(known.stream()
+        return known.stream()
                 .filter(user -> user.canEnd() && !user.life().endedByStaff() && rows.rowOf(user) == 0)
-                .toList());
+                .toList();
     }
 
-    private static Result<List<User>> bad(String why) {
-        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "file", why));
+    private static ImportJob.Stopped bad(String why) {
+        return new ImportJob.Stopped(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "file", why));
     }
 }

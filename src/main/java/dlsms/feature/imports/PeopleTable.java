@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -171,7 +170,8 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         record Suspect(int row, String id) {}
         List<Suspect> suspects = withValue(lines, column)
                 .map(line -> new Suspect(line.row(), line.cell(column)))
-                .filter(each -> !digits.isKnown(TypedText.key(each.id())) && digits.problem(each.id(), true).isPresent())
+                .filter(each -> !digits.isKnown(TypedText.key(each.id()))
+                        && digits.problem(each.id(), true).isPresent())
                 .toList();
         boolean areCut = Digits.areCut(suspects.stream().map(Suspect::id));
         suspects.forEach(each -> digits.problem(each.id(), areCut)

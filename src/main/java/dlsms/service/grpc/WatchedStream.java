@@ -74,7 +74,7 @@ final class WatchedStream extends ServerStreamTracer {
         if (time == MethodRule.Time.UPLOAD) {
             permit.tooLargeFor().ifPresent(limit -> {
                 permit.giveBack(); // at once, so that competing uploads are not refused too
-                throw Errors.of(new Failure.Busy(limit.text()));
+                throw Errors.of(Failure.Busy.of(limit));
             });
         } else if (bytes > GrpcLimits.REQUEST_BYTES_MAX) {
             throw Status.RESOURCE_EXHAUSTED

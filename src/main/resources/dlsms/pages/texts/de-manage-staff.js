@@ -64,6 +64,7 @@ export const texts = {
   'staff.file': 'Datei',
   'staff.import-sending': 'Die Datei wird hochgeladen …',
   'staff.import-waiting': 'Ein anderer Import läuft noch …',
+  'staff.import-offline': 'Warten auf die Verbindung …',
   'staff.import-reading': 'Die Datei wird gelesen …',
   'staff.import-checking': '{done} von {total} Zeilen geprüft',
   'staff.import-writing': '{done} von {total} Zeilen importiert',

@@ -63,6 +63,7 @@ export const texts = {
   'staff.file': 'File',
   'staff.import-sending': 'Uploading the file…',
   'staff.import-waiting': 'Waiting for another import to finish…',
+  'staff.import-offline': 'Waiting for the connection…',
   'staff.import-reading': 'Reading the file…',
   'staff.import-checking': 'Checked {done} of {total} rows',
   'staff.import-writing': 'Imported {done} of {total} rows',

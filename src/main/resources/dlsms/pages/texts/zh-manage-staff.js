@@ -60,6 +60,7 @@ export const texts = {
   'staff.file': '文件',
   'staff.import-sending': '正在上传文件……',
   'staff.import-waiting': '正在等待其他导入完成……',
+  'staff.import-offline': '正在等待网络连接……',
   'staff.import-reading': '正在读取文件……',
   'staff.import-checking': '已检查 {done} 行，共 {total} 行',
   'staff.import-writing': '已导入 {done} 行，共 {total} 行',

@@ -112,6 +112,25 @@ class ImportQueueTest {
     }
 
     @Test
+    void smallImportsDoNotDisplaceTheResultOfALargeOne() {
+        imports.take(call("term"), Imports.Kind.PEOPLE, PEOPLE, false).join();
+        var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
+        IntStream.range(0, 21)
+                .forEach(at -> imports.take(call("form" + at), Imports.Kind.PEOPLE, person, false)
+                        .join());
+
+        assertThat(progress("term").step()).isEqualTo(Step.DONE);
+        assertThat(queue.progress(call(""), "form0")).isInstanceOf(Result.Failed.class);
+    }
+
+    @Test
+    void causeOfAFailedComparisonCanBeLookedUp() {
+        new MissingPeople(queue).find(call("list"), PEOPLE).join();
+
+        assertThat(progress("list").failure()).asString().contains("nobody in the table has an account");
+    }
+
+    @Test
     void fullQueueRefusesWithTheNameOfItsLimit() {
         occupy(() -> false);
         IntStream.range(1, ImportQueue.JOBS_MAX).forEach(at -> queue.preview(call(""), PEOPLE, job -> at));

@@ -60,6 +60,9 @@ class UploadsOverHttpTest {
         assertThat(importer.get("/v1/imports/term/codes").toString())
                 .contains("Ben")
                 .doesNotContain("Ann");
+        JsonCalls.staff(node).ok("PATCH /v1/users/student:K2", "{'role':'STAFF'}");
+        assertThat(importer.get("/v1/imports/term/codes").getAsJsonArray("new_accounts"))
+                .isEmpty();
     }
 
     @Test
@@ -112,8 +115,8 @@ class UploadsOverHttpTest {
         try (var socket =
                 new Socket(InetAddress.getLoopbackAddress(), node.port().port())) {
             socket.setSoTimeout(60_000);
-            String head =
-                    "POST /v1/users:import HTTP/1.1\r\nHost: x\r\n" + "Authorization: Bearer %s\r\nContent-Length: %d\r\n\r\n";
+            String head = "POST /v1/users:import HTTP/1.1\r\nHost: x\r\n"
+                    + "Authorization: Bearer %s\r\nContent-Length: %d\r\n\r\n";
             socket.getOutputStream().write(head.formatted(token, length).getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readNBytes(13), StandardCharsets.US_ASCII);
         }

@@ -1,7 +1,7 @@
 /** The user's latest imports in this browser, so that their results and codes survive a reload. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, key } from '../../api.js';
+import { ask } from '../../api.js';
 import { language, say } from '../../words.js';
 import { attempt, desk, show } from '../desk.js';
 import { isRunning, pause, progressBar, progressOf } from './upload.js';
@@ -32,15 +32,9 @@ const load = (kind) => JSON.parse(localStorage.getItem(storageKey(kind)) ?? '[]'
 /** @param {string} kind @param {Recent[]} imports */
 const store = (kind, imports) => localStorage.setItem(storageKey(kind), JSON.stringify(imports.slice(0, keptMax)));
 
-/**
- * Records the start of an import, and returns its id.
- * @param {string} kind
- * @param {string} name
- */
-export function recordStart(kind, name) {
-  const id = key();
-  store(kind, [{ id, name, time: Date.now() }, ...load(kind)]);
-  return id;
+/** @param {string} kind @param {string} id @param {string} name */
+export function recordStart(kind, id, name) {
+  store(kind, [{ id, name, time: Date.now() }, ...load(kind).filter((each) => each.id !== id)]);
 }
 
 /** @param {string} kind @param {string} id @param {Counts} counts */

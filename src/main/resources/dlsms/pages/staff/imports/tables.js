@@ -1,6 +1,7 @@
 /** The dialog for importing a spreadsheet. It previews the result and any invalid rows first. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { key } from '../../api.js';
 import { count, say } from '../../words.js';
 import { attempt, close, desk, open, refreshAreas, refreshBranches, show } from '../desk.js';
 import { box, form, select, value } from '../parts.js';
@@ -35,6 +36,8 @@ const rowsShownMax = 200;
 export function importTable(kind, done) {
   let file = '';
   let fileName = '';
+  /** Every attempt to import the chosen file has this id, so that the last one returns all codes. */
+  let importId = '';
   /** @type {ImportReport | undefined} */
   let report;
   /**
@@ -61,6 +64,7 @@ export function importTable(kind, done) {
     said = {};
     cancels = false;
     if (input.files?.[0]) {
+      importId = key();
       fileName = input.files[0].name;
       file = await readTable(input.files[0]);
       report = await send(true);
@@ -90,8 +94,8 @@ export function importTable(kind, done) {
     text: say('staff.import'),
     send: async () => {
       const previewed = report;
-      const id = recordStart(kind, fileName);
-      const made = await send(false, id);
+      recordStart(kind, importId, fileName);
+      const made = await send(false, importId);
       if (!made?.done) {
         report = made;
         show();
@@ -99,7 +103,7 @@ export function importTable(kind, done) {
       }
       // After a retry on another node, the report covers only the rows that were left.
       const whole = previewed && made.unchanged > (previewed.unchanged ?? 0) ? previewed : made;
-      recordEnd(kind, id, whole);
+      recordEnd(kind, importId, whole);
       desk.said = summary(whole);
       if (kind === 'seats') {
         await refreshBranches();

@@ -25,12 +25,15 @@ export function readTable(file) {
   return inBase64(file);
 }
 
+/** Replaces the progress while the server can't be reached. The import may well be running. */
+const offline = { step: 'OFFLINE' };
+
 /**
  * Returns the progress of an import, or undefined if no reachable node knows it.
  * @param {string} id
  * @returns {Promise<Progress | undefined>}
  */
-export const progressOf = (id) => ask(`/v1/imports/${id}`).catch(() => undefined);
+export const progressOf = (id) => ask(`/v1/imports/${id}`).catch(({ status }) => (status === 0 ? offline : undefined));
 
 /** @param {Progress | undefined} progress */
 export const isRunning = (progress) => Boolean(progress && progress.step !== 'DONE' && progress.step !== 'FAILED');
@@ -85,15 +88,29 @@ async function sendRepeatedly(path, body, id, signal) {
       throw problem;
     }
     // The first attempt may still be running. Afterwards, any node returns its codes and completes what is left.
-    do {
-      await pause();
-    } while (!signal.aborted && (!navigator.onLine || isRunning(await progressOf(id))));
+    const ended = await endOf(id, signal);
+    if (status === 0 && ended?.error) { // a slow response is aborted instead of reporting its error
+      throw new Problem(400, { detail: ended.error });
+    }
+  }
+  return undefined;
+}
+
+/** @param {string} id @param {AbortSignal} signal */
+async function endOf(id, signal) {
+  while (!signal.aborted) {
+    await pause();
+    const progress = await progressOf(id);
+    if (!isRunning(progress)) {
+      return progress;
+    }
   }
   return undefined;
 }
 
 /** @type {Record<string, import('../../words.js').Text>} */
 const steps = {
+  OFFLINE: 'staff.import-offline',
   WAITING: 'staff.import-waiting',
   READING: 'staff.import-reading',
   CHECKING: 'staff.import-checking',
