@@ -112,8 +112,8 @@ class StaffAccountEndsTest {
                         .statusCode())
                 .isEqualTo(403);
         String large = "{\"file\":\"" + strangers + "\"" + " ".repeat(2 << 20) + "}";
-        assertThat(node.send(post(node.byStaff("/v1/users:findMissing"), large)).statusCode())
-                .isEqualTo(400);
+        assertThat(node.send(post(node.byStaff("/v1/users:findMissing"), large)).body())
+                .contains("bytes outside the JSON field file");
         assertThat(figure("ending_count")).isZero();
     }
 
