@@ -16,7 +16,7 @@ import java.util.TimeZone;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Expands the recurrence rules of all-day events with bounded work. Calculates in UTC, where every day has 24 hours. */
+/** Expands the recurrence rules with bounded work. Calculates in UTC, where every day has 24 hours. */
 final class RecurringDays {
 
     private static final TimeZone UTC = TimeZone.getTimeZone("UTC");

@@ -128,7 +128,7 @@ public final class SheetReader {
         return byColumns.isEmpty() ? List.of() : byColumns.lastEntry().getValue();
     }
 
-    /** Chooses among sheets that match equally well. Fails if several have data, such as this year's and last year's. */
+    /** Chooses among equally good sheets. Fails if several have data, such as this year's and last year's. */
     private SheetFile onlyOne(List<RawRows> sheets, ReadBudget budget) throws IOException {
         List<RawRows> filled = new ArrayList<>();
         for (RawRows sheet : sheets) {

@@ -97,7 +97,7 @@ final class ZipParts {
         };
     }
 
-    /** Reads a field that may have moved to the ZIP64 extra field, which lists only the moved ones, in a fixed order. */
+    /** Reads a field that may have moved to the ZIP64 extra field, which lists only the moved ones. */
     private long wideField(long entry, int field) throws ZipException {
         if (read32(entry + field) != IN_ZIP64) {
             return read32(entry + field);

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The target of {@code bin/fuzz tables}. If the first byte is the index of a workbook part, the rest replaces that part,
+ * The target of {@code bin/fuzz tables}. If the first byte is the index of a workbook part, the rest replaces it,
  * so that mutations reach the XML. Any other input is the file itself.
  */
 public final class TableFuzzer {

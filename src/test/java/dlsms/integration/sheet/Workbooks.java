@@ -22,7 +22,7 @@ final class Workbooks {
 
     private Workbooks() {}
 
-    /** Returns the parts of a workbook with the columns id and name. Style 1 is a date, 2 a time, and 3 pads numbers. */
+    /** Returns the parts of a workbook with the columns id and name. Style 1 is a date, 2 a time, and 3 padded. */
     static SortedMap<String, String> parts(String rows) {
         var parts = new TreeMap<String, String>();
         parts.put(
