@@ -235,7 +235,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     @Override
     public void createApiKey(CreateApiKeyRequest request, StreamObserver<ApiKey> to) {
         Role role = role(request.getRole()).orElse(Role.STUDENT);
-        Assignment assignment = assignment(request.getStaffOf(), StaffRole.MANAGER);
+        Optional<Assignment> assignment =
+                Optional.of(assignment(request.getStaffOf(), StaffRole.MANAGER)).filter(any -> request.hasStaffOf());
         Replies.send(
                 to,
                 incoming -> keys.create(incoming.call(""), request.getName(), role, assignment, request.getDays()),

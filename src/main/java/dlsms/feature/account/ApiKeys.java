@@ -46,13 +46,15 @@ public final class ApiKeys {
     /**
      * Creates a key. The role and the assignment replace those of an existing program, also for its earlier keys.
      *
+     * @param assignment empty to leave it unchanged, which scripts that renew a key rely on
      * @param days the key's lifetime in days; 0 for one year
      */
     public CompletableFuture<Result<ApiKey>> create(
-            Call call, String name, Role role, Assignment assignment, int days) {
+            Call call, String name, Role role, Optional<Assignment> assignment, int days) {
         UserChange change = UserChange.described(Optional.of(name), Optional.of(role), Optional.empty());
-        return accounts.validated(call, assignment)
-                .thenCompose(result -> result.then(valid -> put(call, name, change.assigned(Optional.of(valid)), days)))
+        return accounts.validated(call, assignment.orElse(Assignment.NONE))
+                .thenCompose(result ->
+                        result.then(valid -> put(call, name, change.assigned(assignment.map(any -> valid)), days)))
                 .thenApply(result -> result.flatMap(user -> tokens.issue(user, lifetime(days))
                         .map(key -> Result.ok(new ApiKey(user, key.text(), key.until())))
                         .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET))));

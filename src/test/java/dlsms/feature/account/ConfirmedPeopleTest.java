@@ -141,7 +141,7 @@ class ConfirmedPeopleTest {
     void lastAdministratorIsNotDemoted() {
         assertThat(signIn("l7", Optional.of(Role.STAFF))).isInstanceOf(Result.Ok.class);
         ok(new ApiKeys(access)
-                .create(CALL, "sync", Role.STAFF, Assignment.NONE, 1)); // an API key doesn't count as an administrator
+                .create(CALL, "sync", Role.STAFF, Optional.empty(), 1)); // an API key doesn't count as an administrator
 
         assertThat(signIn("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STAFF));
         assertLogged("event=role-kept", "l7", "last administrator");
@@ -179,7 +179,7 @@ class ConfirmedPeopleTest {
 
     @Test
     void nobodyCanClaimAnApiKeyOrScreenAccount() {
-        ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, Assignment.NONE, 1));
+        ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, Optional.empty(), 1));
         for (String id : List.of("api:sync", "API:sync", "api:not-made-yet", "screen-0123456789")) {
             assertRefused(id, Optional.empty());
         }

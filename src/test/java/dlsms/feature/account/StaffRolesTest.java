@@ -86,9 +86,14 @@ class StaffRolesTest {
     }
 
     @Test
-    void newApiKeyHasOnlyTheRequestedRights() {
+    void renewedApiKeyKeepsItsStaffRoleUnlessAnotherIsRequested() {
         staff.ok("POST /v1/apiKeys", "{'name':'reused','staff_of':{'role':'ADMINISTRATOR'}}");
-        JsonObject key = staff.ok("POST /v1/apiKeys", "{'name':'reused'}");
+        JsonObject renewed = staff.ok("POST /v1/apiKeys", "{'name':'reused'}");
+        assertThat(new JsonCalls(node, renewed.get("token").getAsString())
+                        .get("/v1/users")
+                        .getAsJsonArray("users"))
+                .isNotEmpty();
+        JsonObject key = staff.ok("POST /v1/apiKeys", "{'name':'reused','staff_of':{}}");
 
         assertThat(new JsonCalls(node, key.get("token").getAsString()).outcome("GET /v1/users", ""))
                 .isEqualTo(NOT_ALLOWED);

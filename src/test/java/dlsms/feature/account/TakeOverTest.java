@@ -225,7 +225,7 @@ class TakeOverTest {
 
     private static Result<User> key(String name) {
         return new ApiKeys(access)
-                .create(CALL, name, Role.STAFF, Assignment.NONE, 1)
+                .create(CALL, name, Role.STAFF, Optional.empty(), 1)
                 .join()
                 .map(made -> account(made.user()));
     }
