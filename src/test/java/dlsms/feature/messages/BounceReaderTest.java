@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.icegreen.greenmail.user.GreenMailUser;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
-import com.icegreen.greenmail.util.ServerSetup;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
@@ -36,8 +35,7 @@ class BounceReaderTest {
     private static final String UNKNOWN = failed("5.1.1", "550 no such user");
     private static final Call CALL = Call.bySystem("", Duration.ofSeconds(20));
 
-    private final GreenMail server = new GreenMail(
-            new ServerSetup[] {new ServerSetup(0, "127.0.0.1", "imap"), new ServerSetup(0, "127.0.0.1", "imaps")});
+    private final GreenMail server = MailServers.of("imap", "imaps");
     private final List<Finding> findings = new ArrayList<>();
     private GreenMailUser inbox;
     private OneNode node;

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.icegreen.greenmail.util.GreenMail;
-import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Webhook;
@@ -51,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LoanMailsTest {
 
-    private final GreenMail mailServer = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    private final GreenMail mailServer = MailServers.of("smtp");
     private final List<String> webhookBodies = new CopyOnWriteArrayList<>();
     private HttpServer receiver;
     private WebNode node;

@@ -3,7 +3,6 @@ package dlsms.feature.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.GreenMail;
-import com.icegreen.greenmail.util.ServerSetup;
 import dlsms.core.seat.PersonalNotice;
 import jakarta.mail.BodyPart;
 import jakarta.mail.internet.InternetAddress;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the headers and content of emails as they arrive in the recipient's mailbox. */
 class MailWriterTest {
 
-    private final GreenMail server = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    private final GreenMail server = MailServers.of("smtp");
     private MailSender sender;
 
     @BeforeEach
