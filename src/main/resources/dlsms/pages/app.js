@@ -179,10 +179,14 @@ function wait() {
 
 /** Requests the session, retrying until the server responds. A signed-in user stays signed in meanwhile. */
 async function begin() {
+  const { visit, tab, desk } = page;
   const slow = setTimeout(wait, patienceMillis);
   while (mayHaveSession()) {
     try {
       await enter();
+      if (page.visit === visit && (desk || tab !== 'seats') && page.tab === 'mine') {
+        Object.assign(page, { tab, desk }); // return from the saved data to the requested page
+      }
       break;
     } catch (error) {
       if (!(error instanceof Problem) || !error.isPassing) {

@@ -201,7 +201,9 @@ class DoubleTapTest {
     private static List<?> extraWrites() {
         return (List<?>) browser.run("await new Promise(resolve => setTimeout(resolve, 400));"
                 + "if (!(window.gap <= 320)) return [];"
-                + "return writes.filter((each, at) => each.at >= tapAt || at > 0).map(each => each.what);");
+                // Signing out waits for other work first, so the first tap's write may follow the second tap.
+                + "const isLate = each => each.at >= tapAt && !each.what.includes('/v1/sessions/current');"
+                + "return writes.filter((each, at) => isLate(each) || at > 0).map(each => each.what);");
     }
 
     @Test
@@ -211,6 +213,7 @@ class DoubleTapTest {
         DoubleTaps.enter(browser, 200);
         assertThat(extraWrites()).isEmpty();
         browser.await(".mine", "Checked in");
+        browser.awaitNo("#app[aria-busy]");
         browser.rest();
         browser.keys(Keys.ENTER); // a deliberate press on the next button must work
         browser.await(".mine", "Be back by");

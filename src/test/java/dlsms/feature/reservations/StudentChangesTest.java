@@ -130,6 +130,7 @@ class StudentChangesTest {
         assertThat(end.getEpochSecond() % (15 * 60)).as("the end is round").isZero();
         browser.pressText("Check in");
         browser.await(".mine", "Checked in");
+        browser.awaitNo("#app[aria-busy]");
 
         pressSeat(A1 + 4);
         browser.pressText("Change to this seat");

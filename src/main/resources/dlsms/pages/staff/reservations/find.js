@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { count, plain, say } from '../../words.js';
 import { bookFor } from './booking.js';
-import { areaName, attempt, desk, may, seatName, seats, show } from '../desk.js';
+import { areaName, attempt, desk, look, may, seatName, seats, show } from '../desk.js';
 import { findPeople, value } from '../parts.js';
 import { openPerson } from '../account/person.js';
 
@@ -105,7 +105,9 @@ function key(event) {
 function typed(event) {
   state.text = value(event).trim();
   clearTimeout(state.next);
-  state.next = setTimeout(() => attempt(search), debounceMillis);
+  desk.problem = '';
+  // Not an action, or Enter during the search would count as a second press and be ignored.
+  state.next = setTimeout(() => look(search), debounceMillis);
 }
 
 export function finder() {
