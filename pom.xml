@@ -72,6 +72,10 @@
     <tags.slow>all,upgrade,packaging,release</tags.slow>
     <tags.omitted>upgrade,packaging,release</tags.omitted>
 
+    <!-- Select the native libraries in target/native. The profile arm64 overrides them. -->
+    <netty.platform>linux-x86_64</netty.platform>
+    <rocksdb.platform>linux64</rocksdb.platform>
+
     <shade.skip>false</shade.skip>
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
@@ -137,7 +141,7 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
+      <classifier>${netty.platform}</classifier>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -541,7 +545,7 @@
             <goals><goal>unpack-dependencies</goal></goals>
             <configuration>
               <includeArtifactIds>rocksdbjni,netty-transport-native-epoll</includeArtifactIds>
-              <includes>librocksdbjni-linux64.so,META-INF/native/*.so</includes>
+              <includes>librocksdbjni-${rocksdb.platform}.so,META-INF/native/*.so</includes>
               <fileMappers>
                 <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
               </fileMappers>
@@ -785,6 +789,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os><name>linux</name><arch>aarch64</arch></os>
+      </activation>
+      <properties>
+        <netty.platform>linux-aarch_64</netty.platform>
+        <rocksdb.platform>linux-aarch64</rocksdb.platform>
+      </properties>
+    </profile>
     <profile>
       <!-- Runs every test, and downloads the servers that only this tier needs. -->
       <id>release</id>
