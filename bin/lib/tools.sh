@@ -64,6 +64,7 @@ get_tools() {
   need "command -v curl" "the documented curl commands" curl
   need "command -v npm" "the pages' scripts and the OpenAPI document" npm
   fetch slapd/usr/sbin/slapd slapd || skip "sign-in with a real LDAP directory" slapd
+  need "command -v tinyproxy" "the outgoing proxy" tinyproxy-bin
 
   # Newer Debian releases have a separate package for promtool.
   promtool=$tools/prometheus/usr/bin/promtool

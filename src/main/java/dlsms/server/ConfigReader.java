@@ -9,6 +9,8 @@ import dlsms.integration.auth.UniversityClient;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.integration.projection.PostgresUrl;
 import dlsms.net.gate.TrustedProxies;
+import dlsms.net.proxy.DirectHosts;
+import dlsms.net.proxy.OutgoingProxy;
 import dlsms.net.tls.FrontCertificate;
 import dlsms.net.tls.ServerTrust;
 import java.io.IOException;
@@ -79,7 +81,18 @@ final class ConfigReader {
                         checked(NodeOption.PUSH_SERVICES, PushServices::parse).orElseThrow(),
                         webhooks(),
                         given(NodeOption.BACKUPS).map(text -> path(NodeOption.BACKUPS, text)),
-                        frontCertificate()));
+                        frontCertificate(),
+                        outgoingProxy()));
+    }
+
+    private Optional<OutgoingProxy> outgoingProxy() {
+        if (given(NodeOption.NO_PROXY).isPresent()
+                && given(NodeOption.OUTGOING_PROXY).isEmpty()) {
+            throw FatalCondition.usage(NodeOption.NO_PROXY.flag() + " needs " + NodeOption.OUTGOING_PROXY.flag());
+        }
+        Optional<String> password = password(NodeOption.OUTGOING_PROXY_PASSWORD_FILE, NodeOption.OUTGOING_PROXY);
+        DirectHosts direct = checked(NodeOption.NO_PROXY, DirectHosts::parse).orElseThrow();
+        return checked(NodeOption.OUTGOING_PROXY, url -> OutgoingProxy.parse(url, password, direct));
     }
 
     private Optional<Path> frontCertificate() {

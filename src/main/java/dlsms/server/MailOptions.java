@@ -1,7 +1,9 @@
 package dlsms.server;
 
+import dlsms.feature.messages.EhloName;
 import dlsms.feature.messages.MailSettings;
 import dlsms.net.tls.ServerTrust;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -18,6 +20,7 @@ final class MailOptions {
             NodeOption.MAIL_BOUNCES,
             NodeOption.MAIL_BOUNCES_PASSWORD_FILE,
             NodeOption.MAIL_CA,
+            NodeOption.MAIL_EHLO,
             NodeOption.MAIL_PER_HOUR);
 
     private final ConfigReader reader;
@@ -55,7 +58,10 @@ final class MailOptions {
                                     file -> ServerTrust.in(ConfigReader.path(NodeOption.MAIL_CA, file)))
                             .map(SSLContext::getSocketFactory),
                     reader.number(NodeOption.MAIL_PER_HOUR, 1, PER_HOUR_MAX),
-                    mailbox());
+                    mailbox(),
+                    new EhloName(
+                            reader.given(NodeOption.MAIL_EHLO),
+                            SignInServices.site(reader).map(URI::getHost)));
         } catch (IllegalArgumentException e) {
             throw FatalCondition.usage("--mail-server and its options: " + e.getMessage());
         }

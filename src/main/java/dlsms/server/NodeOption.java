@@ -7,6 +7,7 @@ import dlsms.integration.auth.Tokens;
 import dlsms.integration.auth.UniversityClaims;
 import dlsms.integration.auth.UniversityClient;
 import dlsms.net.gate.TrustedProxies;
+import dlsms.net.proxy.DirectHosts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -212,6 +213,11 @@ public enum NodeOption {
                     + " imap:// with STARTTLS. Addresses that don't exist then get no more emails"),
     MAIL_BOUNCES_PASSWORD_FILE("FILE", "", "file whose first line is the password of the user in --mail-bounces"),
     MAIL_CA("FILE", "", "with --mail-server: CA certificate for the mail server, if Java doesn't trust its CA"),
+    MAIL_EHLO(
+            "NAME",
+            "",
+            "with --mail-server: host name with which this node greets the mail server. By default the machine's"
+                    + " fully qualified name, or else the host of --site or the sender's domain"),
     MAIL_PER_HOUR(
             "COUNT",
             "20000",
@@ -222,6 +228,17 @@ public enum NodeOption {
             PushServices.USUAL,
             "with --site: the browsers' push services that may receive push notifications. Nodes call no"
                     + " others. '*.' matches any part of a name. 'none' disables push notifications"),
+    OUTGOING_PROXY(
+            "URL",
+            "",
+            "sends push notifications, webhooks and requests to --oidc and --cas through this proxy:"
+                    + " http://HOST:PORT or http://USER@HOST:PORT. Email doesn't use it"),
+    OUTGOING_PROXY_PASSWORD_FILE("FILE", "", "file whose first line is the password of the user in --outgoing-proxy"),
+    NO_PROXY(
+            "HOST,...",
+            DirectHosts.USUAL,
+            "with --outgoing-proxy: domains (with their subdomains), addresses and networks that are reached"
+                    + " directly, or 'none'"),
     POSTGRES(
             "URL",
             "",

@@ -1,5 +1,6 @@
 package dlsms.server;
 
+import dlsms.net.proxy.OutgoingProxy;
 import dlsms.service.Readiness;
 import java.time.Duration;
 import java.util.Optional;
@@ -65,6 +66,7 @@ public final class NodeProcess {
      * @throws FatalCondition if it can't start
      */
     public static Server start(ServerConfig config) {
+        config.outside().outgoingProxy().ifPresent(OutgoingProxy::install);
         var opened = new Server(config);
         THIS.server = Optional.of(opened);
         Optional<Readiness.Lack> lack = opened.awaitReady();

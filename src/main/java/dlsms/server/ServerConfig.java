@@ -17,6 +17,7 @@ import dlsms.integration.ldap.DirectoryCheck;
 import dlsms.integration.ldap.DirectorySettings;
 import dlsms.integration.projection.PostgresUrl;
 import dlsms.net.gate.TrustedProxies;
+import dlsms.net.proxy.OutgoingProxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,6 +107,7 @@ public record ServerConfig(
      * @param webhooks empty if no webhooks are sent
      * @param backups the folder to which an external program writes backups
      * @param frontCertificate the reverse proxy's certificate file
+     * @param outgoingProxy the proxy for HTTP requests. It takes effect with {@link OutgoingProxy#install}
      */
     public record ExternalServices(
             Optional<PostgresUrl> postgres,
@@ -115,7 +117,8 @@ public record ServerConfig(
             PushServices pushServices,
             Optional<WebhookSettings> webhooks,
             Optional<Path> backups,
-            Optional<Path> frontCertificate) {}
+            Optional<Path> frontCertificate,
+            Optional<OutgoingProxy> outgoingProxy) {}
 
     public record FirstStaff(String studentId, String password) {
 

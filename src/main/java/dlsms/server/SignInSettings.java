@@ -5,6 +5,7 @@ import dlsms.integration.auth.SignInCheck;
 import dlsms.integration.auth.UniversityAccounts;
 import dlsms.integration.ldap.UniversityDirectory;
 import dlsms.integration.ldap.WrongPasswords;
+import dlsms.net.proxy.OutgoingProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,9 @@ public final class SignInSettings {
     public static List<Report> test(Map<NodeOption, String> options, Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         all.putIfAbsent(NodeOption.ID.variable(), ANY_ID);
-        List<SignInCheck> checks = ServerConfig.read(options, all).access().signInChecks();
+        ServerConfig config = ServerConfig.read(options, all);
+        config.outside().outgoingProxy().ifPresent(OutgoingProxy::install);
+        List<SignInCheck> checks = config.access().signInChecks();
         if (checks.isEmpty()) {
             throw FatalCondition.usage("no service is configured: see --oidc, --cas, --sso-proxy and --ldap");
         }

@@ -63,6 +63,20 @@ class MailTrialTest {
     }
 
     @Test
+    void ehloNameIsQualifiedAndCanBeSet() {
+        assertThat(problem()).isEmpty();
+        assertThat(server.commands().getFirst())
+                .startsWith("EHLO ")
+                .contains(".")
+                .doesNotContain("localhost");
+        options.put(NodeOption.MAIL_EHLO, "out.uni.example");
+        assertThat(problem()).isEmpty();
+        assertThat(server.commands()).contains("EHLO out.uni.example");
+        assertThatItRefuses(NodeOption.MAIL_EHLO, "localhost", "--mail-ehlo must be a public host name");
+        assertThatItRefuses(NodeOption.MAIL_EHLO, "two words.example", "--mail-ehlo must be a public host name");
+    }
+
+    @Test
     void refusalsByTheMailServerAreReportedWithAdvice() {
         refuse("AUTH", "535 5.7.8 bad credentials");
         assertThat(problem())

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Properties;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /** A pool of connections to the mail server. Connections are reused, and closed after an idle timeout. Thread-safe. */
 final class MailConnections implements AutoCloseable {
@@ -70,7 +71,9 @@ final class MailConnections implements AutoCloseable {
                 return next.transport();
             }
         }
-        Transport transport = session.getTransport();
+        var transport = (SMTPTransport) session.getTransport();
+        transport.setLocalHost(
+                settings.ehlo().forSender(MailSettings.address(settings.from()).getAddress()));
         String user = settings.server().user().orElse(null);
         transport.connect(
                 settings.server().host().replaceAll("[\\[\\]]", ""),

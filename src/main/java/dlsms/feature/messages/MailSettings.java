@@ -26,7 +26,28 @@ public record MailSettings(
         Optional<String> replyTo,
         Optional<SSLSocketFactory> trust,
         int mailsPerHour,
-        Optional<Mailbox> bounces) {
+        Optional<Mailbox> bounces,
+        EhloName ehlo) {
+
+    /** Creates settings with the default EHLO name. */
+    public MailSettings(
+            Server server,
+            Optional<String> password,
+            String from,
+            Optional<String> replyTo,
+            Optional<SSLSocketFactory> trust,
+            int mailsPerHour,
+            Optional<Mailbox> bounces) {
+        this(
+                server,
+                password,
+                from,
+                replyTo,
+                trust,
+                mailsPerHour,
+                bounces,
+                new EhloName(Optional.empty(), Optional.empty()));
+    }
 
     /** A mailbox that is read with IMAP. */
     public record Mailbox(Server server, String password) {

@@ -7,6 +7,7 @@ import dlsms.core.seat.PushSubscription;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.UserId;
+import dlsms.net.proxy.OutgoingProxy;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -22,7 +23,9 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -42,9 +45,10 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
 
     private static final int NOT_FOUND = 404;
     private static final int GONE = 410;
-    private static final int TOO_MANY = 429;
-    private static final int TOO_MANY_FOR_WINDOWS = 406;
     private static final int SERVER_ERROR = 500;
+
+    /** Client errors that are retried: throttling by Windows, a proxy's sign-in, a timeout, and throttling. */
+    private static final Set<Integer> TEMPORARY = Set.of(406, 407, 408, 429);
 
     private static final int ANSWER_BYTES_MAX = 16_384;
     private static final int REASON_CHARS_MAX = 200;
@@ -163,7 +167,11 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
     }
 
     private static Delivery later(URI address, String problem) {
-        return new Delivery.Later("push service " + address.getHost() + " " + problem, PAUSE);
+        return new Delivery.Later(name(address) + " " + problem, PAUSE);
+    }
+
+    private static String name(URI address) {
+        return "push service " + address.getHost() + OutgoingProxy.route(address);
     }
 
     private HttpRequest request(URI address, PushSubscription browser, Notification notification)
@@ -171,7 +179,7 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
         Instant now = gateway.now();
         long seconds =
                 Math.max(0, Duration.between(now, notification.usefulUntil()).toSeconds());
-        return HttpRequest.newBuilder(address)
+        return OutgoingProxy.request(address)
                 .timeout(TIMEOUT)
                 .header("TTL", Long.toString(seconds))
                 .header("Urgency", notification.isUrgent() ? "high" : "normal")
@@ -186,7 +194,7 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
 
     private Delivery delivery(HttpResponse<String> answer, UserId user, PushSubscription browser) {
         int status = answer.statusCode();
-        String problem = "push service " + answer.uri().getHost() + " answered " + status + " " + reason(answer.body());
+        String problem = name(answer.uri()) + " answered " + status + " " + reason(answer.body());
         if (status / 100 == 2) {
             return new Delivery.Sent();
         }
@@ -194,13 +202,13 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
             remove(user, browser);
             return new Delivery.Never(problem + ": the browser wants no notifications any more");
         }
-        return status == TOO_MANY || status == TOO_MANY_FOR_WINDOWS || status >= SERVER_ERROR
+        return TEMPORARY.contains(status) || status >= SERVER_ERROR
                 ? new Delivery.Later(problem, RetryAfter.of(answer, gateway.now(), PAUSE))
                 : new Delivery.Never(problem);
     }
 
     private static String reason(String body) {
-        String line = PlainLine.of(body);
+        String line = PlainLine.of(Objects.toString(body, "")); // a refused CONNECT has no body
         return line.substring(0, Math.min(line.length(), REASON_CHARS_MAX));
     }
 

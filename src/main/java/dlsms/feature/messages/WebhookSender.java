@@ -9,6 +9,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.User;
 import dlsms.core.seat.Webhook;
 import dlsms.integration.auth.Hmac;
+import dlsms.net.proxy.OutgoingProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -99,7 +100,9 @@ public final class WebhookSender implements Sender, AutoCloseable {
             return new Delivery.Later(problem.get(), PAUSE);
         }
         long seconds = clock.instant().getEpochSecond();
-        HttpRequest request = HttpRequest.newBuilder(URI.create(webhook.url()))
+        URI address = URI.create(webhook.url());
+        String receiver = "the receiver" + OutgoingProxy.route(address);
+        HttpRequest request = OutgoingProxy.request(address)
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
                 .header("webhook-id", id)
@@ -115,9 +118,9 @@ public final class WebhookSender implements Sender, AutoCloseable {
             }
             return status == GONE
                     ? new Delivery.Never("the receiver answered 410: it wants no messages any more")
-                    : new Delivery.Later("the receiver answered " + status, pause(response));
+                    : new Delivery.Later(receiver + " answered " + status, pause(response));
         } catch (IOException e) {
-            return new Delivery.Later("the receiver can't be reached: " + e, PAUSE);
+            return new Delivery.Later(receiver + " can't be reached: " + e, PAUSE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Delivery.Later("the node was stopped", PAUSE);

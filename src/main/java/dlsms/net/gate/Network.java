@@ -33,7 +33,8 @@ public final class Network {
         return new Network(address, Integer.parseInt(prefix));
     }
 
-    static Optional<InetAddress> literal(String text) {
+    /** Parses an IP address. Returns empty for any other text, such as a host name. */
+    public static Optional<InetAddress> literal(String text) {
         try {
             return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException e) {

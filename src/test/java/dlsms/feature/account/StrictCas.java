@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * A CAS server that implements only what CAS protocol 3.0 requires. Every visitor counts as already having a single
  * sign-on session.
  */
-final class StrictCas implements AutoCloseable {
+public final class StrictCas implements AutoCloseable {
 
     /** The query parameters of each login request. */
     final List<Map<String, String>> visits = new CopyOnWriteArrayList<>();
@@ -36,7 +36,7 @@ final class StrictCas implements AutoCloseable {
     private final Map<String, String> services = new ConcurrentHashMap<>();
     private volatile String person = "";
 
-    StrictCas() throws IOException {
+    public StrictCas() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/cas/login", exchange -> login(exchange, query(exchange)));
         server.createContext(
@@ -45,7 +45,7 @@ final class StrictCas implements AutoCloseable {
         server.start();
     }
 
-    URI address() {
+    public URI address() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/cas");
     }
 

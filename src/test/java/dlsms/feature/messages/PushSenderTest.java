@@ -15,9 +15,14 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.SeatAnswer;
+import dlsms.net.proxy.DirectHosts;
+import dlsms.net.proxy.OutgoingProxy;
+import dlsms.servers.CampusProxy;
 import dlsms.service.Call;
 import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.tier.Tier;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,6 +38,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends push notifications to a push service on loopback, which decrypts them as a browser would. */
@@ -180,6 +186,25 @@ class PushSenderTest {
                 .isInstanceOfSatisfying(
                         Delivery.Later.class,
                         later2 -> assertThat(later2.problem()).startsWith("push service 127.0.0.1 can't be reached"));
+    }
+
+    @Test
+    @Tier.All
+    @EnabledIf("dlsms.servers.CampusProxy#isThere")
+    void notificationIsRetriedIfTheProxyAsksForAPassword() throws Exception {
+        String secured = service.address.replace("http:", "https:");
+        does(new SeatCommand.Subscribe(ANN, service.address + "/ann", Optional.empty()));
+        does(new SeatCommand.Subscribe(ANN, secured + "/ann", Optional.of(service.browser.keys)));
+        ProxySelector usual = ProxySelector.getDefault();
+        try (var proxy = new CampusProxy(folder)) {
+            OutgoingProxy.parse("http://127.0.0.1:" + proxy.port, Optional.empty(), DirectHosts.parse("none"))
+                    .install();
+            sender.close();
+            sender = sender(secured);
+            assertThat(((Delivery.Later) send()).problem()).contains("through the proxy", "answered 407");
+        } finally {
+            ProxySelector.setDefault(usual);
+        }
     }
 
     @Test

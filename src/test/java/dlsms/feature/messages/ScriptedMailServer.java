@@ -62,7 +62,7 @@ public final class ScriptedMailServer implements AutoCloseable {
         return connections.get();
     }
 
-    List<String> commands() {
+    public List<String> commands() {
         return commands;
     }
 

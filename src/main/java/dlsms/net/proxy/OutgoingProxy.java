@@ -1,0 +1,142 @@
+package dlsms.net.proxy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.Authenticator;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.http.HttpRequest;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The proxy for all HTTP and HTTPS requests of this process. It becomes the JDK's default, so it also covers the
+ * requests that libraries make. Other protocols connect directly. Thread-safe.
+ */
+public final class OutgoingProxy extends ProxySelector {
+
+    private static final Pattern FORM =
+            Pattern.compile("http://(?:(?<user>.+)@)?(?<host>\\[[0-9a-fA-F:.]+]|[\\w.-]+):(?<port>[1-9][0-9]{0,4})/?");
+    private static final Pattern HTTP = Pattern.compile("(?i)https?");
+
+    private final InetSocketAddress address;
+    private final Optional<Login> login;
+    private final DirectHosts direct;
+
+    private OutgoingProxy(InetSocketAddress address, Optional<Login> login, DirectHosts direct) {
+        this.address = address;
+        this.login = login;
+        this.direct = direct;
+    }
+
+    /**
+     * Parses a URL such as {@code http://user@proxy.uni.example:3128}.
+     *
+     * @throws IllegalArgumentException if the URL is invalid, or only one of user and password is given
+     */
+    public static OutgoingProxy parse(String url, Optional<String> password, DirectHosts direct) {
+        Matcher parts = FORM.matcher(url);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("must be http://HOST:PORT or http://USER@HOST:PORT");
+        }
+        Optional<String> user = Optional.ofNullable(parts.group("user"));
+        if (user.filter(name -> name.contains(":")).isPresent()) {
+            throw new IllegalArgumentException("put the password into --outgoing-proxy-password-file, because other"
+                    + " users of this machine can read the command line");
+        }
+        if (user.isPresent() != password.isPresent()) {
+            throw new IllegalArgumentException("USER@ in the URL and --outgoing-proxy-password-file belong together");
+        }
+        return new OutgoingProxy(
+                InetSocketAddress.createUnresolved(parts.group("host"), Integer.parseInt(parts.group("port"))),
+                user.map(name -> new Login(URLDecoder.decode(name.replace("+", "%2B"), UTF_8), password.orElseThrow())),
+                direct);
+    }
+
+    /** Makes the process use this proxy. Call it before the first HTTP client is created or request is sent. */
+    public void install() {
+        ProxySelector.setDefault(this);
+        login.ifPresent(known -> {
+            // By default the JDK sends no password with CONNECT. It reads this property only once.
+            System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+            Authenticator.setDefault(known);
+        });
+    }
+
+    /**
+     * Begins a request for an {@code HttpClient}, with the credentials of the installed proxy if it passes through
+     * one. Such a client ignores the default authenticator, and one of its own would also intercept a receiver's 401.
+     */
+    public static HttpRequest.Builder request(URI target) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(target);
+        installedFor(target)
+                .flatMap(proxy -> proxy.login)
+                .ifPresent(known -> request.header("Proxy-Authorization", known.header()));
+        return request;
+    }
+
+    /** Returns " (through the proxy HOST:PORT)" for an error message, or an empty string for a direct request. */
+    public static String route(URI target) {
+        return installedFor(target)
+                .map(proxy -> " (through the proxy " + proxy + ")")
+                .orElse("");
+    }
+
+    private static Optional<OutgoingProxy> installedFor(URI target) {
+        return ProxySelector.getDefault() instanceof OutgoingProxy proxy && proxy.isUsedFor(target)
+                ? Optional.of(proxy)
+                : Optional.empty();
+    }
+
+    public boolean isUsedFor(URI target) {
+        return HTTP.matcher(target.getScheme()).matches() && target.getHost() != null && !direct.has(target.getHost());
+    }
+
+    @Override
+    public List<Proxy> select(URI target) {
+        return List.of(isUsedFor(target) ? new Proxy(Proxy.Type.HTTP, address) : Proxy.NO_PROXY);
+    }
+
+    @Override
+    public void connectFailed(URI target, SocketAddress proxy, IOException failure) {
+        // There is no other proxy to try, and the caller reports the failure.
+    }
+
+    /** Returns the host and port. */
+    @Override
+    public String toString() {
+        return address.getHostString() + ":" + address.getPort();
+    }
+
+    /** Gives the credentials to the proxy, and never to a server behind it. */
+    private static final class Login extends Authenticator {
+
+        private final String user;
+        private final String password;
+
+        Login(String user, String password) {
+            this.user = user;
+            this.password = password;
+        }
+
+        String header() {
+            return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
+        }
+
+        @Override
+        protected PasswordAuthentication getPasswordAuthentication() {
+            return getRequestorType() == RequestorType.PROXY
+                    ? new PasswordAuthentication(user, password.toCharArray())
+                    : null;
+        }
+    }
+}
