@@ -22,6 +22,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.LoanBook;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Rights;
@@ -47,7 +48,8 @@ final class StaffRights {
 
     /** Returns the actor with the rights that apply to this command. */
     Actor withRights(SeatState state, Actor actor, SeatCommand command) {
-        Rights rights = state.user(actor.user()).map(User::rights).orElse(Rights.NONE);
+        Rights rights =
+                state.user(actor.user()).map(user -> rights(state, user)).orElse(Rights.NONE);
         if (actor.operates() || rights.isNone() || rights.role() != Role.STUDENT) {
             return actor;
         }
@@ -58,6 +60,14 @@ final class StaffRights {
                         && asked.stream()
                                 .allMatch(branch -> branch.map(rights::applyTo).orElse(rights.everywhere()));
         return isPermitted ? new Actor(actor.user(), Role.STAFF, actor.name(), actor.reason()) : actor;
+    }
+
+    /**
+     * Returns the rights of an account. Below level 3 its branches count even if it has another role, which it can have
+     * received while the command was on its way to the log.
+     */
+    private static Rights rights(SeatState state, User user) {
+        return state.level().compareTo(Level.THREE) >= 0 ? user.rights() : Rights.of(Role.STUDENT, user.assignment());
     }
 
     /** Returns whether a command about a branch goes beyond the work at its desk. */

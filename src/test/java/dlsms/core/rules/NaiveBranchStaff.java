@@ -31,8 +31,9 @@ final class NaiveBranchStaff {
 
     Actor withRights(Actor actor, SeatCommand command) {
         Assignment own = library.user(actor.user())
-                .filter(user ->
-                        user.role() == Role.STUDENT && !user.standing().access().rightsBlocked())
+                .filter(user -> !library.isAtLevelThree()
+                        || user.role() == Role.STUDENT
+                                && !user.standing().access().rightsBlocked())
                 .map(User::assignment)
                 .orElse(Assignment.NONE);
         List<String> asked = branches(command);

@@ -8,8 +8,13 @@ import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
 import dlsms.process.ReleasedVersion;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -96,6 +101,26 @@ class ReleasedRulesIT {
         }
         RELEASED.computeIfAbsent(ReleasedVersion.SECOND, ReleasedRulesIT::load)
                 .ifPresent(any -> decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide));
+    }
+
+    /** The command was admitted before the promotion, so the log still has its actor as a student. */
+    @Example
+    void promotedBranchStaffKeepTheirBranchAsInTheThirdRelease() {
+        RELEASED.computeIfAbsent(ReleasedVersion.THIRD, ReleasedRulesIT::load).ifPresent(released -> {
+            var library = new Library(Limits.forProperties());
+            var today = new RulesOfRelease(library);
+            RulesOfRelease then = RulesOfRelease.in(released);
+            var commands = new ArrayList<>(opening(Level.TWO));
+            commands.add(new SeatCommand.ChangeUser(
+                    new UserId(2), UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of("Main"))))));
+            commands.add(new SeatCommand.ChangeUser(new UserId(2), UserChange.NONE.role(Optional.of(Role.STAFF))));
+            commands.forEach(each -> decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, each)));
+
+            var hour = new Slot(library.now(), library.now().plus(Duration.ofHours(1)));
+            var forAnother = new SeatCommand.Reserve(new UserId(1), new SeatId(1), hour, false);
+            decideTheSame(today, then, Duration.ZERO, new Request("", Library.student(2), forAnother));
+            assertThat(library.state.liveReservations()).isEqualTo(1);
+        });
     }
 
     /** Injected fault: waiting users are never notified. */
