@@ -7,7 +7,7 @@ import { ask, Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { brand, links, loadLibrary } from './library.js';
 import { sentence } from './refusals.js';
-import { clock, time, when } from './times.js';
+import { ending, time, when } from './times.js';
 import { language, say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
@@ -79,7 +79,7 @@ function shown({ action, state, reason, text, details, ...seat }) {
   const [before, button, after] = texts[/** @type {keyof typeof texts} */ (action)];
   /** @type {import('./words.js').Values} */
   const values = seat.start_time
-    ? { from: when(time(seat.start_time)), until: clock(time(seat.end_time)) } : {};
+    ? { from: when(time(seat.start_time)), until: ending(time(seat.end_time), time(seat.start_time)) } : {};
   const place = [seat.branch_names?.[language] ?? seat.branch, seat.area_names?.[language] ?? seat.area]
     .filter(Boolean).join(' · ');
   return html`

@@ -1,7 +1,7 @@
 /** The notices that a user has received and not yet dismissed. */
 
 import { html } from './lib/lit-html.js';
-import { clock, day, time } from './times.js';
+import { clock, day, ending, time } from './times.js';
 import { say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
@@ -28,7 +28,7 @@ export function unseen(notices) {
  */
 export function sentence(notice, seat) {
   const from = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))}`;
-  const when = `${from} – ${clock(time(notice.end_time))}`;
+  const when = `${from} – ${ending(time(notice.end_time), time(notice.start_time))}`;
   const until = `${day(time(notice.end_time))}, ${clock(time(notice.end_time))}`;
   const why = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';
   switch (notice.kind) {

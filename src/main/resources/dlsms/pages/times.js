@@ -152,8 +152,26 @@ export function span(minutes) {
 export const when = (moment) =>
   (date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`);
 
+/**
+ * Formats the end of a period. A period of 12 hours or more that runs past midnight gets its last day, because
+ * "09:00 – 10:00" would be read as one hour. Emails follow the same rule.
+ * @param {Date} until @param {Date} from
+ */
+export function ending(until, from = libraryNow()) {
+  const isLong = until.getTime() - from.getTime() >= 720 * minute;
+  return isLong && date(new Date(until.getTime() - 1)) !== date(from)
+    ? `${shortDay(until)}, ${clock(until)}` : clock(until);
+}
+
 /** @param {Date} from @param {Date} until */
-export const period = (from, until) => `${when(from)} – ${clock(until)}`;
+export const period = (from, until) => `${when(from)} – ${ending(until, from)}`;
+
+/**
+ * Formats a period from the API, always with its first day.
+ * @param {string | undefined} start @param {string | undefined} end
+ */
+export const datedPeriod = (start, end) =>
+  `${shortDay(time(start))}, ${clock(time(start))} – ${ending(time(end), time(start))}`;
 
 /**
  * Formats the time remaining until `moment`.

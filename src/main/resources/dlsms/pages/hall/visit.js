@@ -5,7 +5,7 @@ import { digitsForm } from '../digits.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../refusals.js';
 import { nameOf } from '../standing.js';
-import { clock, libraryNow, time, useZone } from '../times.js';
+import { clock, ending, libraryNow, time, useZone } from '../times.js';
 import { byName, say } from '../words.js';
 import { periods } from './hours.js';
 
@@ -123,7 +123,8 @@ export class Visit {
     const areAboutThis = actions.reservation_id === reservation.id;
     const possible = offered.filter((each) => areAboutThis && (each.allowed || each.reason === 'CODE_NEEDED'));
     const refused = offered.find((each) => areAboutThis && !possible.length && each.kind === 'CHECK_IN');
-    const times = { from: clock(time(reservation.start_time)), until: clock(time(reservation.end_time)) };
+    const from = time(reservation.start_time);
+    const times = { from: clock(from), until: ending(time(reservation.end_time), from) };
     return html`
       <section class="card">
         <h2>${say('kiosk-seat', { label })}</h2><p>${say('kiosk-times', times)}</p>
@@ -140,7 +141,7 @@ export class Visit {
    */
   async act(reservation, kind, label, code) {
     const after = await this.change(`/v1/reservations/${reservation.id}:${methods[kind]}`, { code });
-    return this.look(say(`kiosk-${kind}-done`, { label, until: clock(time(after.end_time)) }));
+    return this.look(say(`kiosk-${kind}-done`, { label, until: ending(time(after.end_time)) }));
   }
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
@@ -198,7 +199,7 @@ export class Visit {
     );
     const taken = await this.change(`/v1/seats/${seat.id}:sitDown`, { end_time: new Date(end).toISOString(), code });
     const label = nameOf(seat);
-    return this.look(say('kiosk-CHECK_IN-done', { label, until: clock(time(taken.end_time)) }));
+    return this.look(say('kiosk-CHECK_IN-done', { label, until: ending(time(taken.end_time)) }));
   }
 
   /**

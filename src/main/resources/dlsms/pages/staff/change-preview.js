@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
-import { clock, shortDay, time } from '../times.js';
+import { datedPeriod } from '../times.js';
 import { say } from '../words.js';
 import { desk } from './desk.js';
 
@@ -18,13 +18,10 @@ const sum = (previews, name) => previews.reduce((total, each) => total + (each[`
 export const affectedCount = (previews) =>
   sum(previews, 'shortened') + sum(previews, 'moved') + sum(previews, 'cancelled');
 
-/** @param {string | undefined} start @param {string | undefined} end */
-const period = (start, end) => `${shortDay(time(start))}, ${clock(time(start))} – ${clock(time(end))}`;
-
 /** @param {Schemas['AffectedReservation']} each */
 function effect(each) {
   switch (each.effect) {
-    case 'SHORTENED': return say('staff.will-keep', { when: period(each.new_start_time, each.new_end_time) });
+    case 'SHORTENED': return say('staff.will-keep', { when: datedPeriod(each.new_start_time, each.new_end_time) });
     case 'MOVED': return say('staff.will-move', { seat: each.new_seat ?? '' });
     default: return say('staff.will-lose');
   }
@@ -37,7 +34,7 @@ export const effects = (previews) => html`
   ${affectedCount(previews) ? html`
     <ul class="hit" tabindex="0">${previews.flatMap((preview) => preview.reservations ?? []).map((each) => html`
       <li>${each.user_name} <small>${say('staff.seat-named', { seat: each.seat ?? '' })},
-        ${period(each.start_time, each.end_time)}</small> → ${effect(each)}</li>`)}</ul>` : nothing}`;
+        ${datedPeriod(each.start_time, each.end_time)}</small> → ${effect(each)}</li>`)}</ul>` : nothing}`;
 
 /**
  * Returns a function that changes opening hours, and a view of the reservations that made the API refuse the change.

@@ -2,7 +2,7 @@
 
 import { ask, Problem } from '../api.js';
 import { sentence } from '../refusals.js';
-import { clock, libraryNow, period, shortDay, time } from '../times.js';
+import { ending, libraryNow, period, shortDay, time } from '../times.js';
 import { say } from '../words.js';
 import { addOwn, refreshAfter } from './data.js';
 import { areaName, attempt, go, isPending, page, rememberSeat, seatName, seatNames } from './page.js';
@@ -49,7 +49,7 @@ export const act = (work, showsResult = false) => attempt(async () => {
 /** @param {number | undefined} id @param {Date} until */
 function isYours(id, until) {
   rememberSeat(id);
-  return say('seats.said-yours', { seat: seatName(id), time: clock(until) });
+  return say('seats.said-yours', { seat: seatName(id), time: ending(until) });
 }
 
 /**

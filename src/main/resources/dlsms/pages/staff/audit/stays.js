@@ -3,7 +3,7 @@
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { lentAt } from '../../standing.js';
-import { clock, date, day, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
+import { clock, date, day, ending, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, desk, look, open, seatName, show } from '../desk.js';
 import { personName } from './happened.js';
@@ -102,7 +102,7 @@ function described(stay, at) {
   const when = (/** @type {string} */ text) =>
     (date(time(text)) === date(at) ? clock(time(text)) : `${shortDay(time(text))}, ${clock(time(text))}`);
   const isOpen = stay.ending === 'STILL_THERE';
-  const times = { from: when(stay.start_time), until: clock(time(stay.end_time)) };
+  const times = { from: when(stay.start_time), until: ending(time(stay.end_time), time(stay.start_time)) };
   /** @type {Record<string, string>} */
   const endings = {
     LEFT_EARLY: say('sat.left-early'), STAYED_AWAY: say('sat.stayed-away'), UNKNOWN: say('sat.end-unknown'),

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, overlaps } from '../../standing.js';
-import { clock, date, lastDay, libraryNow, time } from '../../times.js';
+import { clock, date, ending, lastDay, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { bookFor } from './booking.js';
 import { areaName, desk, seatName, seats, show } from '../desk.js';
@@ -223,7 +223,7 @@ function block(each, others, seat) {
     ? /** @type {const} */ (['out', '◷ ', 'staff.is-away']) : kinds[/** @type {keyof kinds} */ (each.status)];
   const by = each.check_in_deadline ? clock(time(each.check_in_deadline)) : '';
   const said = say(each.status === 'CONFIRMED' && !by ? 'staff.needs-no-check-in' : standing, { time: by });
-  const times = `${clock(new Date(from))} – ${clock(new Date(end))}`;
+  const times = `${clock(new Date(from))} – ${ending(new Date(end), new Date(from))}`;
   const where = say('staff.seat-named', { seat: seatName(seat) });
   return html`
     <button class="block ${kind} ${isMoved ? 'moved' : isLeft ? 'left' : ''}"

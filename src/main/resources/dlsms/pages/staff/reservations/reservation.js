@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, date, moment, shortDay, time, timeOfDay } from '../../times.js';
+import { clock, date, datedPeriod, moment, shortDay, time, timeOfDay } from '../../times.js';
 import { count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, attempt, close, desk, open, seatNameOf } from '../desk.js';
@@ -92,8 +92,7 @@ export function standing(each) {
 }
 
 /** @param {Reservation} each */
-export const span = (each) =>
-  `${shortDay(time(each.start_time))}, ${clock(time(each.start_time))} – ${clock(time(each.end_time))}`;
+export const span = (each) => datedPeriod(each.start_time, each.end_time);
 
 /**
  * Changes a reservation's seat and end. The seat is changed first, because the new seat may be free for longer.

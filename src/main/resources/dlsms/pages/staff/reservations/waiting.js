@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, shortDay, time } from '../../times.js';
+import { clock, ending, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { bookFor } from './booking.js';
 import { dailyDraws, loadDraws } from './daily-draws.js';
@@ -54,7 +54,8 @@ const when = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
 
 /** @param {any} each */
 const wanted = (each) => (!each.desired_time ? say('staff.any-time')
-  : `${when(each.desired_time)}${each.desired_end_time ? ` – ${clock(time(each.desired_end_time))}` : ''}`);
+  : `${when(each.desired_time)}${each.desired_end_time
+    ? ` – ${ending(time(each.desired_end_time), time(each.desired_time))}` : ''}`);
 
 /** @param {any} each */
 const stands = (each) => (!each.notify_time ? say('staff.waits-since', { time: when(each.create_time) })

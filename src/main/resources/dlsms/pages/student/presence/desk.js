@@ -4,7 +4,7 @@ import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
 import { nameOf, overlaps, standing } from '../../standing.js';
-import { clock, libraryNow } from '../../times.js';
+import { clock, ending, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserve, sitDown, wait } from '../act.js';
 import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
@@ -91,11 +91,11 @@ function offer(seat, wish) {
   return html`
     <p class="state free">${words(now)}</p>
     ${other ? html`
-      <p>${say('desk.has-other', { seat: seatName(other.seat_id), time: clock(new Date(other.end_time ?? 0)) })}</p>
+      <p>${say('desk.has-other', { seat: seatName(other.seat_id), time: ending(new Date(other.end_time ?? 0)) })}</p>
       ${approvalWarning(other)}
       <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>` : html`
       ${lengthChips(wish, now)}
-      <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: clock(end) })}</button>
+      <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: ending(end) })}</button>
       <p class="small">${why ?? say('desk.at-once')}</p>`}`;
 }
 

@@ -4,7 +4,7 @@ import { Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
 import { personalData, saveData } from '../../personal-file.js';
-import { clock, span, time, zoneNow } from '../../times.js';
+import { clock, ending, span, time, zoneNow } from '../../times.js';
 import { fillIn, language, languages, locale, say } from '../../words.js';
 import { page, seatName, show } from '../page.js';
 
@@ -97,6 +97,9 @@ const dated = (text, timeZone = zoneNow()) =>
 /** @param {string} [text] */
 const at = (text) => (text ? `${dated(text)}, ${clock(time(text))}` : '');
 
+/** @param {{start_time?: string, end_time?: string}} each */
+const periodOf = (each) => `${at(each.start_time)} – ${ending(time(each.end_time), time(each.start_time))}`;
+
 /** @param {(string | undefined | false)[]} parts */
 const joined = (...parts) => parts.filter(Boolean).join(' · ');
 
@@ -143,7 +146,7 @@ const amount = (number, unit) => number.toLocaleString(locale, { style: 'unit', 
 
 /** @param {Reservation} each @param {string} what @returns {Row} */
 const reserved = (each, what) => [
-  `${at(each.start_time)} – ${clock(time(each.end_time))}`,
+  periodOf(each),
   joined(tell('seat', { seat: each.seat_label || String(each.seat_id) }), branchName(each.branch), what),
 ];
 
@@ -168,10 +171,10 @@ const seatLists = (data) => [
     joined(branchName(each.branch), each.seat_id ? tell('seat', { seat: seatName(each.seat_id) }) : each.area),
     tell('since', { time: at(each.create_time) })]),
   listOf('draw-entries', data.draw_entries, (each) =>
-    [`${at(each.start_time)} – ${clock(time(each.end_time))}`, branchName(each.branch)]),
+    [periodOf(each), branchName(each.branch)]),
   listOf('draw-losses', data.draw_losses ? [data.draw_losses] : [], (count) => [String(count), '']),
   listOf('charges', data.charges, (each) => [
-    `${at(each.start_time)} – ${clock(time(each.end_time))}`,
+    periodOf(each),
     joined(tell('seat', { seat: seatName(each.seat_id) }), tell(each.as_guest ? 'as-guest' : 'status-NO_SHOW'))]),
   listOf('uses', data.uses, (each) => [
     tell(`period-${/** @type {'week'} */ (each.period)}`, { day: dated(each.first_day, 'UTC') }),

@@ -3,7 +3,7 @@
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
-import { clock, left, libraryNow, period, shortDay, span, time, when } from '../../times.js';
+import { clock, ending, left, libraryNow, period, shortDay, span, time, when } from '../../times.js';
 import { say } from '../../words.js';
 import { change, changeEnd, giveBack, reportProblem } from '../act.js';
 import { rulesAt, watchSeat } from '../data.js';
@@ -201,7 +201,7 @@ export function card(reservation) {
   return html`
     <section class="card mine" aria-label=${say('mine.card', { seat: hasBegun ? seat : `${seat}, ${when(start)}` })}>
       <div class="grow">
-        <h2>${hasBegun ? say(`${kind}.until`, { seat, time: clock(end) })
+        <h2>${hasBegun ? say(`${kind}.until`, { seat, time: ending(end) })
     : say(`${kind}.when`, { seat, when: period(start, end) })}</h2>
         <p class="where">${whereIs(reservation)}</p>
         ${reservation.reported_empty ? html`<p class="asks" role="alert">${say('empty.asks')}</p>` : nothing}

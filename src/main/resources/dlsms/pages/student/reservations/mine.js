@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
-import { clock, shortDay, time } from '../../times.js';
+import { clock, datedPeriod, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { asOf, cardsOf } from './card.js';
 import { noticesMax, refreshPast } from '../data.js';
@@ -64,6 +64,6 @@ const code = ({ id }) => html`<p class="code">${say('mine.code')} <b>${id}</b></
 
 /** @param {Reservation} reservation */
 const over = ({ seat_id: seat, start_time: start, end_time: end, status, ...place }) => html`
-  <li><small>${shortDay(time(start))}, ${clock(time(start))} – ${clock(time(end))}</small>
+  <li><small>${datedPeriod(start, end)}</small>
     ${say('mine.was', { seat: seatName(seat), what: say(become[/** @type {'COMPLETED'} */ (status)]) })}
     <small>${whereIs(place)}</small></li>`;

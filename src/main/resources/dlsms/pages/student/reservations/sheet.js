@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
 import { nameOf, overlaps } from '../../standing.js';
-import { clock, period, time } from '../../times.js';
+import { clock, ending, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, wait } from '../act.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
@@ -84,7 +84,7 @@ export function anySheet(group, wish, free) {
     <section class="sheet any" aria-label=${say('any.title')}>
       ${approvalHint(rulesThen())}
       <button class="main wide" @click=${send}>${page.start ? say(`any.${kind}`, { count, when: period(from, until) })
-    : say(`any.${kind}-now`, { count, time: clock(until) })}</button>
+    : say(`any.${kind}-now`, { count, time: ending(until) })}</button>
       <p class="small">${say(!free.length ? 'any.other-area' : page.isList ? 'any.or-list' : 'any.or-plan')}</p>
     </section>`;
 }
@@ -149,7 +149,7 @@ function reserveButton(seats, from, until, isOpen) {
   }
   const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
   const text = page.start ? say('seats.reserve', { when: period(from, until) })
-    : say('seats.reserve-now', { time: clock(until) });
+    : say('seats.reserve-now', { time: ending(until) });
   const weeks = weeksWanted();
   const send = (/** @type {import('./party.js').People | undefined} */ people) =>
     reserveAll(weekly(seats, from, until), people);

@@ -1,7 +1,7 @@
 /** Cards for the user's waitlist entries. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, left, libraryNow, period, time, when } from '../../times.js';
+import { clock, ending, left, libraryNow, period, time, when } from '../../times.js';
 import { say } from '../../words.js';
 import { reserve, waitNoLonger } from '../act.js';
 import { waitsNote } from './card.js';
@@ -17,7 +17,8 @@ export const waits = () => page.waiting.map((each) => (each.held ? offer(each) :
 /** @param {WaitlistEntry} entry */
 function inLine(entry) {
   const wish = entry.desired_time && entry.desired_end_time
-    ? { from: when(time(entry.desired_time)), until: clock(time(entry.desired_end_time)) } : undefined;
+    ? { from: when(time(entry.desired_time)), until: ending(time(entry.desired_end_time), time(entry.desired_time)) }
+    : undefined;
   return html`
     <section class="card waits" aria-label=${say('waiting.title')}>
       <div class="grow"><h2>${say('waiting.place', { place: entry.place ?? 0 })}</h2>

@@ -1,7 +1,7 @@
 /** Computes the user's requested period and the available durations. */
 
 import { closes } from '../../standing.js';
-import { clock, date, libraryNow, moment, span, time } from '../../times.js';
+import { date, ending, libraryNow, moment, span, time } from '../../times.js';
 import { say } from '../../words.js';
 import { drawEntryOn, page, show } from '../page.js';
 import { daysAfter, possibleEnds } from './slots.js';
@@ -246,7 +246,7 @@ function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
  */
 export const lengthName = ({ minutes, end }) =>
   (minutes && !rulesThen().slots && (page.start || minutes % 60 === 0)
-    ? span(minutes) : say('when.to', { time: clock(end) }));
+    ? span(minutes) : say('when.to', { time: ending(end, page.start ?? undefined) }));
 
 /**
  * Returns the possible durations.

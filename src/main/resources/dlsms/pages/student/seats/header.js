@@ -1,7 +1,7 @@
 /** The header in which users choose the branch, area, time and seat features. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, when } from '../../times.js';
+import { ending, when } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { watch, watchArea } from '../data.js';
 import { favourites } from './choice.js';
@@ -71,7 +71,7 @@ export function header(wish, showsSeats = true) {
       <div class="filters" role="group" aria-label=${say('seats.filters')}>
         <button class="chip when" aria-expanded=${page.isAsking} @click=${ask}>
           ${page.start ? when(wish.from) : say('when.now')} –
-          ${clock(wish.until)}</button>
+          ${ending(wish.until, wish.from)}</button>
         ${sizeFilter(seats)}
         ${togetherFilter(seats)}
         ${[...there, ...(hasLiked ? ['favourite'] : [])].map((each) => html`
