@@ -43,14 +43,21 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--erasures-from",
             paramLabel = "DIR",
-            description = "newer data folder of a stopped node; users who were erased there are erased again")
+            description = "newer data folder of a stopped node; users who were erased there are erased again,"
+                    + " and keys that were withdrawn there stay withdrawn")
     private Path newer;
+
+    @Option(
+            names = "--renew-secrets",
+            description = "after a break-in: end all sessions, keys, calendar addresses, one-time codes, email links"
+                    + " and push subscriptions, and disable all webhooks")
+    private boolean renewSecrets;
 
     @Override
     public Integer call() {
         var wanted =
                 new DataTools.Restoring(file, data, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force);
-        String restored = DataTools.restore(wanted, Optional.ofNullable(newer));
+        String restored = DataTools.restore(wanted, Optional.ofNullable(newer), renewSecrets);
         restored.lines().forEach(output::line);
         output.end();
         return ExitCode.OK.number();

@@ -65,6 +65,10 @@ public final class DataTools {
 
     /** Restores a backup as the first node of a new cluster, and returns a human-readable summary. */
     public static String restore(Restoring wanted) {
+        return restoreWith(wanted, new Restore.Secrets(false, Optional.empty()));
+    }
+
+    private static String restoreWith(Restoring wanted, Restore.Secrets secrets) {
         NodeId id = id(wanted.id().orElseGet(() -> madeBy(wanted.file())));
         String address = wanted.peerAddress()
                 .map(text -> HostPort.parse("--peer-address", text).toString())
@@ -72,26 +76,36 @@ public final class DataTools {
         return reading(wanted.file(), input -> {
             DataFolder.make(wanted.data());
             var target = new Restore.Target(wanted.data(), id, address, wanted.overExisting());
-            Restore.Done done = Restore.into(target, input);
+            Restore.Done done = Restore.into(target, input, secrets);
+            // Otherwise the node would report READY before it has replaced the old cluster's token.
+            wanted.data().resolve(OperatorToken.FILE).toFile().delete();
             return "cluster " + done.cluster() + " with node " + id + " in " + wanted.data() + ", of a backup of "
-                    + describe(done.backup()) + "\n" + describeNextIds(done.applied());
+                    + describe(done.backup()) + "\n" + describeNextIds(done.applied()) + "\n"
+                    + RestoreReport.of(done, secrets.renew());
         });
     }
 
     /**
      * Restores a backup, and makes the new cluster erase again any accounts that were erased after the backup was
-     * taken.
+     * taken. Keys that were withdrawn after the backup stay withdrawn.
      *
      * @param newer the data folder of a stopped node that has recorded these erasures; if empty, they are read from the
      *     data being replaced
      */
     public static String restore(Restoring wanted, Optional<Path> newer) {
-        Optional<LaterErasures> known = erasures(newer.orElse(wanted.data()), wanted.file());
+        return restore(wanted, newer, false);
+    }
+
+    /** @param renewSecrets whether all keys of the old cluster are withdrawn */
+    public static String restore(Restoring wanted, Optional<Path> newer, boolean renewSecrets) {
+        Path source = newer.orElse(wanted.data());
+        Optional<LaterErasures> known =
+                erasures(source, reading(wanted.file(), input -> new BackupReader(input).info()));
         if (known.isEmpty() && newer.isPresent()) {
             throw FatalCondition.usage("--erasures-from: " + newer.get()
                     + " is not the readable folder of a stopped node of this cluster, or is older than the backup");
         }
-        String restored = restore(wanted);
+        String restored = restoreWith(wanted, new Restore.Secrets(renewSecrets, Optional.of(source)));
         if (known.isEmpty()) {
             return restored + "\nerasures after the backup are not known: repeat them, or restore with --erasures-from";
         }
@@ -101,9 +115,9 @@ public final class DataTools {
 
     // Reads the erasures made after the backup from a data folder. Ignores an unreadable folder, because corruption is
     // a common reason for a restore.
-    private static Optional<LaterErasures> erasures(Path data, Path backup) {
+    private static Optional<LaterErasures> erasures(Path data, BackupInfo backup) {
         try {
-            return LaterErasures.knownTo(data, reading(backup, input -> new BackupReader(input).info()));
+            return LaterErasures.knownTo(data, backup);
         } catch (RuntimeException e) {
             return Optional.empty();
         }

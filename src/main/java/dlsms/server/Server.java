@@ -62,6 +62,7 @@ public final class Server implements AutoCloseable {
             var store = opening.opened();
             var tokens = new Tokens(
                     config.access().tokenSecrets().with(store),
+                    store::cluster,
                     this::now,
                     config.access().stayMax());
             var web = new WebPort(config, gate, tls, StatusPages.of(metrics, this::readiness), parts);

@@ -12,6 +12,7 @@ import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.SeatAnswer;
 import dlsms.core.statemachine.SeatMachine;
 import dlsms.engine.node.AppliedProposal;
@@ -23,6 +24,7 @@ import dlsms.engine.node.ReadLevel;
 import dlsms.engine.node.ReadResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -230,6 +232,11 @@ public final class Gateway implements AutoCloseable {
     /** Returns the secret shared by all nodes of the cluster. The secret exists whenever any account does. */
     public byte[] clusterSecret() {
         return machine.cluster().map(Cluster::tokenSecret).orElseThrow();
+    }
+
+    /** Returns the secrets with which a user's keys may have been signed, including those from before a restore. */
+    public List<byte[]> secretsFor(UserId user) {
+        return machine.cluster().orElseThrow().secretsFor(user);
     }
 
     public Node node() {

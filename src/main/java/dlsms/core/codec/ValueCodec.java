@@ -46,7 +46,7 @@ public final class ValueCodec {
                 actor.getReason());
     }
 
-    /** Encodes the cluster's identity, including its token secret. */
+    /** Encodes a newly founded cluster's identity, including its token secret. */
     public static ClusterRecord encode(Cluster cluster) {
         return ClusterRecord.newBuilder()
                 .setClusterId(cluster.id())
@@ -55,7 +55,18 @@ public final class ValueCodec {
     }
 
     public static Cluster decode(ClusterRecord cluster) {
-        return new Cluster(cluster.getClusterId(), cluster.getTokenSecret().toByteArray());
+        String beforeRecovery =
+                cluster.getFormerClusterIdsList().stream().findFirst().orElse(cluster.getClusterId());
+        return new Cluster(
+                cluster.getClusterId(),
+                cluster.getTokenSecret().toByteArray(),
+                cluster.getFirstClusterId().isEmpty() ? beforeRecovery : cluster.getFirstClusterId(),
+                cluster.getPredecessorsList().stream()
+                        .map(each -> new Cluster.Predecessor(
+                                each.getTokenSecret().toByteArray(),
+                                each.getLastUserId(),
+                                Micros.toInstant(each.getRestored())))
+                        .toList());
     }
 
     static Found encodeFound(Cluster cluster) {

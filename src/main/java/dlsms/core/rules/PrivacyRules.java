@@ -21,7 +21,8 @@ final class PrivacyRules {
         return switch (command) {
             case PrivacyCommand.RenewCalendar(UserId user) ->
                 context.actor().mayActFor(user)
-                        ? UserRules.changed(context, user, Cause.CALENDAR_RENEWED, PrivacyRules::withRenewedCalendar)
+                        ? UserRules.changed(
+                                context, user, Cause.CALENDAR_RENEWED, before -> withRenewedCalendar(context, before))
                         : Decision.of(Refusal.NOT_ALLOWED.rejected());
             case PrivacyCommand.NoteExport(Optional<UserId> user) ->
                 user.map(id -> UserRules.changed(context, id, Cause.DATA_EXPORTED, same -> same))
@@ -30,7 +31,7 @@ final class PrivacyRules {
         };
     }
 
-    private static User withRenewedCalendar(User user) {
-        return user.with(user.standing().with(user.standing().access().withRenewedCalendar()));
+    private static User withRenewedCalendar(RuleContext context, User user) {
+        return user.with(user.standing().with(user.standing().access().withRenewedCalendar(context.now())));
     }
 }

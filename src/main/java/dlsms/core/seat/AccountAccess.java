@@ -3,12 +3,13 @@ package dlsms.core.seat;
 import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.StableHash;
+import java.time.Instant;
 
 /**
  * The access that an account gives beyond its {@code Role}.
  *
  * @param rightsBlocked true if a block also withholds the account's rights. Blocks from below level 3 don't
- * @param calendarRenewals how often the address of the user's calendar was renewed; needs level 3
+ * @param calendarRenewals increases whenever the address of the user's calendar is renewed; needs level 3
  * @param idChanges how often the student ID was replaced since level 3; see {@link Guest#revision}
  * @param emailChanges how often an email address was replaced or removed since level 3
  */
@@ -16,6 +17,8 @@ public record AccountAccess(
         Assignment assignment, boolean rightsBlocked, int calendarRenewals, int idChanges, int emailChanges) {
 
     public static final AccountAccess NONE = new AccountAccess(Assignment.NONE, false, 0, 0, 0);
+
+    private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
     public AccountAccess with(Assignment next) {
         return new AccountAccess(next, rightsBlocked, calendarRenewals, idChanges, emailChanges);
@@ -25,8 +28,14 @@ public record AccountAccess(
         return new AccountAccess(assignment, next, calendarRenewals, idChanges, emailChanges);
     }
 
-    public AccountAccess withRenewedCalendar() {
-        return new AccountAccess(assignment, rightsBlocked, calendarRenewals + 1, idChanges, emailChanges);
+    /** Uses the time instead of a count, so that a restored cluster doesn't repeat a value that it has lost. */
+    public AccountAccess withRenewedCalendar(Instant now) {
+        int seconds = Math.clamp(now.getEpochSecond() - RENEWALS_EPOCH.getEpochSecond(), 0, Integer.MAX_VALUE);
+        return withCalendarRenewals(Math.max(calendarRenewals + 1, seconds));
+    }
+
+    public AccountAccess withCalendarRenewals(int next) {
+        return new AccountAccess(assignment, rightsBlocked, next, idChanges, emailChanges);
     }
 
     public AccountAccess withChangesCounted(boolean ofId, boolean ofEmail) {

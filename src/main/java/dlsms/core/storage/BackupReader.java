@@ -8,12 +8,16 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
 
 /** Reads and verifies a backup. Single use; not thread-safe. */
 public final class BackupReader {
+
+    private static final String AGE_HEADER = "age-encryption.org/";
+    private static final String AGE_ARMOR = "-----BEGIN AGE ENCRYPTED FILE-----";
 
     private final DigestInputStream digested;
     private final DataInputStream input;
@@ -76,7 +80,13 @@ public final class BackupReader {
     private BackupInfo readInfo() throws IOException {
         byte[] magic = input.readNBytes(BackupFormat.MAGIC.length);
         if (!Arrays.equals(magic, BackupFormat.MAGIC)) {
-            throw new CorruptDataException("this is no backup of DL-SMS");
+            String start = new String(magic, StandardCharsets.US_ASCII)
+                    + new String(input.readNBytes(AGE_ARMOR.length()), StandardCharsets.US_ASCII);
+            throw new CorruptDataException(
+                    start.startsWith(AGE_HEADER) || start.startsWith(AGE_ARMOR)
+                            ? "this file is encrypted with age. Decrypt it first:"
+                                    + " age --decrypt --identity KEY_FILE --output lib.backup FILE"
+                            : "this is no backup of DL-SMS");
         }
         byte format = input.readByte();
         if (format != BackupFormat.FORMAT) {

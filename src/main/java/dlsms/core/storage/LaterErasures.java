@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Finds the accounts that were erased after a backup was made, using a newer data folder of the same cluster. A file in
@@ -52,7 +53,8 @@ public final class LaterErasures {
         });
     }
 
-    private static <R> R reading(Path dataDir, Function<RocksFolder, R> question) {
+    /** Reads from the folder of a stopped node without changing it. */
+    static <R> R reading(Path dataDir, Function<RocksFolder, R> question) {
         return FolderLock.whileHeld(dataDir, () -> {
             Path messages = FolderVerification.temporary();
             try (RocksFolder folder =
@@ -65,16 +67,10 @@ public final class LaterErasures {
     }
 
     private static SortedSet<Integer> unerased(RocksFolder folder) {
-        var numbers = new TreeSet<Integer>();
-        try (Cursor cursor = folder.cursor(ColumnFamily.USERS).first()) {
-            for (; cursor.valid(); cursor.next()) {
-                User user = RecordKind.USER.read(cursor.key(), cursor.value());
-                if (!user.isErased()) {
-                    numbers.add(user.number());
-                }
-            }
-        }
-        return numbers;
+        return Credentials.users(folder).values().stream()
+                .filter(user -> !user.isErased())
+                .map(User::number)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /**

@@ -1,6 +1,5 @@
 package dlsms.core.storage;
 
-import com.google.protobuf.ByteString;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.raft.LogBase;
@@ -119,14 +118,6 @@ final class NewClusterDatabase {
         return outbox.toBuilder()
                 .setCompleteAfter(outbox.getCompleteAfter() + INDEXES_SKIPPED)
                 .setBytes(eventsBytes)
-                .build();
-    }
-
-    /** Creates the new cluster's identity record. The new secret invalidates all of the old cluster's tokens. */
-    static ClusterRecord cluster(String id, byte[] tokenSecret) {
-        return ClusterRecord.newBuilder()
-                .setClusterId(id)
-                .setTokenSecret(ByteString.copyFrom(tokenSecret))
                 .build();
     }
 }

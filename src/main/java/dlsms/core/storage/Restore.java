@@ -1,6 +1,10 @@
 package dlsms.core.storage;
 
+import com.google.protobuf.ByteString;
 import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.ValueCodec;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
@@ -8,21 +12,30 @@ import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
 import dlsms.engine.raft.NodeId;
+import dlsms.wire.command.ClusterRecord;
+import dlsms.wire.command.PredecessorRecord;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * Creates a data folder from a backup: the first node of a new cluster with the old cluster's state. The new cluster
- * gets a new id, because the old cluster may still be running, and a new secret, so that old tokens are invalid.
- * Whatever the old cluster did after the backup is lost, but its ids are not reused; see {@link NewClusterDatabase}.
+ * gets a new id, because the old cluster may still be running, and a new secret for signing. The old secret is kept
+ * to verify the keys of the accounts in the backup.
+ *
+ * <p>Whatever the old cluster did after the backup is lost, but its ids are not reused; see {@link NewClusterDatabase}.
  */
 public final class Restore {
 
     private static final int SECRET_BYTES = 32;
+
+    /** The maximum number of earlier secrets that a cluster keeps. */
+    static final int PREDECESSORS_MAX = 100;
 
     private Restore() {}
 
@@ -35,6 +48,30 @@ public final class Restore {
     public record Target(Path dataDir, NodeId self, String address, boolean overExisting) {}
 
     /**
+     * What happens to the old cluster's keys.
+     *
+     * @param renew whether all of them are withdrawn
+     * @param newer a data folder that may record later withdrawals; ignored if it is unreadable or unrelated
+     */
+    public record Secrets(boolean renew, Optional<Path> newer) {}
+
+    /**
+     * The access that changes in a restore. Accounts are given by their student IDs.
+     *
+     * @param isComplete whether a newer state of the same cluster was available; if not, the lists may lack entries
+     * @param withdrawn the accounts of which keys were withdrawn
+     * @param missing the accounts that were created after the backup
+     * @param reverted the accounts whose password, rights or block changed after the backup
+     * @param webhooks the names of the webhooks that were disabled
+     */
+    public record Losses(
+            boolean isComplete,
+            List<String> withdrawn,
+            List<String> missing,
+            List<String> reverted,
+            List<String> webhooks) {}
+
+    /**
      * The result of a restore.
      *
      * @param backup description of the backup
@@ -43,7 +80,12 @@ public final class Restore {
      * @param applied the new cluster's applied state, which skips the ids and indexes that the old cluster may have
      *     used
      */
-    public record Done(BackupInfo backup, String cluster, long disk, AppliedState applied) {}
+    public record Done(BackupInfo backup, String cluster, long disk, AppliedState applied, Losses losses) {
+
+        public Done(BackupInfo backup, String cluster, long disk, AppliedState applied) {
+            this(backup, cluster, disk, applied, new Losses(false, List.of(), List.of(), List.of(), List.of()));
+        }
+    }
 
     /**
      * Restores the backup into a separate database, and makes it live only after full verification. A crash therefore
@@ -55,10 +97,28 @@ public final class Restore {
      * @throws DiskException if the disk can't be written or the backup can't be read
      */
     public static Done into(Target target, InputStream backup) {
-        return FolderLock.whileHeld(target.dataDir(), () -> replace(target, backup));
+        return into(target, backup, new Secrets(false, Optional.empty()));
     }
 
-    private static Done replace(Target target, InputStream backup) {
+    /** Like {@link #into(Target, InputStream)}, but also withdraws keys. */
+    public static Done into(Target target, InputStream backup, Secrets secrets) {
+        Optional<Credentials> newer = secrets.newer().flatMap(Restore::credentials);
+        return FolderLock.whileHeld(
+                target.dataDir(),
+                () -> replace(target, folder -> stage(folder, target, backup, newer, secrets.renew())));
+    }
+
+    private static Optional<Credentials> credentials(Path dataDir) {
+        try {
+            return Optional.of(dataDir)
+                    .filter(LiveFolder::holdsData)
+                    .map(folder -> LaterErasures.reading(folder, Credentials::read));
+        } catch (RuntimeException e) {
+            return Optional.empty(); // corruption is a common reason for a restore
+        }
+    }
+
+    private static Done replace(Target target, Function<Path, Done> staging) {
         Path dataDir = target.dataDir();
         if (!target.overExisting() && LiveFolder.holdsData(dataDir)) {
             throw new WrongDataFolderException("data folder " + dataDir + " holds data already");
@@ -66,7 +126,7 @@ public final class Restore {
         LiveFolder folders = LiveFolder.forReplacing(dataDir);
         FolderFiles.discard(folders.staged());
         try {
-            Done done = stage(folders.staged(), target, backup);
+            Done done = staging.apply(folders.staged());
             LaterErasures.forget(dataDir); // the listed ids may refer to other people in this backup
             folders.switchOver();
             folders.clean();
@@ -77,19 +137,45 @@ public final class Restore {
         }
     }
 
-    private static Done stage(Path folder, Target target, InputStream backup) {
+    private static Done stage(
+            Path folder, Target target, InputStream backup, Optional<Credentials> newer, boolean renew) {
         var reader = new BackupReader(backup);
         BackupInfo info = reader.info();
         try (RocksFolder staged = RocksFolder.open(folder, new RocksOptions())) {
             var successor = new NewClusterDatabase(staged);
             reader.read(successor::take);
-            String cluster = UUID.randomUUID().toString();
-            LogBase base = successor.finish(info.base(), NewClusterDatabase.cluster(cluster, newSecret()));
+            Credentials old = Credentials.read(staged);
+            Instant now = Instant.now();
+            ClusterRecord cluster = identityAfter(old, renew, now);
+            LogBase base = successor.finish(info.base(), cluster);
+            Losses losses =
+                    new KeyWithdrawals(old, newer.filter(state -> state.descendsFrom(old)), renew, now).writeTo(staged);
             long disk = RocksDatabase.newDisk();
             metadata(target, base, disk).writeTo(staged);
             staged.flush();
-            return new Done(info, cluster, disk, AppliedRecords.read(staged));
+            return new Done(info, cluster.getClusterId(), disk, AppliedRecords.read(staged), losses);
         }
+    }
+
+    private static ClusterRecord identityAfter(Credentials old, boolean renew, Instant now) {
+        var cluster = ClusterRecord.newBuilder()
+                .setClusterId(UUID.randomUUID().toString())
+                .setTokenSecret(ByteString.copyFrom(newSecret()))
+                .setFirstClusterId(ValueCodec.decode(old.cluster()).firstId());
+        // A backup of level 0 has no keys, and can't record that later ones were withdrawn.
+        if (renew || old.applied().level() == Level.ZERO) {
+            return cluster.build();
+        }
+        cluster.addAllPredecessors(old.cluster().getPredecessorsList())
+                .addPredecessors(PredecessorRecord.newBuilder()
+                        .setTokenSecret(old.cluster().getTokenSecret())
+                        .setLastUserId(old.applied().lastIds().user())
+                        .setRestored(Micros.of(now))
+                        .setIndex(old.applied().position().index()));
+        if (cluster.getPredecessorsCount() > PREDECESSORS_MAX) {
+            cluster.removePredecessors(1); // push subscriptions depend on the first
+        }
+        return cluster.build();
     }
 
     private static byte[] newSecret() {

@@ -332,7 +332,9 @@ public final class Accounts {
         return user.standing()
                 .code()
                 .filter(known -> gateway.now().isBefore(known.until()))
-                .filter(known -> codes().matches(code, user.studentId(), known.hash()))
+                .filter(known -> gateway.secretsFor(user.id()).stream()
+                        .map(OneTimeCodes::new)
+                        .anyMatch(codes -> codes.matches(code, user.studentId(), known.hash())))
                 .isPresent();
     }
 

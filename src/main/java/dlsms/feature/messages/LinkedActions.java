@@ -5,6 +5,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
@@ -27,11 +28,9 @@ public final class LinkedActions {
     private static final int PAST_SEARCHED_MAX = 200;
 
     private final Gateway gateway;
-    private final ActionLinks links;
 
     public LinkedActions(Gateway gateway) {
         this.gateway = gateway;
-        this.links = new ActionLinks(gateway::clusterSecret);
     }
 
     /** Whether a link's action can be performed. The constants' names are part of the API. */
@@ -125,9 +124,14 @@ public final class LinkedActions {
                         call,
                         state -> ActionLinks.read(text)
                                 .flatMap(link -> state.user(link.user())
-                                        .filter(user -> links.isValid(text, user, gateway.now()))
+                                        .filter(user -> isValid(text, user))
                                         .map(user -> new LinkPlanner(gateway, state, link, user, call.from()))
                                         .map(planner -> new Found(link, planner.plan(past)))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)));
+    }
+
+    private boolean isValid(String link, User user) {
+        return gateway.secretsFor(user.id()).stream()
+                .anyMatch(secret -> new ActionLinks(() -> secret).isValid(link, user, gateway.now()));
     }
 }

@@ -76,7 +76,7 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
 
     private PushIdentity identity() {
         if (identity.isEmpty()) {
-            identity = gateway.machine().cluster().map(Cluster::tokenSecret).map(PushIdentity::of);
+            identity = gateway.machine().cluster().map(Cluster::firstSecret).map(PushIdentity::of);
         }
         return identity.orElseThrow();
     }

@@ -44,7 +44,7 @@ public final class Gates {
 
     public Gates(Gateway gateway) {
         this.gateway = gateway;
-        this.keys = new DeviceKeys(gateway::clusterSecret);
+        this.keys = new DeviceKeys(gateway::secretsFor);
     }
 
     /** An entry or exit reported by a gate. */

@@ -46,7 +46,7 @@ public final class Screens {
     public Screens(Gateway gateway) {
         this.gateway = gateway;
         this.codes = new PresenceCodes(gateway::clusterSecret);
-        this.keys = new DeviceKeys(gateway::clusterSecret);
+        this.keys = new DeviceKeys(gateway::secretsFor);
     }
 
     /**

@@ -79,7 +79,7 @@ public final class PersonalCalendars {
                         call,
                         state -> CalendarAddresses.user(address)
                                 .flatMap(state::user)
-                                .filter(user -> addresses().isOf(user, address)))
+                                .filter(user -> isOf(user, address)))
                 .thenApply(result -> result.flatMap(PersonalCalendars::known))
                 .thenCompose(result -> result.then(user -> coming(call.by(user), user.id())))
                 .thenCompose(result -> result.then(coming ->
@@ -101,6 +101,11 @@ public final class PersonalCalendars {
                                                         room.slot().end().isAfter(now))
                                                 .map(room -> Reservations.detail(state, room)))
                                 .toList()));
+    }
+
+    private boolean isOf(User user, String address) {
+        return gateway.secretsFor(user.id()).stream()
+                .anyMatch(secret -> new CalendarAddresses(secret).isOf(user, address));
     }
 
     private CalendarAddresses addresses() {

@@ -17,10 +17,15 @@ public final class DeviceKeys {
 
     private static final int PARTS = 5;
 
-    private final SignedTexts texts;
+    private final Function<UserId, List<byte[]>> secrets;
 
     public DeviceKeys(Supplier<byte[]> secret) {
-        this.texts = new SignedTexts(secret, "device key");
+        this(account -> List.of(secret.get()));
+    }
+
+    /** @param secrets returns an account's secrets; the first is used for signing, and all are used for verifying */
+    public DeviceKeys(Function<UserId, List<byte[]>> secrets) {
+        this.secrets = secrets;
     }
 
     /** The kinds of device. The constants' names are part of the API. */
@@ -33,6 +38,7 @@ public final class DeviceKeys {
     public record Device(Kind kind, User account, Scope place, Instant until) {}
 
     public String write(Device device) {
+        SignedTexts texts = texts(secrets.apply(device.account().id()).getFirst());
         return texts.write(
                 List.of(
                         device.kind().name(),
@@ -41,6 +47,10 @@ public final class DeviceKeys {
                         device.place().branch(),
                         device.place().area()),
                 signedOut(device.account()));
+    }
+
+    private static SignedTexts texts(byte[] secret) {
+        return new SignedTexts(() -> secret, "device key");
     }
 
     private static String signedOut(User account) {
@@ -57,7 +67,8 @@ public final class DeviceKeys {
             return Optional.empty();
         }
         return accounts.apply(new UserId(Integer.parseInt(parts.get(1))))
-                .filter(account -> texts.isSigned(key, signedOut(account)))
+                .filter(account -> secrets.apply(account.id()).stream()
+                        .anyMatch(secret -> texts(secret).isSigned(key, signedOut(account))))
                 .map(account -> new Device(
                         kind,
                         account,

@@ -6,9 +6,11 @@ import com.nimbusds.jose.JWSVerifier;
 import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.SignedJWT;
+import dlsms.core.seat.Cluster;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -17,8 +19,9 @@ import java.util.concurrent.ConcurrentMap;
  * starts with an empty cache. Thread-safe.
  *
  * @param keys at least one key; the first is used for signing, and all are used for verifying
+ * @param cluster empty if this node doesn't know its cluster yet
  */
-record TokenKeys(List<Key> keys, ConcurrentMap<String, TokenStatus.Valid> verified) {
+record TokenKeys(List<Key> keys, Optional<Cluster> cluster, ConcurrentMap<String, TokenStatus.Valid> verified) {
 
     private static final int PRINT_BYTES = 8;
 
@@ -43,7 +46,7 @@ record TokenKeys(List<Key> keys, ConcurrentMap<String, TokenStatus.Valid> verifi
             }
         }
 
-        private static String printOf(byte[] secret) {
+        static String printOf(byte[] secret) {
             return HexFormat.of().formatHex(Hmac.of(secret, PRINTED), 0, PRINT_BYTES);
         }
 
@@ -53,8 +56,8 @@ record TokenKeys(List<Key> keys, ConcurrentMap<String, TokenStatus.Valid> verifi
         }
     }
 
-    static TokenKeys of(List<byte[]> secrets) {
-        return new TokenKeys(secrets.stream().map(Key::of).toList(), new ConcurrentHashMap<>());
+    static TokenKeys of(List<byte[]> secrets, Optional<Cluster> cluster) {
+        return new TokenKeys(secrets.stream().map(Key::of).toList(), cluster, new ConcurrentHashMap<>());
     }
 
     boolean areOf(List<byte[]> others) {

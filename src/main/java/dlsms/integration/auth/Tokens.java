@@ -6,6 +6,7 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cluster;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
@@ -50,6 +51,7 @@ public final class Tokens {
     private static final JWSHeader HEADER = new JWSHeader(JWSAlgorithm.HS256);
 
     private final Supplier<List<byte[]>> secrets;
+    private final Supplier<Optional<Cluster>> cluster;
     private final InstantSource clock;
     private final Duration stayMax;
     private final AtomicReference<Optional<TokenKeys>> keys = new AtomicReference<>(Optional.empty());
@@ -68,7 +70,17 @@ public final class Tokens {
      * @param stayMax how long after the sign-in a session that stays signed in ends, or zero to allow none
      */
     public Tokens(Supplier<List<byte[]>> secrets, InstantSource clock, Duration stayMax) {
+        this(secrets, Optional::empty, clock, stayMax);
+    }
+
+    /** @param cluster supplies the cluster's identity, which decides about tokens from before a restore */
+    public Tokens(
+            Supplier<List<byte[]>> secrets,
+            Supplier<Optional<Cluster>> cluster,
+            InstantSource clock,
+            Duration stayMax) {
         this.secrets = secrets;
+        this.cluster = cluster;
         this.stayMax = stayMax;
         this.clock = clock;
         this.confirmations = new ConfirmationTokens(secrets, clock);
@@ -165,10 +177,10 @@ public final class Tokens {
     private Optional<TokenKeys> keys() {
         List<byte[]> now = secrets.get();
         Optional<TokenKeys> known = keys.get();
-        if (known.isPresent() && known.get().areOf(now)) {
+        if (known.isPresent() && known.get().areOf(now) && known.get().cluster().equals(cluster.get())) {
             return known;
         }
-        Optional<TokenKeys> fresh = now.isEmpty() ? Optional.empty() : Optional.of(TokenKeys.of(now));
+        Optional<TokenKeys> fresh = now.isEmpty() ? Optional.empty() : Optional.of(TokenKeys.of(now, cluster.get()));
         keys.set(fresh);
         return fresh;
     }
@@ -190,6 +202,7 @@ public final class Tokens {
         if (content.byUniversity()) {
             claims.claim(BY_UNIVERSITY, true);
         }
+        current.cluster().flatMap(TokenOrigins::mark).ifPresent(mark -> claims.claim(TokenOrigins.CLAIM, mark));
         var token = new SignedJWT(HEADER, claims.build());
         try {
             token.sign(current.signer());
@@ -221,11 +234,14 @@ public final class Tokens {
         try {
             var jwt = SignedJWT.parse(token);
             // The algorithm is fixed and not taken from the token. Otherwise anybody could forge a token with "none".
-            if (!JWSAlgorithm.HS256.equals(jwt.getHeader().getAlgorithm()) || !current.haveSigned(jwt)) {
+            if (!JWSAlgorithm.HS256.equals(jwt.getHeader().getAlgorithm())) {
                 return new TokenStatus.Invalid();
             }
-            return read(jwt.getJWTClaimsSet());
-        } catch (ParseException | JOSEException | IllegalArgumentException | IllegalStateException e) {
+            return read(jwt.getJWTClaimsSet()) instanceof TokenStatus.Valid content
+                            && TokenOrigins.accepts(current, jwt, content)
+                    ? unlessExpired(content)
+                    : new TokenStatus.Invalid();
+        } catch (ParseException | JOSEException | RuntimeException e) {
             return new TokenStatus.Invalid();
         }
     }
@@ -248,8 +264,8 @@ public final class Tokens {
                 Optional.ofNullable(claims.getDateClaim(RENEWED)).map(Date::toInstant);
         // The limit may have been lowered since the token was issued.
         Instant end = renewed.isPresent() ? limited(expires.toInstant(), made) : expires.toInstant();
-        return unlessExpired(new TokenStatus.Valid(
-                actor, student, made, end, Boolean.TRUE.equals(claims.getBooleanClaim(BY_UNIVERSITY)), renewed));
+        return new TokenStatus.Valid(
+                actor, student, made, end, Boolean.TRUE.equals(claims.getBooleanClaim(BY_UNIVERSITY)), renewed);
     }
 
     private TokenStatus unlessExpired(TokenStatus.Valid valid) {

@@ -212,7 +212,7 @@ final class NaiveAccounts {
         return changed(known.get().with(known.get().standing().withSubscriptions(all)));
     }
 
-    Outcome privacy(Actor actor, PrivacyCommand command) {
+    Outcome privacy(Actor actor, Instant now, PrivacyCommand command) {
         Optional<UserId> id = switch (command) {
             case PrivacyCommand.RenewCalendar renew -> Optional.of(renew.user());
             case PrivacyCommand.NoteExport export -> export.user();
@@ -227,7 +227,7 @@ final class NaiveAccounts {
                         .map(user -> changed(
                                 renews
                                         ? user.with(user.standing()
-                                                .with(user.standing().access().withRenewedCalendar()))
+                                                .with(user.standing().access().withRenewedCalendar(now)))
                                         : user))
                         .orElse(Refusal.ACCOUNT_UNKNOWN.rejected());
     }

@@ -155,7 +155,7 @@ final class NaiveLibrary {
             case PresenceCommand presence -> arrivals.decide(actor, now, presence);
             case PartyCommand party -> parties.decide(actor, now, party);
             case ImportReservations list -> history.take(actor, now, list);
-            case PrivacyCommand privacy -> new NaiveAccounts(this).privacy(actor, privacy);
+            case PrivacyCommand privacy -> new NaiveAccounts(this).privacy(actor, now, privacy);
             case AccountCommand ends -> new NaiveAccountEnds(this, now).decide(actor, ends);
             case LendingCommand lending -> throw new IllegalArgumentException("LendingProperties checks " + lending);
         };

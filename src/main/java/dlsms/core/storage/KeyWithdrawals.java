@@ -1,0 +1,144 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.UserCodec;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.OwnIds;
+import dlsms.wire.command.WebhookRecord;
+import dlsms.wire.command.WebhookRecords;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Withdraws keys in a restored database before a node serves it: those that a newer state no longer accepts, or all of
+ * them. Passwords and rights are never copied from the newer state, because an intruder may have set them.
+ */
+final class KeyWithdrawals {
+
+    private static final String WEBHOOK_PROBLEM = "its secret was withdrawn in a restore: add the webhook again";
+
+    private final Credentials backup;
+    private final Optional<Credentials> newer;
+    private final boolean withdrawsAll;
+    private final Instant now;
+
+    KeyWithdrawals(Credentials backup, Optional<Credentials> newer, boolean withdrawsAll, Instant now) {
+        this.backup = backup;
+        this.newer = newer;
+        this.withdrawsAll = withdrawsAll;
+        this.now = now;
+    }
+
+    Restore.Losses writeTo(RocksFolder staged) {
+        Batch batch = staged.batch();
+        var changed = new ArrayList<User>();
+        for (User user : backup.users().values()) {
+            AccountStanding next = standing(user);
+            if (!next.equals(user.standing())) {
+                changed.add(user);
+                batch.put(ColumnFamily.USERS, RecordKind.USER.key(user.number()), UserCodec.encode(user.with(next)));
+            }
+        }
+        List<String> disabled = backup.webhooks().stream()
+                .filter(this::isWithdrawn)
+                .map(WebhookRecord::getName)
+                .toList();
+        if (!disabled.isEmpty()) {
+            var webhooks = WebhookRecords.newBuilder();
+            backup.webhooks()
+                    .forEach(each -> webhooks.addWebhooks(
+                            isWithdrawn(each)
+                                    ? each.toBuilder()
+                                            .setProblem(WEBHOOK_PROBLEM)
+                                            .build()
+                                    : each));
+            batch.put(ColumnFamily.META, MetaKey.WEBHOOKS, webhooks.build());
+        }
+        staged.write(batch);
+        // A successor may itself have lost withdrawals.
+        boolean isComplete =
+                newer.filter(state -> state.cluster().equals(backup.cluster())).isPresent();
+        return new Restore.Losses(
+                isComplete,
+                ids(changed.stream()),
+                ids(newerUsers().filter(user -> !backup.users().containsKey(user.number()))),
+                ids(newerUsers().filter(this::hasOtherAccess)),
+                disabled);
+    }
+
+    private AccountStanding standing(User user) {
+        if (user.isErased() || !isFrom(Level.ONE)) { // level 0 has neither keys nor sign-outs
+            return user.standing();
+        }
+        if (withdrawsAll) {
+            return withoutKeys(user);
+        }
+        if (newer.isEmpty()) {
+            return user.standing();
+        }
+        User later = newer.get().users().get(user.number());
+        return later == null || later.isErased() || needsSignOut(user, later)
+                ? withoutKeys(user)
+                : limitedTo(user.standing(), later.standing());
+    }
+
+    private AccountStanding withoutKeys(User user) {
+        return user.standing().signedOutAt(now).with(Optional.empty());
+    }
+
+    /** Returns whether a key lost access in a way that can't be copied to the restored account. */
+    private boolean needsSignOut(User user, User later) {
+        boolean isRestricted = !later.rights().include(user.rights())
+                || later.standing().blocked() && !user.standing().blocked();
+        return OwnIds.isProgram(user.studentId()) && isRestricted
+                || !isFrom(Level.THREE) && later.standing().access().calendarRenewals() > 0;
+    }
+
+    // Keys are bound to the exact time of the last sign-out, so copying it also keeps their replacements valid.
+    private static AccountStanding limitedTo(AccountStanding standing, AccountStanding later) {
+        return later.signedOut()
+                .map(standing::signedOutAt)
+                .orElse(standing)
+                .with(standing.access().withCalendarRenewals(later.access().calendarRenewals()))
+                .with(standing.code().filter(code -> later.code().equals(standing.code())))
+                .withSubscriptions(standing.subscriptions().stream()
+                        .filter(each -> later.subscriptions().stream()
+                                .anyMatch(kept -> kept.keys().equals(each.keys())))
+                        .toList());
+    }
+
+    private boolean isWithdrawn(WebhookRecord webhook) {
+        return withdrawsAll
+                || newer.isPresent()
+                        && newer.get().webhooks().stream()
+                                .noneMatch(each -> each.getSecret().equals(webhook.getSecret()));
+    }
+
+    private boolean hasOtherAccess(User later) {
+        User user = backup.users().get(later.number());
+        return user != null
+                && (!user.passwordHash().equals(later.passwordHash())
+                        || !user.rights().equals(later.rights())
+                        || user.standing().blocked() != later.standing().blocked());
+    }
+
+    private boolean isFrom(Level level) {
+        return backup.applied().level().compareTo(level) >= 0;
+    }
+
+    private Stream<User> newerUsers() {
+        return newer.stream().flatMap(state -> state.users().values().stream()).filter(user -> !user.isErased());
+    }
+
+    /** Returns the student IDs, starting with programs and staff, which need attention first. */
+    private static List<String> ids(Stream<User> users) {
+        return users.sorted(Comparator.comparing(User::canEnd))
+                .map(User::studentId)
+                .toList();
+    }
+}
