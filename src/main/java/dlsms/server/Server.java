@@ -80,7 +80,13 @@ public final class Server implements AutoCloseable {
 
             var messaging = parts.own(Messaging.start(config.outside(), gateway, store, metrics.registry()));
             var notices = parts.own(new NoticeFeed(gateway, store.notices()));
-            var useCases = UseCases.of(gateway, cache.answers(), notices, messaging.codes(), messaging.notifications());
+            var useCases = UseCases.of(
+                    gateway,
+                    cache.answers(),
+                    notices,
+                    messaging.codes(),
+                    messaging.notifications(),
+                    config.outside().site());
             var upkeep = Upkeep.of(gateway, new LogTail(store.log()), projection);
             var audit = new AuditLog(gateway, upkeep.projections(), store.events());
             var signIn = SignInSettings.signInMethods(config.access(), replica.wrongPasswords());

@@ -25,6 +25,7 @@ import dlsms.feature.settings.Places;
 import dlsms.feature.settings.RuleTrials;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.service.Gateway;
+import java.net.URI;
 import java.util.Optional;
 
 /**
@@ -66,6 +67,17 @@ public record UseCases(
             NoticeFeed notices,
             Optional<EmailCodeSender> mails,
             Optional<NotificationSender> notifications) {
+        return of(gateway, cache, notices, mails, notifications, Optional.empty());
+    }
+
+    /** @param site the base URL of the web pages */
+    public static UseCases of(
+            Gateway gateway,
+            AnswerCache<SeatList> cache,
+            NoticeFeed notices,
+            Optional<EmailCodeSender> mails,
+            Optional<NotificationSender> notifications,
+            Optional<URI> site) {
         NoticeList noticeList = notices.list();
         var reservations = new Reservations(gateway);
         var places = new Places(gateway);
@@ -74,7 +86,7 @@ public record UseCases(
                 new Seats(gateway, cache),
                 places,
                 reservations,
-                new PersonalCalendars(gateway, reservations, places),
+                new PersonalCalendars(gateway, reservations, places, site),
                 new ReservationList(gateway),
                 new Waitlist(gateway),
                 notices,

@@ -112,7 +112,11 @@ final class ServedFolder implements AutoCloseable {
 
     void awaitNewestLevel() {
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> ok("GET /v1/node", "").get("level").getAsInt() == Level.NEWEST.number());
+                .until(() -> ok("GET /v1/node", "")
+                                .getAsJsonObject("upgrade")
+                                .get("level")
+                                .getAsInt()
+                        == Level.NEWEST.number());
     }
 
     /** Reserves a seat for an hour tomorrow, and returns the reservation's id. */

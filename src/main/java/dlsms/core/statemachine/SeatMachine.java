@@ -170,7 +170,8 @@ public final class SeatMachine implements StateMachine {
                 state.level(),
                 state.upgradeHold(),
                 setBack,
-                state.outageEnd());
+                state.outageEnd(),
+                state.lastReservationBelowLevelThree());
         marks.applied(applied);
         return answer;
     }

@@ -46,7 +46,8 @@ final class AppliedRecords {
                 Levels.decode(record.getLevel()),
                 UpgradeHold.decode(record.getUpgradeHold()),
                 new LatestTimeReset(record.getSetBackIndex(), record.getSetBackStamp()),
-                Micros.toInstant(record.getOutageEnd()));
+                Micros.toInstant(record.getOutageEnd()),
+                record.getLastReservationBelowLevelThree());
     }
 
     /**
@@ -82,6 +83,7 @@ final class AppliedRecords {
                 .setSetBackIndex(applied.setBack().index())
                 .setSetBackStamp(applied.setBack().stampMicros())
                 .setOutageEnd(Micros.of(applied.outageEnd()))
+                .setLastReservationBelowLevelThree(applied.lastReservationBelowLevelThree())
                 .build();
     }
 }

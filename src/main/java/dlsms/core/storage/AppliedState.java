@@ -18,6 +18,7 @@ import java.time.Instant;
  * @param upgradeHold newest upgrade hold that this node knows; may differ between nodes
  * @param setBack the most recent reset of the state's time
  * @param outageEnd when the latest outage ended; the epoch if there has been none
+ * @param lastReservationBelowLevelThree the highest reservation id when the cluster reached level 3; 0 until then
  */
 public record AppliedState(
         LogPosition position,
@@ -28,7 +29,8 @@ public record AppliedState(
         Level level,
         UpgradeHold upgradeHold,
         LatestTimeReset setBack,
-        Instant outageEnd) {
+        Instant outageEnd,
+        int lastReservationBelowLevelThree) {
 
     /** The state before the first entry. */
     public static final AppliedState NONE = new AppliedState(LogPosition.NONE, 0, 0, new LastIds(0, 0, 0, 0));
@@ -44,7 +46,8 @@ public record AppliedState(
                 Level.ZERO,
                 UpgradeHold.NONE,
                 LatestTimeReset.NEVER,
-                Instant.EPOCH);
+                Instant.EPOCH,
+                0);
     }
 
     /** Creates a state whose history is kept forever. */

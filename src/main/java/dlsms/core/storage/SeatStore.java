@@ -76,6 +76,7 @@ public final class SeatStore implements SeatRecords, StoredHistory {
         state.restore(applied.level());
         state.restore(applied.upgradeHold());
         state.outageEnded(applied.outageEnd());
+        state.restoreLastReservationBelowLevelThree(applied.lastReservationBelowLevelThree());
         return applied;
     }
 

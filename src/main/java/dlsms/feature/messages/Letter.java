@@ -2,6 +2,7 @@ package dlsms.feature.messages;
 
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.User;
+import dlsms.feature.reservations.CalendarIds;
 import java.net.URI;
 import java.time.ZoneId;
 import java.util.List;
@@ -28,7 +29,12 @@ public record Letter(
     public record SeatLocation(String seat, String area, String floor, String branch) {}
 
     /** @param address the base URL of the web pages, such as {@code https://seats.uni.example}; empty if not set */
-    public record Library(String name, String address, ZoneId zone) {}
+    public record Library(String name, String address, ZoneId zone, CalendarIds calendarIds) {
+
+        public Library(String name, String address, ZoneId zone) {
+            this(name, address, zone, CalendarIds.NUMBERED);
+        }
+    }
 
     /** @param label the link's text, in the reader's language */
     public record Link(String label, URI address) {}

@@ -9,6 +9,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.MessageChannel;
+import dlsms.feature.reservations.CalendarIds;
 import java.net.URI;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -75,7 +76,8 @@ final class Letters {
                 zone(seat.map(Scope::of)
                         .or(() -> loan.map(LoanFacts::scope))
                         .or(() -> waitlistBranch(notice))
-                        .orElse(new Scope(notice.branch(), ""))));
+                        .orElse(new Scope(notice.branch(), ""))),
+                CalendarIds.in(state));
         var letter = new Letter(
                 message.id(),
                 notice,

@@ -4,6 +4,7 @@ import dlsms.core.seat.Guest;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.feature.reservations.PersonalCalendars;
 import dlsms.integration.sheet.CalendarFile;
 import java.time.Instant;
 import java.util.Map;
@@ -70,7 +71,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
         String title = place.area().isEmpty() ? seat : seat + " · " + place.area();
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
-                CalendarFile.idOfReservation(origin.id().value()),
+                letter.library().calendarIds().of(reservation),
                 CalendarFile.revision(origin.created(), letter.notice().time()),
                 reservation.slot().start(),
                 reservation.slot().end(),
@@ -80,7 +81,8 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                                 .orElseThrow()
                         : title,
                 place.branch(),
-                reservation.isPending());
+                reservation.isPending(),
+                PersonalCalendars.link(letter.library().address(), reservation));
     }
 
     /** Returns the iTIP method (RFC 5546), which the email's calendar part must declare. */

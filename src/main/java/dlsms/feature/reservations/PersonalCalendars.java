@@ -8,6 +8,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
+import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.settings.Places;
 import dlsms.integration.auth.CalendarAddresses;
@@ -16,6 +17,7 @@ import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +49,26 @@ public final class PersonalCalendars {
     private final Gateway gateway;
     private final Places places;
     private final Reservations reservations;
+    private final String site;
 
     public PersonalCalendars(Gateway gateway, Reservations reservations, Places places) {
+        this(gateway, reservations, places, Optional.empty());
+    }
+
+    /** @param site the base URL of the web pages; without it, events have no link */
+    public PersonalCalendars(Gateway gateway, Reservations reservations, Places places, Optional<URI> site) {
+        this.site = site.map(URI::toString).orElse("");
         this.gateway = gateway;
         this.places = places;
         this.reservations = reservations;
+    }
+
+    /** Returns the URL of the page that shows a stay, also after a move, or an empty string without a site. */
+    public static String link(String site, Reservation reservation) {
+        return site.isEmpty()
+                ? ""
+                : site.replaceFirst("/+$", "") + "/#mine/"
+                        + reservation.stayId().value();
     }
 
     /** Returns the address of a user's calendar feed. */
@@ -86,21 +103,26 @@ public final class PersonalCalendars {
                         places.all(call).thenApply(known -> known.map(details -> file(coming, details, texts)))));
     }
 
-    private CompletableFuture<Result<List<Reservations.Detail>>> coming(Call call, UserId user) {
+    private record Agenda(CalendarIds ids, List<Reservations.Detail> stays) {}
+
+    private CompletableFuture<Result<Agenda>> coming(Call call, UserId user) {
         Instant now = gateway.now();
         return reservations
                 .agenda(call, user, COMING, now)
                 .thenCompose(result -> gateway.readAfter(
                         call,
                         result,
-                        (state, own) -> Stream.concat(
-                                        own.stream(),
-                                        state.parties()
-                                                .confirmedBy(user)
-                                                .filter(room ->
-                                                        room.slot().end().isAfter(now))
-                                                .map(room -> Reservations.detail(state, room)))
-                                .toList()));
+                        (state, own) -> new Agenda(
+                                CalendarIds.in(state),
+                                Stream.concat(own.stream(), meetings(state, user, now))
+                                        .toList())));
+    }
+
+    private static Stream<Reservations.Detail> meetings(SeatState state, UserId guest, Instant now) {
+        return state.parties()
+                .confirmedBy(guest)
+                .filter(room -> room.slot().end().isAfter(now))
+                .map(room -> Reservations.detail(state, room));
     }
 
     private boolean isOf(User user, String address) {
@@ -116,29 +138,32 @@ public final class PersonalCalendars {
         return Result.of(found, Refusal.ACCOUNT_UNKNOWN);
     }
 
-    private byte[] file(List<Reservations.Detail> coming, Map<Scope, PlaceDetails> places, Texts texts) {
+    private byte[] file(Agenda coming, Map<Scope, PlaceDetails> places, Texts texts) {
         Instant now = gateway.now();
         return CalendarFile.write(
                 texts.name(),
                 now,
-                coming.stream().map(each -> event(each, places, texts, now)).toList());
+                coming.stays().stream()
+                        .map(each -> event(each, coming.ids(), places, texts, now))
+                        .toList());
     }
 
-    private static CalendarFile.Event event(
-            Reservations.Detail detail, Map<Scope, PlaceDetails> places, Texts texts, Instant now) {
+    private CalendarFile.Event event(
+            Reservations.Detail detail, CalendarIds ids, Map<Scope, PlaceDetails> places, Texts texts, Instant now) {
         Reservation reservation = detail.reservation();
         Seat seat = detail.seat();
         String area = name(places, Scope.of(seat), texts);
         String title = texts.seat().formatted(seat.shown()) + (area.isEmpty() ? "" : " · " + area);
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
-                CalendarFile.idOfReservation(origin.id().value()),
+                ids.of(reservation),
                 CalendarFile.revision(origin.created(), now),
                 reservation.slot().start(),
                 reservation.slot().end(),
                 reservation.isPending() ? texts.tentative().formatted(title) : title,
                 name(places, new Scope(seat.branch(), ""), texts),
-                reservation.isPending());
+                reservation.isPending(),
+                link(site, reservation));
     }
 
     private static String name(Map<Scope, PlaceDetails> places, Scope place, Texts texts) {

@@ -31,11 +31,25 @@ public final class CalendarFile {
      * @param id the event's UID, which must be stable across refreshes
      * @param revision the sequence number; calendar apps update an event only if it has increased
      * @param isTentative true if the event may still be cancelled for lack of confirmations or approval
+     * @param link the URL of the event's page, or an empty string
      */
     public record Event(
-            String id, int revision, Instant start, Instant end, String title, String place, boolean isTentative) {}
+            String id,
+            int revision,
+            Instant start,
+            Instant end,
+            String title,
+            String place,
+            boolean isTentative,
+            String link) {
 
-    /** Returns the UID of a reservation's event, which is the same in every calendar and email. */
+        public Event(
+                String id, int revision, Instant start, Instant end, String title, String place, boolean isTentative) {
+            this(id, revision, start, end, title, place, isTentative, "");
+        }
+    }
+
+    /** Returns the UID of a stay that began below level 3. It is unique only within one installation. */
     public static String idOfReservation(int number) {
         return "reservation-" + number + "@dlsms";
     }
@@ -111,6 +125,10 @@ public final class CalendarFile {
         entry.setStatus(event.isTentative() ? Status.tentative() : Status.confirmed());
         entry.setSummary(event.title());
         entry.setLocation(event.place());
+        if (!event.link().isEmpty()) {
+            entry.setUrl(event.link());
+            entry.setDescription(event.link()); // for calendar apps that don't show the URL property
+        }
         return entry;
     }
 

@@ -335,11 +335,14 @@ export function go(tab) {
   show();
 }
 
+/** Returns the number of the stay that the link in a calendar event names, or 0. */
+export const linkedStay = () => Number(location.hash.match(/^#mine\/(\d+)$/)?.[1] ?? 0);
+
 /** Opens the page for the current URL. */
 export function arrive() {
   leave();
   const desk = location.pathname.match(/^\/s\/(\d+)$/);
-  const tab = location.hash.slice(1);
+  const tab = linkedStay() ? 'mine' : location.hash.slice(1);
   page.desk = desk ? Number(desk[1]) : undefined;
   page.tab = tab === 'mine' || tab === 'scan' || tab === 'me' || tab === 'here' || tab === 'loans' ? tab : 'seats';
   show();

@@ -145,6 +145,7 @@ export const texts = {
   // My seats.
   'mine.title': 'Meine Plätze',
   'mine.none': 'Sie haben gerade keinen Platz. Zweimal tippen, und einer gehört Ihnen.',
+  'mine.all': 'Alle meine Reservierungen anzeigen',
   'mine.find': 'Platz finden',
   'mine.card': 'Mein Platz {seat}',
   'mine.until': 'Platz {seat} · bis {time}',

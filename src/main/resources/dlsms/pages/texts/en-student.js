@@ -143,6 +143,7 @@ export const texts = {
   // My seats.
   'mine.title': 'My seats',
   'mine.none': 'You have no seat now. Two taps, and one is yours.',
+  'mine.all': 'Show all my reservations',
   'mine.find': 'Find a seat',
   'mine.card': 'My seat {seat}',
   'mine.until': 'Seat {seat} · until {time}',

@@ -143,6 +143,7 @@ export const texts = {
   // My seats.
   'mine.title': '我的座位',
   'mine.none': '您现在没有座位。点两下就能预约一个。',
+  'mine.all': '查看我的全部预约',
   'mine.find': '找座位',
   'mine.card': '我的座位 {seat}',
   'mine.until': '座位 {seat} · 至 {time}',

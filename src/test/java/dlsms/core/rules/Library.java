@@ -94,6 +94,7 @@ public final class Library {
         restarted.state.restore(state.level());
         restarted.state.restore(state.upgradeHold());
         restarted.state.outageEnded(state.outageEnd());
+        restarted.state.restoreLastReservationBelowLevelThree(state.lastReservationBelowLevelThree());
         state.messages().progress().ifPresent(restarted.state.messages()::restore);
         state.messages().all().forEach(restarted.state.messages()::restore);
         state.messages().announcements().forEach(restarted.state.messages()::restore);

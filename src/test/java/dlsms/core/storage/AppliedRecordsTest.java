@@ -28,7 +28,8 @@ class AppliedRecordsTest {
                 level,
                 hold,
                 LatestTimeReset.NEVER,
-                Instant.EPOCH);
+                Instant.EPOCH,
+                0);
     }
 
     private static Optional<byte[]> stored(AppliedRecord record) {

@@ -67,6 +67,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
         state.restore(applied.level());
         state.restore(applied.upgradeHold());
         state.outageEnded(applied.outageEnd());
+        state.restoreLastReservationBelowLevelThree(applied.lastReservationBelowLevelThree());
         return applied;
     }
 

@@ -65,7 +65,6 @@ class PeopleOverHttpTest extends OnOneNode {
         assertThat(calendar.body())
                 .startsWith("BEGIN:VCALENDAR")
                 .contains(
-                        "UID:reservation-1@dlsms",
                         "DTSTART:" + start.toString().replaceAll("[-:]", ""),
                         "NAME:Library seats",
                         "SUMMARY:Seat 3 · ",

@@ -84,6 +84,7 @@ class MailCalendarTest {
             assertThat(calendar.validate().hasErrors()).as(calendar.toString()).isFalse();
             Component event = calendar.getComponents().getFirst();
             assertThat(value(event, Property.UID)).isEqualTo("reservation-12@dlsms");
+            assertThat(value(event, Property.URL)).isEqualTo("https://seats.uni.example/#mine/12");
             assertThat(value(event, Property.DTSTART)).isEqualTo("20261208T140000Z");
             assertThat(value(event, Property.ORGANIZER)).isEqualTo("mailto:seats@uni.example");
             assertThat(value(event, Property.ATTENDEE)).isEqualTo("mailto:ann@uni.example");

@@ -11,7 +11,9 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
-import dlsms.integration.sheet.CalendarFile;
+import dlsms.service.Call;
+import dlsms.service.Result;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +67,18 @@ class WithdrawnNoShowTest extends WithCourier {
                 .orElseThrow();
         ReservationEvent update = ReservationEvent.of(restored).orElseThrow();
         assertThat(update.isOver()).isFalse();
-        assertThat(update.event().id()).isEqualTo(CalendarFile.idOfReservation(missed.number()));
+        assertThat(update.event().id())
+                .isEqualTo(restored.library().calendarIds().of(missed));
+        Call call = Call.bySystem("", Duration.ofMinutes(1));
+        var calendars = node.useCases.calendars();
+        var feed = (Result.Ok<byte[]>) calendars
+                .address(call, ANN)
+                .join()
+                .then(address -> calendars.read(call, address, "en"))
+                .join();
+        assertThat(feed.value())
+                .asString(StandardCharsets.UTF_8)
+                .contains("UID:" + update.event().id());
         assertThat(node.gateway.machine().past(missed.id()))
                 .map(Reservation::status)
                 .contains(Reservation.Status.CANCELLED);

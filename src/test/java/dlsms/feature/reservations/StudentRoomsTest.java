@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,28 @@ class StudentRoomsTest {
         browser.pressText("Check in");
         browser.await(".mine", "Checked in");
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void calendarLinkOpensOnlyItsStayForHostAndGuestAfterAMove() {
+        Instant start = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(60, ChronoUnit.HOURS);
+        String room =
+                "{'user':'1','seat_id':%d,'start_time':'%s','end_time':'%s','guests':['S2021002']}".replace('\'', '"');
+        alice.staff("/v1/reservations", room.formatted(FIRST_SEAT, start, start.plusSeconds(3_600)));
+        alice.staff(
+                "/v1/reservations", room.formatted(FIRST_SEAT, start.plusSeconds(7_200), start.plusSeconds(10_800)));
+        alice.staff("/v1/reservations/2:move", "{\"seat_id\":" + ROOM + "}");
+
+        alice.signIn("/#mine/2");
+        browser.await(".reads > .mine:only-of-type", "G3");
+        browser.pressText("Show all my reservations");
+        browser.await(".mine", "G2");
+
+        changeUser("S2021002");
+        alice.open("/#mine/2");
+        browser.await(".reads > .invitation:only-of-type", "G3");
+        alice.open("/#mine/999");
+        browser.await(".invitation", "G2");
     }
 
     @Test

@@ -61,6 +61,7 @@ public final class SeatState {
     private Level level = Level.ZERO;
     private UpgradeHold upgradeHold = UpgradeHold.NONE;
     private Instant outageEnd = Instant.EPOCH;
+    private int lastReservationBelowLevelThree;
     private long catalogueVersion;
 
     /**
@@ -91,7 +92,12 @@ public final class SeatState {
             case SeatEvent.RetentionSet(int before, int days) -> retention = retention.of(days);
             case SeatEvent.HistoryDropped dropped -> retention = retention.after(dropped, reservations);
             case NamesEvent names -> retention = retention.after(names, reservations, waitlist);
-            case SeatEvent.LevelRaised(Level before, Level raised) -> restore(raised);
+            case SeatEvent.LevelRaised(Level before, Level raised) -> {
+                if (before.compareTo(Level.THREE) < 0 && raised.compareTo(Level.THREE) >= 0) {
+                    lastReservationBelowLevelThree = lastIds().reservation();
+                }
+                restore(raised);
+            }
             case SeatEvent.TimeSetBack(Instant before, Instant now) ->
                 outageEnd = outageEnd.isAfter(now) ? now : outageEnd;
             case SeatEvent.OperationExecuted executed -> {}
@@ -433,6 +439,15 @@ public final class SeatState {
     /** Records the end of an outage, or loads the stored value after a restart. */
     public void outageEnded(Instant moment) {
         outageEnd = moment;
+    }
+
+    /** Returns the highest reservation id at the time when the cluster reached level 3, or 0 until then. */
+    public int lastReservationBelowLevelThree() {
+        return lastReservationBelowLevelThree;
+    }
+
+    public void restoreLastReservationBelowLevelThree(int id) {
+        lastReservationBelowLevelThree = id;
     }
 
     private static Optional<Instant> earlier(Optional<Instant> one, Optional<Instant> other) {

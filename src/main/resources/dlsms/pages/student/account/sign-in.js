@@ -64,7 +64,7 @@ export function signIn(notice) {
     ${needsLink() ? linkForm(submit) : nothing}
     ${here?.university ? html`
       ${stayBox(here)}
-      <p class="university" @click=${() => comeBackTo(page.tab === 'loans' ? '#loans' : '')}>
+      <p class="university" @click=${() => comeBackTo(['loans', 'mine'].includes(page.tab) ? location.hash : '')}>
         ${universityLinks(here, location.pathname, stays)}</p>
       ${here.passwords && !isOther ? html`
         <button class="quiet" @click=${() => { isOther = true; show(); }}>${say('enter.back')}</button>` : nothing}`

@@ -4,11 +4,11 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
 import { clock, datedPeriod, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
-import { asOf, cardsOf } from './card.js';
+import { asOf, card, cardsOf } from './card.js';
 import { noticesMax, refreshPast } from '../data.js';
 import { invitations } from './invitations.js';
 import { loanEntry } from '../loans/loan-data.js';
-import { go, page, seatAndArea, seatName, whereIs } from '../page.js';
+import { go, linkedStay, page, seatAndArea, seatName, whereIs } from '../page.js';
 import { drawEntries } from '../seats/seats.js';
 import { waits } from './waits.js';
 
@@ -29,8 +29,26 @@ function askForPast() {
   }
 }
 
+/** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
+function linked() {
+  const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStay();
+  const cards = [...page.mine.filter(isLinked).map(card), ...invitations(isLinked)];
+  const past = page.past.filter(isLinked);
+  return cards.length || past.length ? html`
+    <main class="reads">
+      <h1>${say('mine.title')}</h1>
+      ${asOf()}
+      ${cards.length ? cards : html`<ul class="plain">${past.map(over)}</ul>`}
+      <button class="wide" @click=${() => go('mine')}>${say('mine.all')}</button>
+    </main>` : undefined;
+}
+
 export function mineTab() {
   askForPast();
+  return linked() ?? everything();
+}
+
+function everything() {
   drawEntries()?.awaitResults();
   const invited = invitations();
   return html`

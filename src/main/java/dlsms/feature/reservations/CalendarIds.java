@@ -1,0 +1,41 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
+import dlsms.integration.sheet.CalendarFile;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+
+/**
+ * Assigns the UIDs of calendar events. A stay has the same UID in all feeds and emails, for the host and the guests.
+ *
+ * @param installation identifies the installation across restores
+ * @param lastNumbered the last stay whose UID is only its number, because an earlier release may have published it
+ */
+public record CalendarIds(String installation, int lastNumbered) {
+
+    /** The UIDs below level 3. */
+    public static final CalendarIds NUMBERED = new CalendarIds("", Integer.MAX_VALUE);
+
+    public static CalendarIds in(SeatState state) {
+        return state.level().compareTo(Level.THREE) < 0
+                ? NUMBERED
+                : new CalendarIds(
+                        state.cluster().map(Cluster::firstId).orElse(""), state.lastReservationBelowLevelThree());
+    }
+
+    public String of(Reservation reservation) {
+        var origin = ReservationDetails.Origin.of(reservation);
+        int number = origin.id().value();
+        if (number <= lastNumbered) {
+            return CalendarFile.idOfReservation(number);
+        }
+        // The time distinguishes stays that get the same number in two restores of one backup.
+        String name = installation + "/" + number + "/" + Micros.of(origin.created());
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+}
