@@ -65,6 +65,7 @@ get_tools() {
   need "command -v npm" "the pages' scripts and the OpenAPI document" npm
   fetch slapd/usr/sbin/slapd slapd || skip "sign-in with a real LDAP directory" slapd
   need "command -v tinyproxy" "the outgoing proxy" tinyproxy-bin
+  need "/usr/bin/python3 -c 'import uvicorn, httptools'" "webhooks to a real receiver" python3-uvicorn python3-httptools
 
   # Newer Debian releases have a separate package for promtool.
   promtool=$tools/prometheus/usr/bin/promtool

@@ -12,11 +12,18 @@ import dlsms.wire.v1.ReplayWebhookResponse;
 import dlsms.wire.v1.TestWebhookRequest;
 import dlsms.wire.v1.TestWebhookResponse;
 import dlsms.wire.v1.Webhook;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** The {@code webhook} command: manages the webhooks that send users' notices to other university systems. */
 @Command(
@@ -56,21 +63,58 @@ final class WebhookCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "NAME", description = "up to 50 letters, digits and hyphens") String name,
             @Parameters(paramLabel = "URL", description = "the URL that receives the messages") String url,
-            @Option(
-                            names = "--also",
-                            split = ",",
-                            paramLabel = "KIND",
-                            description = "optional kinds of notice to send too, such as pause_lifted")
-                    List<String> kinds) {
-        var request = CreateWebhookRequest.newBuilder()
-                .setName(name)
-                .setUrl(url)
-                .addAllExtraKinds(kinds == null ? List.of() : kinds)
-                .build();
+            @Mixin Choices choices) {
+        var request = choices.request().setName(name).setUrl(url).build();
         try (LibraryClient client = cluster.open()) {
             Webhook added = client.call(MessageQueueServiceGrpc.getCreateWebhookMethod(), request);
             output.print(added::getSecret, () -> Json.of(added));
             return ExitCode.OK.number();
+        }
+    }
+
+    /** The options of {@code webhook add}. */
+    static final class Choices {
+
+        @Option(
+                names = "--also",
+                split = ",",
+                paramLabel = "KIND",
+                description = "optional kinds of notice to send too, such as pause_lifted")
+        private List<String> kinds = new ArrayList<>();
+
+        @Option(
+                names = "--own-actions",
+                arity = "1",
+                paramLabel = "true|false",
+                description = "whether to send what users do with their own reservations. By default true for a"
+                        + " new webhook, and unchanged for an existing one")
+        private Optional<Boolean> ownActions = Optional.empty();
+
+        @Option(
+                names = "--receiver-token-file",
+                paramLabel = "FILE",
+                converter = FileText.class,
+                description = "file with a bearer token that the receiver requires. An empty file removes the token")
+        private Optional<String> token = Optional.empty();
+
+        CreateWebhookRequest.Builder request() {
+            var request = CreateWebhookRequest.newBuilder().addAllExtraKinds(kinds);
+            ownActions.ifPresent(request::setOwnActions);
+            token.ifPresent(request::setToken);
+            return request;
+        }
+    }
+
+    /** Reads an option's value from a file, because other users can read the command line. */
+    static final class FileText implements ITypeConverter<String> {
+
+        @Override
+        public String convert(String file) {
+            try {
+                return Files.readString(Path.of(file)).strip();
+            } catch (IOException e) {
+                throw new TypeConversionException("can't read " + file);
+            }
         }
     }
 

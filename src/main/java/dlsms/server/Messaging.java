@@ -73,7 +73,7 @@ final class Messaging implements AutoCloseable {
     }
 
     MessageQueues queues() {
-        return new MessageQueues(gateway, notices, webhooks);
+        return new MessageQueues(gateway, notices, webhooks, mail);
     }
 
     private void start(MessageMetrics counts) {

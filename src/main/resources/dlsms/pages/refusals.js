@@ -26,7 +26,8 @@ const minutesOfAnHour = 60;
  */
 const cases = {
   directoryFailuresMax: 'directory', emailCodesMax: 'code', wrongEmailCodesMax: 'code', wrongScreenCodesMax: 'screen',
-  invitationsMax: 'invitations',
+  invitationsMax: 'invitations', mailServer: 'mail', testNotificationsMax: 'tests',
+  'disk-reserve': 'fault', clocksApartMax: 'fault',
   unknownGuestsMax: 'guests', guestsMax: 'guests', wishesMax: 'wishes', allocationPlacesMax: 'places',
 };
 

@@ -10,6 +10,7 @@ import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ class WebhookCommandTest {
 
     private final List<String> acceptedIds = new CopyOnWriteArrayList<>();
     private volatile int status = 503;
+    private volatile String authorization;
     private HttpServer receiver;
     private NodeAtHand node;
     private String url;
@@ -40,6 +42,7 @@ class WebhookCommandTest {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
             try (exchange) {
+                authorization = exchange.getRequestHeaders().getFirst("Authorization");
                 int answer = status;
                 if (answer == 204) {
                     acceptedIds.add(exchange.getRequestHeaders().getFirst("webhook-id"));
@@ -94,6 +97,29 @@ class WebhookCommandTest {
     }
 
     @Test
+    void tokenIsSentOnlyToItsUrlAndNeverShown(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("token");
+        String[] add = {"webhook", "add", "sms", url, "--own-actions", "false", "--receiver-token-file=" + file};
+        assertThat(node.type(add).text()).contains("can't read " + file);
+        Files.writeString(file, "two\nlines");
+        assertThat(node.type(add).text()).contains("without spaces");
+        Files.writeString(file, "of-this-test\n");
+        assertThat(node.type(add).code()).isZero();
+
+        node.type("webhook", "add", "sms", url);
+        node.type("webhook", "test", "sms");
+        assertThat(authorization).isEqualTo("Bearer of-this-test");
+        assertThat(node.type("webhook", "list", "--json").out())
+                .containsPattern("has_token\": ?true")
+                .doesNotContainPattern("own_actions\": ?true")
+                .doesNotContain("of-this-test");
+
+        node.type("webhook", "add", "sms", url + "/other");
+        node.type("webhook", "test", "sms");
+        assertThat(authorization).isNull();
+    }
+
+    @Test
     void statusReportsADisabledWebhook() {
         node.type("webhook", "add", "sms", url);
         reserveUntilAMessageFails();
@@ -115,11 +141,16 @@ class WebhookCommandTest {
             browser.pressText("Add a system");
             browser.fill("dialog input[name=name]", "sms");
             browser.fill("dialog input[name=url]", url);
+            browser.fill("dialog input[name=token]", "of-this-test");
+            browser.press("dialog input[name=own]");
+            browser.picture(Path.of("target/pictures/staff-webhook.png"));
             browser.pressText("Add a system");
             browser.await("dialog", "whsec_");
             reserveUntilAMessageFails();
             browser.open(node.page("/staff?anew#messages"));
             browser.await(".table", "503");
+            browser.await(".webhooks", "what people do themselves");
+            assertThat(authorization).isEqualTo("Bearer of-this-test");
             browser.await(".totals", "Sent so far: 0.");
             browser.picture(Path.of("target/pictures/staff-messages.png"));
 

@@ -77,6 +77,14 @@ class MailTrialTest {
     }
 
     @Test
+    void senderWithOtherLettersIsSentInPunycodeOrRefused() {
+        options.put(NodeOption.MAIL_FROM, "seats@köln.example");
+        assertThat(problem()).isEmpty();
+        assertThat(server.commands()).contains("MAIL FROM:<seats@xn--kln-sna.example>");
+        assertThatItRefuses(NodeOption.MAIL_REPLY_TO, "aleš@uni.example", "is no mail address");
+    }
+
+    @Test
     void refusalsByTheMailServerAreReportedWithAdvice() {
         refuse("AUTH", "535 5.7.8 bad credentials");
         assertThat(problem())

@@ -64,6 +64,15 @@ public final class CampusMail implements AutoCloseable {
             Files.setLastModifiedTime(Files.writeString(folder.resolve(name), text), FileTime.fromMillis(0));
         }
         start("starting up", "/usr/sbin/dovecot", "-F", "-c", folder + "/dovecot.conf");
+        startPostfix();
+    }
+
+    public void killPostfix() {
+        servers.removeLast().kill();
+    }
+
+    /** Starts Postfix. After a restart, it may not accept connections yet when this method returns. */
+    public void startPostfix() {
         start("daemon started", "/usr/lib/postfix/sbin/master", "-s", "-c", folder.toString());
     }
 

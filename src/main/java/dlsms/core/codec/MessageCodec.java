@@ -12,6 +12,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.seat.value.UserSet;
@@ -71,6 +72,7 @@ public final class MessageCodec {
                 .setBranch(notice.branch());
         notice.reservation().map(ReservationCodec::encode).ifPresent(record::setReservation);
         notice.seat().map(SeatId::value).ifPresent(record::setSeatId);
+        notice.replaces().map(ReservationId::value).ifPresent(record::setReplacesId);
         notice.until().map(Micros::of).ifPresent(record::setUntil);
         notice.since().map(Micros::of).ifPresent(record::setSince);
         notice.wanted().map(ValueCodec::encode).ifPresent(record::setWanted);
@@ -108,7 +110,8 @@ public final class MessageCodec {
                 notice.getReason(),
                 notice.hasWanted() ? Optional.of(ValueCodec.decode(notice.getWanted())) : Optional.empty(),
                 notice.hasLoan() ? Optional.of(decode(notice.getLoan())) : Optional.empty(),
-                notice.getBranch());
+                notice.getBranch(),
+                Optional.of(notice.getReplacesId()).filter(id -> id != 0).map(ReservationId::new));
     }
 
     private static <E extends Enum<E>> E constant(Class<E> type, String name) {
@@ -221,6 +224,8 @@ public final class MessageCodec {
                 .setSecret(webhook.secret())
                 .setCreated(Micros.of(webhook.created()))
                 .setProblem(webhook.problem())
+                .setOwnActions(webhook.ownActions())
+                .setToken(webhook.token())
                 .addAllExtraKinds(webhook.extraKinds().stream().map(Enum::name).toList())
                 .build();
     }
@@ -234,7 +239,9 @@ public final class MessageCodec {
                 webhook.getProblem(),
                 webhook.getExtraKindsList().stream()
                         .map(name -> constant(PersonalNotice.Kind.class, name))
-                        .toList());
+                        .toList(),
+                webhook.getOwnActions(),
+                webhook.getToken());
     }
 
     static SettleMessages encode(MessagingCommand.SettleMessages command) {

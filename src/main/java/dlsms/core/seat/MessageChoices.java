@@ -54,6 +54,7 @@ public final class MessageChoices {
                 case SEAT_FREE, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST, OFFER_OVER -> OFFERS;
                 case CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON -> REMINDERS;
                 case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED, OWN_ACCEPTED, OWN_DECLINED -> RESERVATIONS;
+                case OWN_CHECKED_IN, OWN_CHECKED_OUT -> RESERVATIONS;
                 case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY, SEAT_RESTORED, NO_SHOW_WITHDRAWN ->
                     CHANGES;
                 case INVITED, MEETING_MOVED, MEETING_CANCELLED, GUEST_DECLINED, GUESTS_CONFIRMED -> CHANGES;
@@ -81,6 +82,9 @@ public final class MessageChoices {
 
     /** Returns the user's channels for this kind of notice. An empty set means the notice appears only on the page. */
     public static Set<MessageChannel> of(User user, PersonalNotice.Kind kind) {
+        if (kind.isOnlyForWebhooks()) {
+            return EnumSet.noneOf(MessageChannel.class);
+        }
         // Account expiry notices can't be turned off, because the user may never visit the website.
         return kind == PersonalNotice.Kind.ACCOUNT_ENDS ? Group.ACCOUNT.defaultChannels : of(user, Group.of(kind));
     }

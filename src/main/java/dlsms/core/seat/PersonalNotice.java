@@ -2,6 +2,7 @@ package dlsms.core.seat;
 
 import dlsms.core.seat.value.MessagePriority;
 import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -20,6 +21,7 @@ import java.util.function.Function;
  *     empty
  * @param loan present if the kind is {@link Kind#LOAN}
  * @param branch the branch of a draw entry that got no seat; otherwise empty
+ * @param replaces the reservation that {@code reservation} has just replaced, as in a move; stored only from level 3
  */
 public record PersonalNotice(
         NoticeId id,
@@ -33,7 +35,8 @@ public record PersonalNotice(
         String reason,
         Optional<Slot> wanted,
         Optional<LoanNews> loan,
-        String branch) {
+        String branch,
+        Optional<ReservationId> replaces) {
 
     public PersonalNotice(
             NoticeId id,
@@ -47,7 +50,7 @@ public record PersonalNotice(
             String reason,
             Optional<Slot> wanted,
             Optional<LoanNews> loan) {
-        this(id, user, kind, time, reservation, seat, until, since, reason, wanted, loan, "");
+        this(id, user, kind, time, reservation, seat, until, since, reason, wanted, loan, "", Optional.empty());
     }
 
     /** Creates a notice about a loan or an application. */
@@ -94,26 +97,46 @@ public record PersonalNotice(
 
     /** Returns whether the notice is sent to webhooks. Applications are not disclosed to webhooks before the draw. */
     public boolean isForWebhooks() {
-        return !kind.isOwn() && loan.filter(news -> news.step().isBeforeDraw()).isEmpty();
+        return loan.filter(news -> news.step().isBeforeDraw()).isEmpty();
     }
 
     /** Returns a copy with a different {@code until} time. */
     public PersonalNotice until(Instant moment) {
         return new PersonalNotice(
-                id, user, kind, time, reservation, seat, Optional.of(moment), since, reason, wanted, loan, branch);
+                id,
+                user,
+                kind,
+                time,
+                reservation,
+                seat,
+                Optional.of(moment),
+                since,
+                reason,
+                wanted,
+                loan,
+                branch,
+                replaces);
     }
 
     public PersonalNotice as(Kind other) {
-        return new PersonalNotice(id, user, other, time, reservation, seat, until, since, reason, wanted, loan, branch);
+        return new PersonalNotice(
+                id, user, other, time, reservation, seat, until, since, reason, wanted, loan, branch, replaces);
     }
 
     /** Returns a copy for another recipient. */
     public PersonalNotice to(UserId other) {
-        return new PersonalNotice(id, other, kind, time, reservation, seat, until, since, reason, wanted, loan, branch);
+        return new PersonalNotice(
+                id, other, kind, time, reservation, seat, until, since, reason, wanted, loan, branch, replaces);
+    }
+
+    public PersonalNotice replacing(Optional<ReservationId> other) {
+        return new PersonalNotice(
+                id, user, kind, time, reservation, seat, until, since, reason, wanted, loan, branch, other);
     }
 
     public PersonalNotice because(String other) {
-        return new PersonalNotice(id, user, kind, time, reservation, seat, until, since, other, wanted, loan, branch);
+        return new PersonalNotice(
+                id, user, kind, time, reservation, seat, until, since, other, wanted, loan, branch, replaces);
     }
 
     /** Returns whether the notice is for everyone who may approve its reservation, rather than for one user. */
@@ -149,7 +172,19 @@ public record PersonalNotice(
 
     public PersonalNotice wanted(Slot slot) {
         return new PersonalNotice(
-                id, user, kind, time, reservation, seat, until, since, reason, Optional.of(slot), loan, branch);
+                id,
+                user,
+                kind,
+                time,
+                reservation,
+                seat,
+                until,
+                since,
+                reason,
+                Optional.of(slot),
+                loan,
+                branch,
+                replaces);
     }
 
     /** The type of a notice. The constant names appear in the API. */
@@ -243,7 +278,7 @@ public record PersonalNotice(
         /** The offered seat is no longer held for the user. */
         OFFER_OVER,
         /**
-         * The user has reserved a seat. The {@code OWN_} kinds are sent only to users who want them for their calendar.
+         * The user has reserved a seat. The {@code OWN_} kinds are sent only to users and webhooks that want them.
          */
         OWN_RESERVED,
         /** The user has changed when the reservation ends. */
@@ -253,7 +288,15 @@ public record PersonalNotice(
         /** The user has declined an invitation that they had confirmed. */
         OWN_DECLINED,
         /** The user has cancelled the reservation. */
-        OWN_CANCELLED;
+        OWN_CANCELLED,
+        /** The user has been checked in, or has taken a free seat without reserving it first. */
+        OWN_CHECKED_IN,
+        /** The user has checked out. */
+        OWN_CHECKED_OUT;
+
+        public boolean isOnlyForWebhooks() {
+            return this == OWN_CHECKED_IN || this == OWN_CHECKED_OUT;
+        }
 
         /**
          * Returns whether the kind was added with level 3. Nodes of a lower level can't queue it, and existing
@@ -270,7 +313,7 @@ public record PersonalNotice(
 
         /** Returns whether only nodes of level 3 know the kind. */
         public boolean needsLevelThree() {
-            return isOptional() || this == OWN_ACCEPTED || this == OWN_DECLINED;
+            return isOptional() || isOnlyForWebhooks() || this == OWN_ACCEPTED || this == OWN_DECLINED;
         }
 
         /** Returns whether the user has to act within minutes. */
@@ -293,6 +336,7 @@ public record PersonalNotice(
         public boolean isOwn() {
             return switch (this) {
                 case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED, OWN_ACCEPTED, OWN_DECLINED -> true;
+                case OWN_CHECKED_IN, OWN_CHECKED_OUT -> true;
                 default -> false;
             };
         }

@@ -11,19 +11,30 @@ import java.util.List;
  * @param secret the key that signs the messages, so that the receiver can verify the sender
  * @param problem why the webhook was disabled; empty if it is enabled
  * @param extraKinds the {@linkplain PersonalNotice.Kind#isOptional optional} kinds of notice that it receives
+ * @param ownActions whether it receives what users {@linkplain PersonalNotice.Kind#isOwn do themselves}
+ * @param token the bearer token that the receiver requires; empty for none
  */
 public record Webhook(
-        String name, String url, String secret, Instant created, String problem, List<PersonalNotice.Kind> extraKinds) {
+        String name,
+        String url,
+        String secret,
+        Instant created,
+        String problem,
+        List<PersonalNotice.Kind> extraKinds,
+        boolean ownActions,
+        String token) {
 
     /** The maximum number of webhooks per cluster. */
     public static final int WEBHOOKS_MAX = 20;
 
     public Webhook(String name, String url, String secret, Instant created, String problem) {
-        this(name, url, secret, created, problem, List.of());
+        this(name, url, secret, created, problem, List.of(), false, "");
     }
 
     public boolean wants(PersonalNotice notice) {
-        return notice.isForWebhooks() && (!notice.kind().isOptional() || extraKinds.contains(notice.kind()));
+        return notice.isForWebhooks()
+                && (!notice.kind().isOwn() || ownActions)
+                && (!notice.kind().isOptional() || extraKinds.contains(notice.kind()));
     }
 
     public boolean isOn() {
@@ -32,11 +43,11 @@ public record Webhook(
 
     /** Returns a disabled copy. */
     public Webhook offBecause(String why) {
-        return new Webhook(name, url, secret, created, why, extraKinds);
+        return new Webhook(name, url, secret, created, why, extraKinds, ownActions, token);
     }
 
     @Override
     public String toString() {
-        return "Webhook(" + name + ")"; // omits the secret
+        return "Webhook(" + name + ")"; // omits the secrets
     }
 }

@@ -88,6 +88,9 @@ public final class PersonalNotices {
                     .ifPresent(notices::add);
         }
         notices.addAll(RoomNotices.of(entry, forMessages.orElse(user -> false)));
+        if (forMessages.isPresent() && !notices.isEmpty()) {
+            notices.replaceAll(new ReplacedReservations(entry)::addTo);
+        }
         return notices;
     }
 
@@ -146,7 +149,8 @@ public final class PersonalNotices {
                         "",
                         Optional.of(drawn.wish().slot()),
                         Optional.empty(),
-                        drawn.area().branch()));
+                        drawn.area().branch(),
+                        Optional.empty()));
             default -> Optional.empty();
         };
     }
@@ -304,11 +308,12 @@ public final class PersonalNotices {
                         Optional.empty()));
     }
 
-    /** Returns a calendar confirmation for a reservation change that the user made themselves. */
+    /** Returns the notice of a user's own change to a reservation. A check-in counts whoever has recorded it. */
     private static Optional<PersonalNotice> own(
             OutboxEntry entry, SeatEvent.Changed changed, NoticeId id, Predicate<UserId> hearOfOwn) {
+        boolean isCheckIn = changed.cause() == Cause.CHECKED_IN || changed.cause() == Cause.SAT_DOWN;
         return changed.record() instanceof Reservation reservation
-                        && entry.actor().user().equals(reservation.user())
+                        && (isCheckIn || entry.actor().user().equals(reservation.user()))
                         && hearOfOwn.test(reservation.user())
                 ? ownKind(changed).map(kind -> ofReservation(entry, reservation, kind, id))
                 : Optional.empty();
@@ -320,11 +325,13 @@ public final class PersonalNotices {
             case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.OWN_CANCELLED);
             case PARTY_CHANGED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED).filter(any -> changesPending(changed));
+            case CHECKED_IN, SAT_DOWN -> Optional.of(PersonalNotice.Kind.OWN_CHECKED_IN);
             // A check-out before the start cancels the reservation.
             case ENDED ->
-                Optional.of(PersonalNotice.Kind.OWN_CANCELLED)
-                        .filter(any ->
-                                !((Reservation) changed.record()).status().blocks());
+                Optional.of(
+                        ((Reservation) changed.record()).status().blocks()
+                                ? PersonalNotice.Kind.OWN_CHECKED_OUT
+                                : PersonalNotice.Kind.OWN_CANCELLED);
             // The new reservation replaces the old reservation's calendar event.
             case MOVED, UNDONE ->
                 Optional.of(PersonalNotice.Kind.OWN_RESERVED)

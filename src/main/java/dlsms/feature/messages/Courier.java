@@ -196,8 +196,11 @@ public final class Courier implements AutoCloseable {
     }
 
     private PersonalNotices.Batch noticesFrom(NoticeId from) {
-        PersonalNotices.Batch batch =
-                notices.forMessages(from.index() - 1, gateway.machine().roles()::hearsOfOwn);
+        boolean ofAllUsers = channels.contains(MessageChannel.WEBHOOK)
+                && read(state -> state.messages().webhooks()).stream()
+                        .anyMatch(each -> each.isOn() && each.ownActions());
+        PersonalNotices.Batch batch = notices.forMessages(
+                from.index() - 1, ofAllUsers ? user -> true : gateway.machine().roles()::hearsOfOwn);
         if (batch.missed() > 0) {
             LOG.warn("event=messages-missed after={} entries={}", from.index() - 1, batch.missed());
         }

@@ -44,6 +44,9 @@ record DeliveryReport(String token, List<String> failures) {
     /** The maximum MIME nesting depth. Gateways that add a warning to external emails wrap the report in a part. */
     private static final int DEPTH_MAX = 4;
 
+    /** Google's explanation begins with its verdict, while its status only quotes the recipient's server. */
+    private static final String GOOGLE_VERDICT = "** Address not found **";
+
     private static final Session SESSION = Session.getInstance(new Properties());
 
     /** Parses a delivery report. Returns empty for other emails, such as replies, auto-replies and malformed emails. */
@@ -115,13 +118,15 @@ record DeliveryReport(String token, List<String> failures) {
      */
     private static List<String> failures(String status, String explanation) throws MessagingException {
         String fallback = explanation.substring(0, Math.min(explanation.length(), EXPLANATION_CHARS_MAX));
+        String verdict = fallback.stripLeading().startsWith(GOOGLE_VERDICT) ? " " + GOOGLE_VERDICT : "";
         List<String> failures = new ArrayList<>();
         String[] blocks = status.split("\r?\n\\s*\n");
         check(blocks.length, STATUS_BLOCKS_MAX);
         for (String recipient : blocks) {
             if (field(recipient, "Action").toLowerCase(Locale.ROOT).startsWith("failed")) {
                 String words = field(recipient, "Diagnostic-Code");
-                failures.add(PlainLine.of(field(recipient, "Status") + " " + (words.isEmpty() ? fallback : words)));
+                failures.add(PlainLine.of(
+                        field(recipient, "Status") + " " + (words.isEmpty() ? fallback : words + verdict)));
             }
         }
         return failures;

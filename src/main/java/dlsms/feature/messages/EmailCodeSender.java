@@ -14,4 +14,9 @@ public interface EmailCodeSender {
      * @param reader the user in whose language the email is written
      */
     CompletableFuture<Result<Inputs.Success>> send(User reader, String email, String code);
+
+    /** Returns whether the mail server is known to accept no emails at the moment. */
+    default boolean isDown() {
+        return false;
+    }
 }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Properties;
-import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /** A pool of connections to the mail server. Connections are reused, and closed after an idle timeout. Thread-safe. */
@@ -23,8 +22,6 @@ final class MailConnections implements AutoCloseable {
 
     /** How long an idle connection is kept. Shorter than any mail server's own idle timeout. */
     private static final Duration IDLE_MAX = Duration.ofSeconds(20);
-
-    private static final int NO_RESPONSE = -1;
 
     private final MailSettings settings;
     private final Session session;
@@ -39,13 +36,29 @@ final class MailConnections implements AutoCloseable {
 
     private record Connection(Transport transport, long usedNanos) {}
 
+    /** The connection broke during an email, which doesn't mean that the server is down. */
+    static final class BrokenConnection extends MessagingException {
+
+        private static final long serialVersionUID = 1;
+
+        BrokenConnection(MessagingException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
     Session session() {
         return session;
     }
 
+    /** Connects and signs in, without sending an email. */
+    void check() throws MessagingException {
+        close(connect());
+    }
+
     /** Sends an email, and blocks until the server has accepted it. */
-    void send(Message mail) throws MessagingException {
+    void send(Message mail, Runnable onConnected) throws MessagingException {
         Transport transport = open();
+        onConnected.run();
         boolean isUsable = false;
         try {
             transport.sendMessage(mail, mail.getAllRecipients());
@@ -54,8 +67,7 @@ final class MailConnections implements AutoCloseable {
             isUsable = true; // the server did respond
             throw e;
         } catch (MessagingException e) {
-            // The connection broke during this email, which doesn't mean that the server is down.
-            throw new SMTPSendFailedException("", NO_RESPONSE, e.getMessage(), e, null, null, null);
+            throw new BrokenConnection(e);
         } finally {
             // Don't reuse the connection after a timeout: the next email would read this email's response.
             if (!isUsable || !keep(transport)) {
@@ -71,6 +83,10 @@ final class MailConnections implements AutoCloseable {
                 return next.transport();
             }
         }
+        return connect();
+    }
+
+    private Transport connect() throws MessagingException {
         var transport = (SMTPTransport) session.getTransport();
         transport.setLocalHost(
                 settings.ehlo().forSender(MailSettings.address(settings.from()).getAddress()));

@@ -33,6 +33,8 @@ record MailFault(Delivery delivery, Scope scope) {
          * The server refuses the sender's settings. If it accepted other emails with them, only this email is affected.
          */
         SETTINGS,
+        /** Either this email or the server is at fault. Only other emails can show which. */
+        UNCLEAR,
         SERVER
     }
 
@@ -56,6 +58,8 @@ record MailFault(Delivery delivery, Scope scope) {
     private static final Pattern NOT_ALLOWED =
             Pattern.compile("(?i)relay(ing)?( access)? (denied|not|prohibited)|to relay|authenticat|not logged in"
                     + "|\\bsender\\b|send ?as|client host|\\bhelo\\b|5\\.7\\.1 .*address rejected: access denied");
+
+    private static final Pattern BAD_GREETING = Pattern.compile("(?i)\\b(helo|ehlo)\\b");
 
     /** Matches the responses of Google and Microsoft when the sender has used up its daily quota. */
     private static final Pattern OVER_QUOTA =
@@ -83,6 +87,9 @@ record MailFault(Delivery delivery, Scope scope) {
                     settings.server() + " accepts no more mail from this sender today: " + overQuota.get(),
                     QUOTA_PAUSE);
         }
+        if (failure instanceof MailConnections.BrokenConnection) {
+            return ofBrokenConnection(last(causes), settings);
+        }
         return first(causes, SMTPAddressFailedException.class)
                 .map(each -> ofAnswer(each.getReturnCode(), words(each), RECIPIENT, settings))
                 .or(() -> first(causes, SMTPSenderFailedException.class).map(each -> ofSender(words(each), settings)))
@@ -101,25 +108,32 @@ record MailFault(Delivery delivery, Scope scope) {
      */
     private static MailFault ofAnswer(int code, String words, String what, MailSettings settings) {
         if (code == CLOSES) {
-            return ofServer(settings.server() + " accepts no mail at the moment: " + words, SHORT_PAUSE);
+            return new MailFault(
+                    new Later(settings.server() + " accepts no mail at the moment: " + words, SHORT_PAUSE),
+                    Scope.UNCLEAR);
         }
         if (code / 100 != TEMPORARY && code / 100 != PERMANENT) {
-            // If the server is down, the next attempt to connect begins an outage.
-            return ofMail(new Later(settings.server() + " closed the connection or gave no valid answer", SHORT_PAUSE));
+            return ofBrokenConnection(words, settings);
         }
+        String problem =
+                "The mail server " + (code / 100 == TEMPORARY ? "postpones " : "refuses ") + what + ": " + words;
         if (code / 100 == PERMANENT && what.equals(RECIPIENT) && UnknownAddress.isMeantBy(words)) {
-            return ofMail(new Never("The mail server refuses " + what + ": " + words, true));
+            return ofMail(new Never(problem, true));
         }
         if (code == NEEDS_SIGN_IN
                 || NOT_ALLOWED.matcher(ADDRESS.matcher(words).replaceAll("")).find()) {
             return ofSender(words, settings);
         }
-        String problem =
-                "The mail server " + (code / 100 == TEMPORARY ? "postpones " : "refuses ") + what + ": " + words;
         boolean isFinal = (what.equals(RECIPIENT) ? BAD_RECIPIENT : BAD_MAIL)
                 .matcher(words)
                 .find();
         return ofMail(isFinal ? new Never(problem) : new Later(problem, GREYLIST_PAUSE));
+    }
+
+    /** Affects only this email. If the server is down, the next attempt to connect begins an outage. */
+    private static MailFault ofBrokenConnection(String cause, MailSettings settings) {
+        return ofMail(
+                new Later(settings.server() + " closed the connection or gave no valid answer: " + cause, SHORT_PAUSE));
     }
 
     private static MailFault ofMail(Delivery delivery) {
@@ -127,6 +141,10 @@ record MailFault(Delivery delivery, Scope scope) {
     }
 
     private static MailFault ofSender(String words, MailSettings settings) {
+        if (BAD_GREETING.matcher(words).find()) {
+            String problem = settings.server() + " refuses this node's name: " + words + ". Set it with --mail-ehlo";
+            return new MailFault(new Later(problem, SHORT_PAUSE), Scope.SETTINGS);
+        }
         String problem = settings.server() + " refuses the sender " + settings.from() + ": " + words + ". ";
         String advice = settings.server()
                 .user()
@@ -137,6 +155,9 @@ record MailFault(Delivery delivery, Scope scope) {
     }
 
     private static MailFault ofSignIn(String words, MailSettings settings) {
+        if (words.startsWith(Integer.toString(TEMPORARY))) {
+            return ofServer(settings.server() + " can't check passwords at the moment: " + words, SHORT_PAUSE);
+        }
         String user = settings.server().user().orElse("");
         return ofServer(
                 settings.server() + " refuses the name or password of " + user + ": " + words

@@ -11,11 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -32,7 +34,10 @@ public final class MailSender implements Sender, AutoCloseable {
     /** How long to wait for the server's response. Must be below the 30-second limit of {@link Sender#send}. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(25);
 
-    private static final Duration BUSY_PAUSE = Duration.ofSeconds(30);
+    /** How long {@link #check} waits. A call usually has a deadline of ten seconds. */
+    private static final Duration CHECK_WAIT_MAX = Duration.ofSeconds(8);
+
+    static final Duration BUSY_PAUSE = Duration.ofSeconds(30);
 
     /** The maximum number of timed-out attempts whose results are kept for the next retry. */
     private static final int LATE_MAX = 100;
@@ -48,7 +53,9 @@ public final class MailSender implements Sender, AutoCloseable {
     private final AtomicInteger shortMailCount = new AtomicInteger();
     private volatile boolean hasWorked;
     // The attempts that timed out, by message id. Guarded by itself.
-    private final SequencedMap<String, FutureTask<Delivery>> late = new LinkedHashMap<>();
+    private final SequencedMap<String, Attempt> late = new LinkedHashMap<>();
+    // Guarded by this.
+    private CompletableFuture<Optional<String>> lastCheck = CompletableFuture.completedFuture(Optional.empty());
 
     public MailSender(MailSettings settings) {
         this(settings, Optional.empty(), System::nanoTime, WAIT_MAX);
@@ -81,7 +88,7 @@ public final class MailSender implements Sender, AutoCloseable {
 
     @Override
     public Delivery send(Letter letter, String target) {
-        FutureTask<Delivery> running;
+        Attempt running;
         synchronized (late) {
             running = late.remove(letter.id());
         }
@@ -89,6 +96,29 @@ public final class MailSender implements Sender, AutoCloseable {
             return await(letter.id(), running);
         }
         return outage.now().<Delivery>map(each -> each).orElseGet(() -> begin(letter, target));
+    }
+
+    /**
+     * Returns why no emails can be sent. Unless an outage is known, it signs in to the server, because a follower may
+     * not have sent anything for days. Concurrent callers share one connection.
+     */
+    synchronized CompletableFuture<Optional<String>> check() {
+        if (lastCheck.isDone()) {
+            lastCheck = CompletableFuture.supplyAsync(
+                            () -> outage.now().or(this::signIn).map(Later::problem), Thread::startVirtualThread)
+                    .completeOnTimeout(
+                            Optional.of(silence().problem()), CHECK_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        return lastCheck;
+    }
+
+    private Optional<Later> signIn() {
+        try {
+            connections.check();
+            return Optional.empty();
+        } catch (MessagingException e) {
+            return Optional.of(beginOutage((Later) MailFault.of(e, settings).delivery()));
+        }
     }
 
     /** Sends a test email. */
@@ -107,13 +137,15 @@ public final class MailSender implements Sender, AutoCloseable {
         return outage.now()
                 .<Delivery>map(each -> each)
                 .orElseGet(() -> start(
-                        id, () -> writer.say(id, target, MessageText.of(MessageWords.in(language), text, values))));
+                        id,
+                        target,
+                        () -> writer.say(id, target, MessageText.of(MessageWords.in(language), text, values))));
     }
 
     private Delivery begin(Letter letter, String target) {
         Duration wait = limit.take(letter.notice().priority());
         return wait.isZero()
-                ? start(letter.id(), () -> write(letter, target))
+                ? start(letter.id(), target, () -> write(letter, target))
                 : new Later(
                         "This node has sent " + settings.mailsPerHour()
                                 + " mails in an hour, as many as --mail-per-hour" + " allows",
@@ -132,30 +164,34 @@ public final class MailSender implements Sender, AutoCloseable {
         MimeMessage write() throws MessagingException;
     }
 
-    private Delivery start(String id, Draft draft) {
-        var task = new FutureTask<>(() -> attempt(draft));
+    private record Attempt(String target, AtomicBoolean hasConnected, FutureTask<Delivery> task) {}
+
+    private Delivery start(String id, String target, Draft draft) {
+        var hasConnected = new AtomicBoolean();
+        var task = new FutureTask<>(() -> attempt(draft, target, () -> hasConnected.set(true)));
         Thread.ofVirtual().name("mail-" + id).start(task);
-        return await(id, task);
+        return await(id, new Attempt(target, hasConnected, task));
     }
 
     /**
      * Waits for an attempt. After a timeout the attempt keeps running, and the next retry takes its result. Otherwise a
      * slow server would deliver a duplicate for each retry.
      */
-    private Delivery await(String id, FutureTask<Delivery> task) {
+    private Delivery await(String id, Attempt attempt) {
         try {
-            return task.get(waitMax.toMillis(), TimeUnit.MILLISECONDS);
+            return attempt.task().get(waitMax.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             synchronized (late) {
-                late.put(id, task);
+                late.put(id, attempt);
                 if (late.size() > LATE_MAX) {
                     late.pollFirstEntry();
                 }
             }
-            // Hold back other emails until this email is accepted or the delay has passed.
-            return beginOutage(new Later(MailFault.silent(settings.server().toString()), BUSY_PAUSE));
+            return attempt.hasConnected().get()
+                    ? beginOutageIfWidespread(silence(), attempt.target())
+                    : beginOutage(silence());
         } catch (InterruptedException e) {
-            task.cancel(true);
+            attempt.task().cancel(true);
             Thread.currentThread().interrupt();
             return new Later("This node is stopping", BUSY_PAUSE);
         } catch (ExecutionException e) {
@@ -163,12 +199,12 @@ public final class MailSender implements Sender, AutoCloseable {
         }
     }
 
-    private Delivery attempt(Draft draft) throws InterruptedException {
+    private Delivery attempt(Draft draft, String target, Runnable onConnected) throws InterruptedException {
         if (!free.tryAcquire(waitMax.toMillis() / 2, TimeUnit.MILLISECONDS)) {
             return new Later("All connections with " + settings.server() + " are in use", BUSY_PAUSE);
         }
         try {
-            connections.send(draft.write());
+            connections.send(draft.write(), onConnected);
             hasWorked = true;
             if (outage.end()) {
                 LOG.info("event=mail-works server={}", settings.server());
@@ -180,12 +216,22 @@ public final class MailSender implements Sender, AutoCloseable {
             MailFault fault = MailFault.of(e, settings);
             return switch (fault.scope()) {
                 case MAIL -> fault.delivery();
-                case SETTINGS -> hasWorked ? fault.delivery() : beginOutage((Later) fault.delivery());
+                case SETTINGS ->
+                    hasWorked ? fault.delivery() : beginOutageIfWidespread((Later) fault.delivery(), target);
+                case UNCLEAR -> beginOutageIfWidespread((Later) fault.delivery(), target);
                 case SERVER -> beginOutage((Later) fault.delivery());
             };
         } finally {
             free.release();
         }
+    }
+
+    private Later silence() {
+        return new Later(MailFault.silent(settings.server().toString()), BUSY_PAUSE);
+    }
+
+    private Later beginOutageIfWidespread(Later fault, String target) {
+        return outage.isWidespread(target) ? beginOutage(fault) : fault;
     }
 
     private Later beginOutage(Later fault) {

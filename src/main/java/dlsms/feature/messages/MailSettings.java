@@ -170,7 +170,9 @@ public record MailSettings(
             InternetAddress[] parsed = InternetAddress.parse(text, true);
             if (parsed.length == 1 && parsed[0].getAddress().contains("@")) {
                 return new InternetAddress(
-                        parsed[0].getAddress(), parsed[0].getPersonal(), StandardCharsets.UTF_8.name());
+                        AsciiAddress.of(parsed[0].getAddress()).getAddress(),
+                        parsed[0].getPersonal(),
+                        StandardCharsets.UTF_8.name());
             }
         } catch (AddressException | java.io.UnsupportedEncodingException e) {
             // Fall through to the clearer exception below.

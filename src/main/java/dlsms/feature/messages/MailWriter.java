@@ -4,14 +4,12 @@ import jakarta.activation.DataHandler;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
-import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import jakarta.mail.util.ByteArrayDataSource;
 import java.io.UnsupportedEncodingException;
-import java.net.IDN;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
@@ -78,7 +76,7 @@ final class MailWriter {
                 setHeader("Message-ID", "<" + id.replaceAll("[^A-Za-z0-9.-]", "-") + host + ">");
             }
         };
-        mail.setRecipient(Message.RecipientType.TO, recipient(target));
+        mail.setRecipient(Message.RecipientType.TO, AsciiAddress.of(target));
         if (replyTo.isPresent()) {
             mail.setReplyTo(new InternetAddress[] {replyTo.get()});
         }
@@ -89,30 +87,6 @@ final class MailWriter {
         mail.setHeader("Auto-Submitted", "auto-generated");
         mail.setHeader("X-Auto-Response-Suppress", "DR, RN, NRN, OOF, AutoReply");
         return mail;
-    }
-
-    /** Converts an address to ASCII. SMTP would otherwise send only the low byte of each letter: another address. */
-    private static InternetAddress recipient(String target) throws AddressException {
-        int domainStart = target.lastIndexOf('@') + 1;
-        String ascii = target.substring(0, domainStart) + punycode(target.substring(domainStart));
-        if (!isAscii(ascii)) {
-            throw new AddressException("it has letters that can't be written in ASCII");
-        }
-        return new InternetAddress(ascii, true);
-    }
-
-    /** Returns the domain's ASCII form, or the domain itself if the JDK would change its letters, as from ß to ss. */
-    private static String punycode(String domain) {
-        try {
-            String ascii = IDN.toASCII(domain);
-            return IDN.toUnicode(ascii).equalsIgnoreCase(domain) ? ascii : domain;
-        } catch (IllegalArgumentException e) {
-            return domain;
-        }
-    }
-
-    private static boolean isAscii(String text) {
-        return StandardCharsets.US_ASCII.newEncoder().canEncode(text);
     }
 
     /** Returns the sender's address, with the library's name as the display name if the settings have none. */

@@ -57,6 +57,8 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     OWN_CHANGED,
                     OWN_ACCEPTED,
                     OWN_DECLINED,
+                    OWN_CHECKED_IN,
+                    OWN_CHECKED_OUT,
                     OWN_CANCELLED -> link(words, "mine", "/#mine");
             case SEAT_FREE,
                     OFFER_OVER,

@@ -80,7 +80,8 @@ final class MessageMaker {
     /**
      * Returns one message per webhook and per channel that the user has chosen. An outdated notice yields no messages.
      */
-    Stream<QueuedMessage> of(PersonalNotice notice, String numbered) {
+    Stream<QueuedMessage> of(PersonalNotice derived, String numbered) {
+        PersonalNotice notice = storable(derived, state.level());
         if (notice.kind().needsLevelThree() && state.level().compareTo(Level.THREE) < 0) {
             return Stream.empty();
         }
@@ -92,6 +93,11 @@ final class MessageMaker {
         return state.user(notice.user()).filter(user -> !user.isErased()).stream()
                 .flatMap(user -> now(notice).stream()
                         .flatMap(current -> Stream.concat(of(user, current, id), toWebhooks(current, id))));
+    }
+
+    /** Returns the notice without the fields that nodes of this level would lose. */
+    static PersonalNotice storable(PersonalNotice notice, Level level) {
+        return level.compareTo(Level.THREE) < 0 ? notice.replacing(Optional.empty()) : notice;
     }
 
     private Stream<QueuedMessage> toStaff(PersonalNotice notice, String id) {

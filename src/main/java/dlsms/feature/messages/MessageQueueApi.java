@@ -26,6 +26,8 @@ import dlsms.wire.v1.Webhook;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Implements the gRPC service dlsms.v1.MessageQueueService. */
 public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueServiceImplBase {
@@ -39,18 +41,26 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     @Override
     public void listWaitingMessages(
             ListWaitingMessagesRequest request, StreamObserver<ListWaitingMessagesResponse> to) {
+        CompletableFuture<Optional<String>> mailProblem = request.getCheckMailServer()
+                ? queues.mailProblem()
+                : CompletableFuture.completedFuture(Optional.empty());
         Replies.send(
                 to,
-                incoming -> queues.waiting(incoming.read()),
-                waiting -> ListWaitingMessagesResponse.newBuilder()
-                        .addAllMessages(waiting.listed().stream()
-                                .map(MessageQueueApi::message)
-                                .toList())
-                        .setTotal(waiting.total())
-                        .setSent(waiting.progress().map(MessageProgress::sent).orElse(0L))
-                        .setDropped(
-                                waiting.progress().map(MessageProgress::dropped).orElse(0L))
-                        .build());
+                incoming -> queues.waiting(incoming.read())
+                        .thenCombine(
+                                mailProblem, (result, problem) -> result.map(waiting -> response(waiting, problem))),
+                response -> response);
+    }
+
+    private static ListWaitingMessagesResponse response(MessageQueues.Waiting waiting, Optional<String> mailProblem) {
+        return ListWaitingMessagesResponse.newBuilder()
+                .addAllMessages(
+                        waiting.listed().stream().map(MessageQueueApi::message).toList())
+                .setTotal(waiting.total())
+                .setSent(waiting.progress().map(MessageProgress::sent).orElse(0L))
+                .setDropped(waiting.progress().map(MessageProgress::dropped).orElse(0L))
+                .setMailProblem(mailProblem.orElse(""))
+                .build();
     }
 
     public static WaitingMessage message(dlsms.core.seat.QueuedMessage message) {
@@ -119,15 +129,22 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 .setUrl(webhook.url())
                 .setCreateTime(Convert.timestamp(webhook.created()))
                 .addAllExtraKinds(webhook.extraKinds().stream().map(Enum::name).toList())
+                .setOwnActions(webhook.ownActions())
+                .setHasToken(!webhook.token().isEmpty())
                 .setProblem(webhook.problem());
     }
 
     @Override
     public void createWebhook(CreateWebhookRequest request, StreamObserver<Webhook> to) {
+        var wanted = new WebhookRequest(
+                request.getName(),
+                request.getUrl(),
+                request.getExtraKindsList(),
+                request.hasOwnActions() ? Optional.of(request.getOwnActions()) : Optional.empty(),
+                request.hasToken() ? Optional.of(request.getToken()) : Optional.empty());
         Replies.send(
                 to,
-                incoming ->
-                        queues.set(incoming.call(""), request.getName(), request.getUrl(), request.getExtraKindsList()),
+                incoming -> queues.set(incoming.call(""), wanted),
                 webhook -> webhook(webhook).setSecret(webhook.secret()).build());
     }
 

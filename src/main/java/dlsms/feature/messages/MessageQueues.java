@@ -14,18 +14,14 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Lets operators inspect and retry queued messages, and manage webhooks. Thread-safe. */
 public final class MessageQueues {
@@ -35,22 +31,24 @@ public final class MessageQueues {
     private static final int RETRIED_MAX = 1_000;
     private static final int REPLAYED_MAX = 10_000;
     private static final int MESSAGES_PER_ENTRY_MAX = 500;
-    private static final int SECRET_BYTES = 24;
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9-]{1,50}");
 
     private static final Comparator<QueuedMessage> PROBLEMS_FIRST =
             Comparator.comparing(QueuedMessage::attempts).reversed().thenComparing(QueuedMessage::nextAttempt);
 
-    private static final List<PersonalNotice.Kind> OPTIONAL_KINDS = Stream.of(PersonalNotice.Kind.values())
-            .filter(PersonalNotice.Kind::isOptional)
-            .toList();
-
     private final Gateway gateway;
     private final PersonalNotices notices;
     private final Optional<WebhookSender> sender;
+    private final Optional<MailSender> mail;
 
     /** @param sender empty if webhooks are disabled on this node */
     public MessageQueues(Gateway gateway, PersonalNotices notices, Optional<WebhookSender> sender) {
+        this(gateway, notices, sender, Optional.empty());
+    }
+
+    /** @param mail empty if this node sends no emails */
+    public MessageQueues(
+            Gateway gateway, PersonalNotices notices, Optional<WebhookSender> sender, Optional<MailSender> mail) {
+        this.mail = mail;
         this.gateway = gateway;
         this.notices = notices;
         this.sender = sender;
@@ -75,6 +73,11 @@ public final class MessageQueues {
                     return new Waiting(List.copyOf(queue.all()), queue.size(), queue.progress());
                 })
                 .thenCompose(result -> result.then(all -> gateway.runAsync(() -> Result.ok(all.shortened()))));
+    }
+
+    /** Connects to the mail server, if one is configured, and returns why this node can't send emails. */
+    public CompletableFuture<Optional<String>> mailProblem() {
+        return mail.map(MailSender::check).orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     /** @param waiting the number of people who have not been notified yet and whose message is still queued */
@@ -131,38 +134,17 @@ public final class MessageQueues {
      * @param extraKinds the names of the optional kinds of notice that it receives, in any case
      */
     public CompletableFuture<Result<Webhook>> set(Call call, String name, String url, List<String> extraKinds) {
-        byte[] secret = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(secret);
-        List<PersonalNotice.Kind> kinds = OPTIONAL_KINDS.stream()
-                .filter(kind -> extraKinds.stream().anyMatch(kind.name()::equalsIgnoreCase))
-                .toList();
-        var webhook = new Webhook(
-                name,
-                url,
-                WebhookSender.SECRET_PREFIX + Base64.getEncoder().encodeToString(secret),
-                gateway.now(),
-                "",
-                kinds);
-        return Inputs.check(
-                        NAME.matcher(name).matches()
-                                ? Optional.empty()
-                                : invalid("name", "name must be 1 to 50 letters, digits and hyphens"),
-                        sender.map(known -> known.problem(url))
-                                .orElse(Optional.of("the nodes' option --webhook-hosts names no host"))
-                                .flatMap(problem -> invalid("url", problem)),
-                        unknownKind(extraKinds))
-                .then(valid -> gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook));
+        return set(call, new WebhookRequest(name, url, extraKinds, Optional.empty(), Optional.empty()));
     }
 
-    private static Optional<Failure> unknownKind(List<String> names) {
-        return names.stream()
-                .filter(name -> OPTIONAL_KINDS.stream().map(Enum::name).noneMatch(name::equalsIgnoreCase))
-                .findFirst()
-                .flatMap(name -> invalid("extra_kinds", "'" + name + "' is not one of " + OPTIONAL_KINDS));
-    }
-
-    private static Optional<Failure> invalid(String field, String problem) {
-        return Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, problem));
+    CompletableFuture<Result<Webhook>> set(Call call, WebhookRequest request) {
+        return Inputs.check(request.problem(sender))
+                .then(valid -> gateway.read(call, state -> state.messages().webhook(request.name())))
+                .thenCompose(result -> result.then(replaced -> {
+                    Webhook webhook =
+                            request.webhook(replaced, gateway.machine().level(), gateway.now());
+                    return gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook);
+                }));
     }
 
     public CompletableFuture<Result<Webhook>> remove(Call call, String name) {
@@ -174,8 +156,8 @@ public final class MessageQueues {
     private CompletableFuture<Result<Webhook>> find(Call call, String name) {
         return gateway.read(call, state -> state.messages().webhook(name))
                 .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
-                        .orElseGet(() -> Result.failed(invalid("webhook", "there is no webhook '" + name + "'")
-                                .orElseThrow()))));
+                        .orElseGet(() -> Result.failed(
+                                WebhookRequest.invalid("webhook", "there is no webhook '" + name + "'")))));
     }
 
     /** Sends a test message to a webhook. Returns the error, or an empty string if the receiver accepted it. */
@@ -213,7 +195,7 @@ public final class MessageQueues {
         long index = 0;
         long applied = gateway.appliedIndex();
         while (index < applied && found.size() <= REPLAYED_MAX) {
-            PersonalNotices.Batch batch = notices.forMessages(index, user -> false);
+            PersonalNotices.Batch batch = notices.forMessages(index, user -> webhook.ownActions());
             batch.notices().stream()
                     .filter(notice -> webhook.wants(notice) && !notice.time().isBefore(from))
                     .forEach(found::add);
@@ -240,7 +222,7 @@ public final class MessageQueues {
         List<QueuedMessage> messages = part.stream()
                 .map(notice -> MessageMaker.toWebhook(
                         name,
-                        notice,
+                        MessageMaker.storable(notice, gateway.machine().level()),
                         MessageMaker.idIn(
                                 gateway.machine().cluster(), notice.id().toString()),
                         now))

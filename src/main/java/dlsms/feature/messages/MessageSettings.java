@@ -78,10 +78,19 @@ public final class MessageSettings {
                         refused(EmailCodes.Limit.SENT, user))
                 .then(valid -> gateway.read(call, state -> state.user(user)))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))
-                .thenCompose(result -> result.then(reader -> {
-                    codes.count(EmailCodes.Limit.SENT, user);
-                    return mails.orElseThrow().send(reader, address, codes.code(user, address, gateway.now()));
-                }));
+                .thenCompose(result -> result.then(reader -> sendCode(mails.orElseThrow(), reader, address)));
+    }
+
+    /** Sends a code. An attempt during an outage doesn't use up the user's limit. */
+    private CompletableFuture<Result<Inputs.Success>> sendCode(EmailCodeSender sender, User reader, String address) {
+        codes.count(EmailCodes.Limit.SENT, reader.id());
+        return sender.send(reader, address, codes.code(reader.id(), address, gateway.now()))
+                .thenApply(result -> {
+                    if (sender.isDown()) {
+                        codes.refund(EmailCodes.Limit.SENT, reader.id());
+                    }
+                    return result;
+                });
     }
 
     /**

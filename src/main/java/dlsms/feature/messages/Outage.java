@@ -2,7 +2,9 @@ package dlsms.feature.messages;
 
 import dlsms.feature.messages.Delivery.Later;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,7 +16,11 @@ final class Outage {
 
     private static final Duration PAUSE_MAX = Duration.ofMinutes(2);
 
+    /** The number of different recipients, without a success in between, after which the server is blamed. */
+    private static final int UNCLEAR_RECIPIENTS_MAX = 3;
+
     private final LongSupplier nanoClock;
+    private final Set<String> unclearRecipients = new HashSet<>();
     private Optional<Later> last = Optional.empty();
     private long untilNanos;
 
@@ -28,12 +34,19 @@ final class Outage {
         return last.filter(any -> left > 0).map(each -> new Later(each.problem(), Duration.ofNanos(left)));
     }
 
+    /** Records a failure that one message may have caused. Returns whether the server is the more likely cause. */
+    synchronized boolean isWidespread(String recipient) {
+        unclearRecipients.add(recipient);
+        return unclearRecipients.size() >= UNCLEAR_RECIPIENTS_MAX;
+    }
+
     /**
      * Records a failed attempt.
      *
      * @return the problem, with a delay that grows with each consecutive failure
      */
     synchronized Later begin(Later fault) {
+        unclearRecipients.clear();
         Duration doubled = last.map(each -> each.pause().multipliedBy(2)).orElse(Duration.ZERO);
         Duration pause = doubled.compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : doubled;
         last = Optional.of(new Later(fault.problem(), pause.compareTo(fault.pause()) > 0 ? pause : fault.pause()));
@@ -47,6 +60,7 @@ final class Outage {
      * @return whether this ended an outage
      */
     synchronized boolean end() {
+        unclearRecipients.clear();
         boolean was = last.isPresent();
         last = Optional.empty();
         return was;

@@ -45,6 +45,8 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                     CHECK_IN_SOON,
                     ENDS_SOON,
                     CLOSES_SOON,
+                    OWN_CHECKED_IN,
+                    OWN_CHECKED_OUT,
                     OFFER_OVER -> Optional.empty();
         };
     }

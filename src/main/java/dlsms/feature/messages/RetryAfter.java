@@ -1,5 +1,6 @@
 package dlsms.feature.messages;
 
+import dlsms.core.seat.QueuedMessage;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,12 +14,16 @@ final class RetryAfter {
 
     private RetryAfter() {}
 
-    /** Returns the delay that a response asks for, or {@code min} if that is longer. */
+    /**
+     * Returns the delay that a response asks for, between {@code min} and {@link QueuedMessage#PAUSE_MAX}. The queue
+     * would attribute a longer delay to a wrong clock, and retry at once.
+     */
     static Duration of(HttpResponse<?> response, Instant now, Duration min) {
         return response.headers()
                 .firstValue("Retry-After")
                 .flatMap(text -> parse(text, now))
                 .filter(delay -> delay.compareTo(min) > 0)
+                .map(delay -> delay.compareTo(QueuedMessage.PAUSE_MAX) > 0 ? QueuedMessage.PAUSE_MAX : delay)
                 .orElse(min);
     }
 

@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import dlsms.core.seat.LoanNews;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.User;
 import dlsms.core.seat.Webhook;
@@ -18,7 +17,6 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -102,35 +100,32 @@ public final class WebhookSender implements Sender, AutoCloseable {
         long seconds = clock.instant().getEpochSecond();
         URI address = URI.create(webhook.url());
         String receiver = "the receiver" + OutgoingProxy.route(address);
-        HttpRequest request = OutgoingProxy.request(address)
+        HttpRequest.Builder request = OutgoingProxy.request(address)
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
                 .header("webhook-id", id)
                 .header("webhook-timestamp", Long.toString(seconds))
                 .header("webhook-signature", "v1," + signature(webhook.secret(), id + "." + seconds + "." + body))
-                .POST(HttpRequest.BodyPublishers.ofString(body))
-                .build();
+                .POST(HttpRequest.BodyPublishers.ofString(body));
+        if (!webhook.token().isEmpty()) {
+            request.header("Authorization", "Bearer " + webhook.token());
+        }
         try {
-            HttpResponse<Void> response = client.send(request, HttpResponse.BodyHandlers.discarding());
+            HttpResponse<Void> response = client.send(request.build(), HttpResponse.BodyHandlers.discarding());
             int status = response.statusCode();
             if (status >= ACCEPTED && status < REDIRECTED) {
                 return new Delivery.Sent();
             }
             return status == GONE
                     ? new Delivery.Never("the receiver answered 410: it wants no messages any more")
-                    : new Delivery.Later(receiver + " answered " + status, pause(response));
+                    : new Delivery.Later(
+                            receiver + " answered " + status, RetryAfter.of(response, clock.instant(), PAUSE));
         } catch (IOException e) {
             return new Delivery.Later(receiver + " can't be reached: " + e, PAUSE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Delivery.Later("the node was stopped", PAUSE);
         }
-    }
-
-    /** Returns the delay before a retry. It is capped, because a message that expires disables the webhook. */
-    private Duration pause(HttpResponse<?> response) {
-        Duration asked = RetryAfter.of(response, clock.instant(), PAUSE);
-        return Collections.min(List.of(asked, QueuedMessage.PAUSE_MAX));
     }
 
     static String signature(String secret, String content) {
@@ -149,6 +144,7 @@ public final class WebhookSender implements Sender, AutoCloseable {
             data.addProperty("branch", place.branch());
         });
         notice.reservation().ifPresent(reservation -> data.add("reservation", reservation(reservation)));
+        notice.replaces().ifPresent(old -> data.addProperty("replaces_reservation_id", old.value()));
         notice.loan().ifPresent(news -> addLoan(data, news, letter.loan().orElseThrow()));
         notice.until().ifPresent(until -> data.addProperty("until", until.toString()));
         notice.wanted().ifPresent(wanted -> {
@@ -198,6 +194,8 @@ public final class WebhookSender implements Sender, AutoCloseable {
     private static JsonObject reservation(Reservation reservation) {
         var json = new JsonObject();
         json.addProperty("id", reservation.number());
+        json.addProperty("first_id", reservation.stayId().value());
+        json.addProperty("status", reservation.status().name());
         json.addProperty("start_time", reservation.slot().start().toString());
         json.addProperty("end_time", reservation.slot().end().toString());
         return json;

@@ -121,7 +121,10 @@ final class DataPlaceMessages {
                 "Webhooks",
                 hosts,
                 "They get each notice with the person's student ID, name, mail address, language, and reservation or"
-                        + " loan. They get no tickets or wishes.",
+                        + " loan. They get no tickets or wishes."
+                        + (held.webhooks().stream().anyMatch(Webhook::ownActions)
+                                ? " Some also get each reservation, check-in and check-out."
+                                : ""),
                 "The receiving system decides.");
     }
 

@@ -70,6 +70,11 @@ public final class EmailCodes {
         limiter(limit).spend(user);
     }
 
+    /** Reverses {@link #count}. */
+    public void refund(Limit limit, UserId user) {
+        limiter(limit).refund(user);
+    }
+
     private RateLimiter<UserId> limiter(Limit limit) {
         return switch (limit) {
             case SENT -> sent;

@@ -42,6 +42,11 @@ public final class RateLimiter<K> {
         spentUntil.put(key, Math.min(from + eachNanos, now + aheadNanosMax + eachNanos));
     }
 
+    /** Reverses {@link #spend}. */
+    synchronized void refund(K key) {
+        spentUntil.computeIfPresent(key, (same, until) -> until - eachNanos);
+    }
+
     synchronized int keys() {
         return spentUntil.size();
     }

@@ -191,6 +191,9 @@ export const texts = {
     + 'oder in der Bibliothek einen Code holen.',
   'BUSY-directory': 'Es gab zu viele falsche Passwörter. Bitte {wait} noch einmal versuchen: '
     + 'Weitere könnten das Uni-Konto sperren.',
+  'BUSY-mail': 'Der Mailserver nimmt die E-Mail gerade nicht an. Bitte {wait} noch einmal versuchen.',
+  'BUSY-tests': 'Sie haben zu viele Testbenachrichtigungen gesendet. Bitte {wait} noch einmal versuchen.',
+  'BUSY-fault': 'Wegen einer Störung lassen sich keine Änderungen speichern. Bitte später noch einmal versuchen.',
   'BUSY-code': 'Das waren zu viele Codes. Bitte {wait} noch einmal versuchen.',
   'BUSY-screen': 'Es gab zu viele falsche Codes. Bitte {wait} noch einmal versuchen oder an der Theke fragen.',
   'BUSY-invitations': 'Sie haben eine dieser Personen zu oft eingeladen. Bitte versuchen Sie es {wait} wieder.',

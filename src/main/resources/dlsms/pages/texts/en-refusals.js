@@ -173,6 +173,9 @@ export const texts = {
   'BUSY-password': 'There were too many wrong passwords. Please try again {wait}, or ask the library for a code.',
   'BUSY-directory': 'There were too many wrong passwords. Please try again {wait}: '
     + 'more of them could lock your university account.',
+  'BUSY-mail': 'The mail server is not accepting the email at the moment. Please try again {wait}.',
+  'BUSY-tests': 'You have sent too many test notifications. Please try again {wait}.',
+  'BUSY-fault': 'Changes cannot be saved because of a technical problem. Please try again later.',
   'BUSY-code': 'There were too many codes. Please try again {wait}.',
   'BUSY-screen': 'There were too many wrong codes. Please try again {wait}, or ask the staff at the desk.',
   'BUSY-invitations': 'You have invited one of these people too often. Please try again {wait}.',

@@ -68,7 +68,12 @@ class StayProperties {
             events.forEach(event -> Library.reservationOf(event).ifPresent(each -> all.put(each.id(), each)));
             var entry = new OutboxEntry(new LogPosition(1, before + 1), library.now(), step.asks(), events);
             for (PersonalNotice notice : PersonalNotices.of(entry, Optional.of(user -> true))) {
-                notice.reservation().ifPresent(each -> told.put(new Reader(notice.user(), each.stayId()), each));
+                notice.replaces()
+                        .ifPresent(old ->
+                                assertThat(all.get(old).status().isOpen()).isFalse());
+                notice.reservation()
+                        .filter(any -> !notice.kind().isOnlyForWebhooks())
+                        .ifPresent(each -> told.put(new Reader(notice.user(), each.stayId()), each));
             }
             var stays = new TreeMap<ReservationId, Reservation>();
             all.values().forEach(each -> stays.put(each.stayId(), each));

@@ -82,6 +82,13 @@ class DeliveryReportTest {
         assertThat(report.isAddressUnknown()).isEqualTo(isUnknown);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 5.0.0, 550 #5.1.0 Address rejected", "false, 5.7.1, 550 5.7.1 refused"})
+    void googlesVerdictDecidesIfTheStatusIsVague(boolean isUnknown, String status, String words) {
+        String mail = report("t", failed(status, words)).replace("Explanation", "\n** Address not found **\n\nMore");
+        assertThat(read(mail).orElseThrow().isAddressUnknown()).isEqualTo(isUnknown);
+    }
+
     @Test
     void eximReasonIsReadFromTheExplanationText() {
         String mail = report("t", "Action: failed\nStatus: 5.0.0");

@@ -122,6 +122,10 @@ class MailSenderTest {
             false | RCPT | 550 5.7.1 not now
             false | .    | 554 5.2.2 STOREDRV.Submission.Exception:QuotaExceededException
             false | .    | 554 5.7.1 looks like spam
+            false | .    | 554 5.2.252 SendAsDenied; library not allowed to send as seats
+            false | RCPT | 550 5.1.8 Access denied, bad outbound sender
+            false | RCPT | 554 5.7.1 Relay access denied
+            false | .    | 421 4.7.0 try again later, closing connection
             true  | RCPT | 552 5.2.2 this mailbox is full
             true  | .    | 552 5.3.4 too large
             """)
@@ -150,6 +154,39 @@ class MailSenderTest {
                     .contains("accepts no more mail", answer);
             assertThat(sender.isAway()).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"421 4.3.2 shutting down", "554 5.7.1 Relay access denied"})
+    void unclearFaultBeginsAnOutageOnlyAtTheThirdRecipient(String answer) {
+        server.answer(line -> line.startsWith("RCPT") ? answer : null);
+        try (MailSender sender = sender()) {
+            for (String name : List.of("ann", "ann", "ann", "ben", "eve")) {
+                assertThat(sender.isAway()).isFalse();
+                sender.send(SampleLetters.offer(1), name + "@uni.example");
+            }
+            assertThat(sender.isAway()).isTrue();
+        }
+    }
+
+    @Test
+    void temporaryFailureOfSignInDoesNotBlameThePassword() {
+        server.answer(line -> line.startsWith("AUTH") ? "454 4.7.0 Temporary authentication failure" : null);
+        try (MailSender sender = sender()) {
+            assertThat(problem(sender.test("ann@uni.example"))).contains("can't check passwords at the moment");
+        }
+    }
+
+    @Test
+    void checkSendsNoEmailAndDoesNotRepeatAWrongPassword() {
+        try (MailSender sender = sender()) {
+            assertThat(sender.check().join()).isEmpty();
+            server.answer(line -> line.startsWith("AUTH") ? "535 5.7.8 authentication failed" : null);
+            assertThat(sender.check().join().orElseThrow()).contains("535");
+            assertThat(sender.check().join().orElseThrow()).contains("535");
+        }
+        assertThat(server.connections()).isEqualTo(2);
+        assertThat(server.mails()).isEmpty();
     }
 
     @Test
@@ -333,6 +370,7 @@ class MailSenderTest {
         try (MailSender sender = sender()) {
             assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
                     .contains("doesn't answer");
+            assertThat(sender.isAway()).as("one slow email is no outage").isFalse();
             assertThat(sender.send(SampleLetters.offer(1), "ann@uni.example")).isEqualTo(new Sent());
         }
         assertThat(server.mails()).hasSize(1);

@@ -3,13 +3,22 @@ package dlsms.feature.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpServer;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.MessageChoices;
 import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.User;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -20,6 +29,7 @@ import dlsms.service.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +52,7 @@ class MessageQueuesTest {
     private static final Call CALL = Call.bySystem("", Duration.ofSeconds(20));
 
     private final List<String> ids = new CopyOnWriteArrayList<>();
+    private final Map<String, JsonObject> bodies = new ConcurrentHashMap<>();
     private volatile int status = 200;
     private HttpServer receiver;
     private OneNode node;
@@ -51,7 +64,10 @@ class MessageQueuesTest {
     void open(@TempDir Path folder) throws IOException {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
-            ids.add(exchange.getRequestHeaders().getFirst("webhook-id"));
+            String id = exchange.getRequestHeaders().getFirst("webhook-id");
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            bodies.put(id, JsonParser.parseString(body).getAsJsonObject());
+            ids.add(id);
             exchange.sendResponseHeaders(status, -1);
             exchange.close();
         });
@@ -123,6 +139,97 @@ class MessageQueuesTest {
                         .join()
                         .toString())
                 .contains("'pause_lift' is not one of [", "PAUSE_LIFTED");
+    }
+
+    private void does(Actor actor, SeatCommand command) {
+        var call = new Call(actor, "", Duration.ofSeconds(20), Call.Freshness.LINEARIZABLE);
+        Dispatch.value(node.gateway.propose(call, command, answer -> true).join());
+    }
+
+    /** Waits for a webhook's messages, each given as its kind, reservation, first reservation and replaced one. */
+    private void awaitMessages(String webhook, String... expected) {
+        await().untilAsserted(() -> {
+            courier.createAndSend();
+            assertThat(bodies.keySet().stream()
+                            .filter(id -> id.endsWith(webhook))
+                            .map(id -> summary(bodies.get(id))))
+                    .containsExactlyInAnyOrder(expected);
+            assertThat(Dispatch.value(queues.waiting(CALL).join()).total()).isZero();
+        });
+    }
+
+    private static String summary(JsonObject body) {
+        JsonObject data = body.getAsJsonObject("data");
+        JsonObject reservation = data.getAsJsonObject("reservation");
+        return "%s %s of %s"
+                        .formatted(
+                                body.get("type").getAsString().replace("notice.", ""),
+                                reservation.get("id"),
+                                reservation.get("first_id"))
+                + (data.has("replaces_reservation_id") ? " replaces " + data.get("replaces_reservation_id") : "");
+    }
+
+    @Test
+    void newWebhookCanFollowEveryReservationAndAnExistingOneGetsNoNewKinds() {
+        Webhook added = add("new");
+        does(
+                Actor.SYSTEM,
+                new MessagingCommand.SetWebhook(new Webhook("old", added.url(), added.secret(), added.created(), "")));
+        add("old");
+        var ann = new Actor(new UserId(3), Role.STUDENT, "Ann");
+        Instant start = node.gateway.now().plusSeconds(3_600);
+
+        does(ann, new SeatCommand.Reserve(ann.user(), new SeatId(5), new Slot(start, start.plusSeconds(3_600))));
+        does(ann, new SeatCommand.Move(new ReservationId(1), new SeatId(6)));
+        does(Actor.SYSTEM, new SeatCommand.Move(new ReservationId(2), new SeatId(7)));
+        does(ann, new SeatCommand.Cancel(new ReservationId(3)));
+        does(ann, new SeatCommand.Undo(new ReservationId(3), Optional.empty()));
+        does(ann, new SeatCommand.SitDown(ann.user(), new SeatId(8), start));
+        node.clock.forward(Duration.ofSeconds(10));
+        does(ann, new SeatCommand.End(new ReservationId(5)));
+
+        String[] all = {
+            "own_reserved 1 of 1",
+            "own_reserved 2 of 1 replaces 1",
+            "moved 3 of 1 replaces 2",
+            "own_cancelled 3 of 1",
+            "own_reserved 4 of 1 replaces 3",
+            "own_checked_in 5 of 5",
+            "own_checked_out 5 of 5"
+        };
+        awaitMessages("new", all);
+        awaitMessages("old", "moved 3 of 1 replaces 2");
+        bodies.clear();
+        queues.replay(CALL, "new", Instant.EPOCH).join();
+        awaitMessages("new", all);
+    }
+
+    @Test
+    void checkInsAreNeverEmailed() {
+        var ann = new UserId(3);
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.ChooseMessages(ann, new TreeMap<>(Map.of(ProfileField.MESSAGES, "reservations:mail"))));
+        User user = Dispatch.value(
+                node.gateway.read(CALL, state -> state.user(ann).orElseThrow()).join());
+
+        assertThat(MessageChoices.of(user, PersonalNotice.Kind.OWN_RESERVED)).isNotEmpty();
+        assertThat(MessageChoices.of(user, PersonalNotice.Kind.OWN_CHECKED_IN)).isEmpty();
+    }
+
+    @Test
+    void nothingNewIsStoredBelowLevelThree() {
+        assertThat(levelNeeded(Optional.empty(), Optional.empty())).isEqualTo(Level.TWO);
+        assertThat(levelNeeded(Optional.of(true), Optional.empty())).isEqualTo(Level.THREE);
+        assertThat(levelNeeded(Optional.empty(), Optional.of("token"))).isEqualTo(Level.THREE);
+        var moved = SampleLetters.notice(PersonalNotice.Kind.MOVED, 1, "");
+        assertThat(MessageMaker.storable(moved.replacing(Optional.of(new ReservationId(9))), Level.TWO))
+                .isEqualTo(moved);
+    }
+
+    private static Level levelNeeded(Optional<Boolean> ownActions, Optional<String> token) {
+        var request = new WebhookRequest("sms", "https://sms.uni.example", List.of(), ownActions, token);
+        return new MessagingCommand.SetWebhook(request.webhook(Optional.empty(), Level.TWO, Instant.EPOCH)).since();
     }
 
     @Test

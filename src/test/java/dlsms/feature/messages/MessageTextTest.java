@@ -38,7 +38,7 @@ class MessageTextTest {
     @Test
     void everyMessageKindIsTranslatedIntoEveryLanguage() throws IOException {
         Stream<String> ofSeats = Stream.of(PersonalNotice.Kind.values())
-                .filter(kind -> kind != PersonalNotice.Kind.LOAN)
+                .filter(kind -> kind != PersonalNotice.Kind.LOAN && !kind.isOnlyForWebhooks())
                 .map(kind -> row(kind.name(), language -> SampleLetters.of(kind, language)));
         Stream<String> ofLoans = Stream.of(LoanNews.Step.values())
                 .map(step -> row(step.name(), language -> SampleLoanLetters.of(step, language)));

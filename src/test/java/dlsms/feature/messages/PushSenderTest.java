@@ -176,6 +176,7 @@ class PushSenderTest {
         Instant later = node.gateway.now().plusSeconds(1_000);
         assertThat(pause(DateTimeFormatter.RFC_1123_DATE_TIME.format(later.atOffset(ZoneOffset.UTC))))
                 .isBetween(Duration.ofSeconds(900), Duration.ofSeconds(1_000));
+        assertThat(pause("86400")).isEqualTo(Duration.ofHours(2));
         assertThat(pause("soon")).isEqualTo(Duration.ofMinutes(1));
         service.status = 406; // how Windows throttles
         assertThat(pause("120")).isEqualTo(Duration.ofMinutes(2));

@@ -47,7 +47,11 @@ public sealed interface MessagingCommand extends SeatCommand.SinceTwo, SeatComma
 
         @Override
         public Level since() {
-            return webhook.extraKinds().isEmpty() ? Level.TWO : Level.THREE;
+            return webhook.extraKinds().isEmpty()
+                            && !webhook.ownActions()
+                            && webhook.token().isEmpty()
+                    ? Level.TWO
+                    : Level.THREE;
         }
     }
 

@@ -95,6 +95,9 @@ final class StateHash {
     private void add(Webhook webhook) {
         hash.add(webhook.name()).add(webhook.url()).add(webhook.secret()).add(webhook.problem());
         webhook.extraKinds().forEach(kind -> hash.add(kind.name()));
+        if (webhook.ownActions() || !webhook.token().isEmpty()) {
+            hash.add(webhook.ownActions()).add(webhook.token());
+        }
     }
 
     private void add(Announcement announcement) {

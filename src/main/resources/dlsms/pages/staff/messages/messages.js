@@ -4,8 +4,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { clock, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
-import { attempt, close, look, open } from '../desk.js';
-import { field, form } from '../parts.js';
+import { attempt, close, look, open, show } from '../desk.js';
+import { box, field, form } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {Schemas['Webhook']} Webhook */
@@ -19,6 +19,7 @@ const state = {
   /** @type {Webhook[]} */
   webhooks: [],
   isKnown: false,
+  mailProblem: '',
 };
 
 const refresh = () => look(async () => {
@@ -27,13 +28,22 @@ const refresh = () => look(async () => {
   Object.assign(state, { sent: Number(queue.sent ?? 0), dropped: Number(queue.dropped ?? 0) });
 });
 
+/** A node waits up to 8 seconds for the mail server, so the check has its own request and a longer timeout. */
+async function checkMail() {
+  const checked = await ask('/v1/waitingMessages?check_mail_server=true', { millisMax: 12_000 }).catch(() => ({}));
+  state.mailProblem = checked.mail_problem ?? '';
+  show();
+}
+
 /** @type {import('../desk.js').Page} */
 export const messages = {
-  enter: () => { refresh(); },
+  enter: () => { refresh(); checkMail(); },
   view: () => html`
     <div class="title"><h1>${say('staff.messages')}</h1>
       ${failed().length ? html`<button class="main" @click=${retry}>${say('staff.messages-retry')}</button>` : nothing}
     </div>
+    ${state.mailProblem ? html`<p class="alert" role="alert"><span><strong>${say('staff.mail-down')}</strong>
+      <span lang="en">${state.mailProblem}</span></span></p>` : nothing}
     ${state.isKnown ? html`
       <p class="lead">${state.total ? count('staff.message-waits', 'staff.messages-wait', state.total)
     : say('staff.messages-none')}</p>
@@ -50,6 +60,7 @@ const retry = () => attempt(async () => {
     sent = (await ask('/v1/waitingMessages:retry', { verb: 'POST', body: {} })).messages;
   } while (sent);
   await refresh();
+  checkMail();
 }, say('staff.said-retry'));
 
 /** @param {string | undefined} text */
@@ -64,14 +75,17 @@ const queue = () => html`
 
 const webhooks = () => html`
   <section class="webhooks"><div class="title"><h2 class="grow">${say('staff.webhooks')}</h2>
-    <button @click=${() => open(newWebhook)}>${say('staff.webhook-add')}</button></div>
+    <button @click=${() => open(() => newWebhook())}>${say('staff.webhook-add')}</button></div>
     <p class="small">${say('staff.webhooks-how')}</p>
     <ul class="states">${state.webhooks.map((each) => html`
       <li class="card ${each.problem ? 'bad' : ''}"><div class="grow"><strong>${each.name}</strong>
         <p class="small">${each.url}</p>
+        ${each.own_actions ? html`<p class="small">${say('staff.webhook-gets-own')}</p>` : nothing}
         ${each.problem ? html`<p>${say('staff.webhook-off', { problem: each.problem })}</p>` : nothing}</div>
         <div class="row"><button @click=${() => test(each)}>${say('staff.webhook-test')}</button>
-          <button @click=${() => open(() => replay(each))}>${say('staff.webhook-replay')}</button>
+          ${each.problem
+    ? html`<button @click=${() => open(() => newWebhook(each))}>${say('staff.webhook-again')}</button>`
+    : html`<button @click=${() => open(() => replay(each))}>${say('staff.webhook-replay')}</button>`}
           <button @click=${() => open(() => removal(each))}>${say('staff.remove')}</button></div></li>`)}</ul>
   </section>`;
 
@@ -86,14 +100,18 @@ const test = (webhook) => attempt(async () => {
   }
 }, say('staff.said-test'));
 
-const newWebhook = () => form(say('staff.webhook-add'), [
-  field(say('staff.name'), 'name', '', { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
-  field(say('staff.address'), 'url', '', { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
+/** @param {Webhook} [old] the webhook to replace */
+const newWebhook = (old) => form(say('staff.webhook-add'), [
+  field(say('staff.name'), 'name', old?.name, { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
+  field(say('staff.address'), 'url', old?.url, { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
+  field(say('staff.webhook-token'), 'token', '', { max: 4096 }),
+  box(say('staff.webhook-own'), 'own', old?.own_actions),
 ], {
   text: say('staff.webhook-add'),
-  send: async (body) => {
-    const kinds = state.webhooks.find((each) => each.name === body.name)?.extra_kinds; // kept if it is added again
-    const added = await ask('/v1/webhooks', { verb: 'POST', body: { ...body, extra_kinds: kinds } });
+  send: async ({ name, url, token, own }) => {
+    const kinds = state.webhooks.find((each) => each.name === name)?.extra_kinds; // kept if it is added again
+    const body = { name, url, extra_kinds: kinds, token: token || undefined, own_actions: Boolean(own) };
+    const added = await ask('/v1/webhooks', { verb: 'POST', body });
     await refresh();
     open(() => form(say('staff.webhook-key'), html`
       <p>${say('staff.webhook-key-how')}</p><p><code>${added.secret}</code></p>`));

@@ -1,0 +1,34 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.ReservationId;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Finds the reservations that one log entry replaces, by a move, an undo or a late proof of presence. Such an entry
+ * first changes the old reservation, and then adds one with the same origin.
+ */
+final class ReplacedReservations {
+
+    private final Map<ReservationId, ReservationId> bySuccessor = new HashMap<>();
+
+    ReplacedReservations(OutboxEntry entry) {
+        Map<ReservationId, ReservationId> latestByOrigin = new HashMap<>();
+        for (SeatEvent event : entry.events()) {
+            if (event instanceof SeatEvent.Changed changed && changed.record() instanceof Reservation reservation) {
+                ReservationId previous = latestByOrigin.put(reservation.stayId(), reservation.id());
+                if (previous != null && changed.before().isEmpty()) {
+                    bySuccessor.put(reservation.id(), previous);
+                }
+            }
+        }
+    }
+
+    PersonalNotice addTo(PersonalNotice notice) {
+        return notice.replacing(notice.reservation().map(Reservation::id).map(bySuccessor::get));
+    }
+}
