@@ -87,6 +87,7 @@ get_release_tools() {
   # The recommended package apache2 would start a service.
   need "ls /usr/lib/apache2/modules/mod_auth_{mellon,gssapi}.so" "signing in through Apache" \
     --no-install-recommends apache2-bin libapache2-mod-auth-mellon libapache2-mod-auth-gssapi
+  fetch apache/usr/sbin/a2enmod apache2 || skip "signing in through Apache" "the default settings of apache2"
   fetch sign-in/usr/sbin/shibd libapache2-mod-shib shibboleth-sp-common shibboleth-sp-utils opensaml-schemas \
     xmltooling-schemas krb5-kdc krb5-admin-server krb5-user ||
     skip "signing in with Shibboleth and Kerberos" "shibd and krb5-kdc"

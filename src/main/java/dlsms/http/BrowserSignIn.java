@@ -18,7 +18,6 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +25,19 @@ import java.util.function.Consumer;
  * query parameter tells that page the result. Must be called on the event loop.
  */
 final class BrowserSignIn {
+
+    /** Chooses where the browser goes after a sign-in. */
+    @FunctionalInterface
+    interface Redirect {
+
+        Redirect TO_PAGE = (session, address) -> address;
+
+        /**
+         * @param session the new session, or empty if the sign-in was refused
+         * @param address the page's URL, including the result
+         */
+        String target(Optional<Session> session, String address);
+    }
 
     private final ConfirmationTokens confirmations;
     private final DirectCalls calls;
@@ -44,25 +56,19 @@ final class BrowserSignIn {
 
     /** Signs in a person whose identity this node has verified. */
     void signIn(RoutingContext context, Person person, String page) {
-        signIn(context, person, page, (session, address) -> address);
+        signIn(context, person, page, Redirect.TO_PAGE);
     }
 
-    /** @param next computes the redirect target from the new session and the page's URL */
-    void signIn(RoutingContext context, Person person, String page, BiFunction<Session, String, String> next) {
+    void signIn(RoutingContext context, Person person, String page, Redirect next) {
         confirmations
                 .issue(person)
                 .ifPresentOrElse(
                         statement -> signIn(context, person, statement, page, next),
-                        () -> refuse(context, page, "this node has no secret for tokens yet"));
+                        () -> refuse(context, page, "this node has no secret for tokens yet", next));
     }
 
     /** Signs the person in by calling CreateSession, as every other client does. */
-    private void signIn(
-            RoutingContext context,
-            Person person,
-            String statement,
-            String page,
-            BiFunction<Session, String, String> next) {
+    private void signIn(RoutingContext context, Person person, String statement, String page, Redirect next) {
         var request = CreateSessionRequest.newBuilder()
                 .setIdToken(statement)
                 .setCookie(true)
@@ -84,7 +90,7 @@ final class BrowserSignIn {
                     public void send(Message session) {
                         thread.runOnContext(nothing -> {
                             SessionCookie.moved(context, (Session) session);
-                            go(context, next.apply((Session) session, withQuery(page, "signed-in")));
+                            go(context, next.target(Optional.of((Session) session), withQuery(page, "signed-in")));
                         });
                     }
 
@@ -92,18 +98,18 @@ final class BrowserSignIn {
                     public void end(DirectCalls.End end) {
                         end.problem()
                                 .ifPresent(problem -> thread.runOnContext(
-                                        nothing -> refused(context, person, problem.reason(), page)));
+                                        nothing -> refused(context, person, problem.reason(), page, next)));
                     }
                 });
     }
 
-    private void refused(RoutingContext context, Person person, String reason, String page) {
+    private void refused(RoutingContext context, Person person, String reason, String page, Redirect next) {
         if (reason.equals(Refusal.LINK_NEEDS_PASSWORD.name()) && !VisitCookies.isPublic(page)) {
             confirmations
                     .issue(person, ConfirmationTokens.TYPING)
                     .ifPresent(statement -> LinkCookie.keep(context, statement));
         }
-        go(context, withQuery(page, "refused=" + reason));
+        go(context, next.target(Optional.empty(), withQuery(page, "refused=" + reason)));
     }
 
     /** Passes the future's result to {@code next} on the event loop. If the future fails, refuses the sign-in. */
@@ -124,13 +130,17 @@ final class BrowserSignIn {
      * @param why the reason, for the log only; the user sees a generic message
      */
     static void refuse(RoutingContext context, String page, String why) {
+        refuse(context, page, why, Redirect.TO_PAGE);
+    }
+
+    static void refuse(RoutingContext context, String page, String why, Redirect next) {
         HttpServerRequest request = context.request();
         var from = new CallOrigin(
                 CallerAddress.UNKNOWN,
                 Optional.of(RemoteAddress.address(request)),
                 Optional.ofNullable(request.getHeader(CallOrigin.FORWARDED_FOR)));
         LogIns.refused(why, from);
-        go(context, withQuery(page, "refused=ID_TOKEN_INVALID"));
+        go(context, next.target(Optional.empty(), withQuery(page, "refused=ID_TOKEN_INVALID")));
     }
 
     private static String withQuery(String page, String parameter) {

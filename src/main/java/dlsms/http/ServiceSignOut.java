@@ -3,19 +3,19 @@ package dlsms.http;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 
 /** Redirects browsers to the sign-out page of a university sign-in service after their DL-SMS session has ended. */
 final class ServiceSignOut {
 
-    private final String cookie;
-    private final UnaryOperator<String> address;
+    private final SignInCookie cookie;
+    private final BiFunction<RoutingContext, String, String> address;
 
     /**
-     * @param cookie the name of the cookie that marks a user as signed in through the service
+     * @param cookie the cookie that marks a user as signed in through the service
      * @param address returns the service's sign-out URL that redirects back to a given page of this site
      */
-    ServiceSignOut(String cookie, UnaryOperator<String> address) {
+    ServiceSignOut(SignInCookie cookie, BiFunction<RoutingContext, String, String> address) {
         this.cookie = cookie;
         this.address = address;
     }
@@ -24,26 +24,18 @@ final class ServiceSignOut {
         router.get(UniversitySignOut.PAGE).handler(this::leave);
     }
 
-    /** Sets the cookie that marks the user as signed in through the service. */
+    /** Marks the user as signed in through the service. */
     void remember(RoutingContext context, Duration lifetime) {
-        set(context, "yes", lifetime.toSeconds());
+        cookie.set(context, lifetime);
+        SignInCookie.LEFT.delete(context);
     }
 
     private void leave(RoutingContext context) {
-        if (context.request().getCookie(cookie) == null) {
+        if (cookie.take(context).isEmpty()) {
             context.next();
             return;
         }
-        set(context, "", 0);
-        BrowserSignIn.go(
-                context, address.apply(VisitCookies.page(context.request().getParam("to"))));
-    }
-
-    /** Sets the cookie as SameSite=Strict, so that a link on another site can't sign a user out. */
-    private void set(RoutingContext context, String text, long seconds) {
-        context.response()
-                .addCookie(Responses.cookie(context, cookie, text)
-                        .setPath(UniversitySignOut.PAGE)
-                        .setMaxAge(seconds));
+        SignInCookie.LEFT.set(context);
+        BrowserSignIn.go(context, address.apply(context, SignInPages.page(context)));
     }
 }

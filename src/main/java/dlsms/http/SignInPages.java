@@ -18,7 +18,9 @@ final class SignInPages {
         Access.SignIn ways = access.logIns().signInMethods();
         ways.university().ifPresent(accounts -> new UniversitySignIn(accounts, signIn).addTo(router));
         ways.cas().ifPresent(server -> new CasSignIn(server, signIn, access).addTo(router));
-        ways.proxy().ifPresent(proxy -> new ProxySignIn(proxy, signIn).addTo(router));
+        ways.proxy()
+                .ifPresent(
+                        proxy -> new ProxySignIn(proxy, signIn, access.guard().sessions()).addTo(router));
         // Apps and older pages know only this URL, so redirect it to the first sign-in service.
         ways.universityPages().stream()
                 .findFirst()
@@ -26,15 +28,21 @@ final class SignInPages {
                         .handler(context -> BrowserSignIn.go(context, first + query(context))));
         // Fallback for users who didn't sign in through any of the services above: just redirect to the page.
         router.get(UniversitySignOut.PAGE).handler(context -> BrowserSignIn.go(context, page(context)));
+        router.get(CasSignIn.KIOSK_SIGN_OUT)
+                .handler(context -> context.response()
+                        .setStatusCode(204)
+                        .putHeader("Cache-Control", "no-store")
+                        .end());
     }
 
-    private static String query(RoutingContext context) {
+    /** Returns the query string that passes the requested page and the choice to stay signed in to another route. */
+    static String query(RoutingContext context) {
         String page = page(context);
         return "?to=" + URLEncoder.encode(page, StandardCharsets.UTF_8)
                 + (VisitCookies.wantsToStay(context, page) ? "&stay=yes" : "");
     }
 
-    private static String page(RoutingContext context) {
+    static String page(RoutingContext context) {
         return VisitCookies.page(context.request().getParam("to"));
     }
 }

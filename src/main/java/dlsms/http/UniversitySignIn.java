@@ -16,22 +16,24 @@ import java.util.Optional;
  */
 final class UniversitySignIn {
 
-    static final String BEGIN = UniversityAccounts.PAGE;
+    private static final String BEGIN = UniversityAccounts.PAGE;
 
     private static final String BACK = "/sign-in/done";
 
     private final UniversityAccounts accounts;
     private final BrowserSignIn signIn;
+    private final UniversitySignOut signOut;
 
     UniversitySignIn(UniversityAccounts accounts, BrowserSignIn signIn) {
         this.accounts = accounts;
         this.signIn = signIn;
+        this.signOut = new UniversitySignOut(accounts);
     }
 
     void addTo(Router router) {
         router.get(BEGIN).handler(this::begin);
         router.get(BACK).handler(this::back);
-        new UniversitySignOut(accounts).addTo(router);
+        signOut.addTo(router);
     }
 
     private void begin(RoutingContext context) {
@@ -49,7 +51,7 @@ final class UniversitySignIn {
         String page = VisitCookies.pageOf(request.getParam("state"));
         String code = request.getParam("code");
         if (UniversitySignOut.isBack(request.getParam("state"), code, request.getParam("error"))) {
-            BrowserSignIn.go(context, page);
+            BrowserSignIn.go(context, UniversitySignOut.returnTo(context, page));
             return;
         }
         Optional<Visit> visit = VisitCookies.end(context, request.getParam("state"));
@@ -73,11 +75,15 @@ final class UniversitySignIn {
 
     private void signIn(RoutingContext context, Visitor visitor, String page) {
         if (VisitCookies.isPublic(page)) {
-            accounts.signOut(visitor.idToken());
+            BrowserSignIn.then(
+                    context,
+                    signOut.leaveKiosk(context, visitor, page),
+                    page,
+                    next -> signIn.signIn(context, visitor.person(), page, next));
         } else {
             UniversitySignOut.remember(context, visitor.idToken(), signIn.lifetime(context, page));
+            signIn.signIn(context, visitor.person(), page);
         }
-        signIn.signIn(context, visitor.person(), page);
     }
 
     /**

@@ -1,14 +1,16 @@
 package dlsms.http;
 
-import dlsms.integration.auth.Tokens;
+import dlsms.http.BrowserSignIn.Redirect;
 import dlsms.integration.auth.UniversityAccounts;
 import dlsms.integration.auth.UniversityAccounts.PasswordAgain;
-import io.vertx.core.http.Cookie;
-import io.vertx.core.http.CookieSameSite;
+import dlsms.integration.auth.UniversityAccounts.Visitor;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /**
  * Signs browsers out of the university's account service after their DL-SMS session has ended. Otherwise the next
@@ -21,9 +23,6 @@ final class UniversitySignOut {
     /** The prefix of the {@code state} parameter in a sign-out, followed by the page's path. */
     private static final String STATE = "signed-out";
 
-    /** The cookie that holds the ID token, which tells the account service whose session to end. */
-    private static final String TOKEN = "dlsms_id_token";
-
     /**
      * The maximum length of an ID token to store; browsers drop longer cookies. Without the token, the account service
      * asks the user to confirm the sign-out.
@@ -32,8 +31,10 @@ final class UniversitySignOut {
 
     private static final String TOO_LONG = "-";
 
-    /** The cookie that records a sign-out in this browser since the last sign-in. */
-    private static final String SIGNED_OUT = "dlsms_left";
+    /** If the kiosk's sign-out takes longer, its user may have left, so the kiosk starts again. */
+    private static final Duration KIOSK_SIGN_OUT_MAX = Duration.ofSeconds(30);
+
+    private static final Pattern KIOSK_RESULT = Pattern.compile("/hall\\?kiosk&(signed-in|refused=\\w+)");
 
     private final UniversityAccounts accounts;
 
@@ -49,30 +50,25 @@ final class UniversitySignOut {
     static PasswordAgain next(RoutingContext context, String page) {
         return VisitCookies.isPublic(page)
                 ? PasswordAgain.ALWAYS
-                : context.request().getCookie(SIGNED_OUT) == null ? PasswordAgain.NO : PasswordAgain.IF_POSSIBLE;
+                : SignInCookie.LEFT.isSet(context) ? PasswordAgain.IF_POSSIBLE : PasswordAgain.NO;
     }
 
     /** Stores the ID token in a cookie for the later sign-out. */
     static void remember(RoutingContext context, String idToken, Duration lifetime) {
-        set(context, TOKEN, idToken.length() > TOKEN_CHARS_MAX ? TOO_LONG : idToken, lifetime);
-        set(context, SIGNED_OUT, "", Duration.ZERO);
+        SignInCookie.ID_TOKEN.set(context, idToken.length() > TOKEN_CHARS_MAX ? TOO_LONG : idToken, lifetime);
+        SignInCookie.LEFT.delete(context);
     }
 
     private void leave(RoutingContext context) {
         String page = VisitCookies.page(context.request().getParam("to"));
-        Cookie token = context.request().getCookie(TOKEN);
-        if (token == null) {
+        Optional<String> token = SignInCookie.ID_TOKEN.take(context);
+        if (token.isEmpty()) {
             context.next();
             return;
         }
-        set(context, TOKEN, "", Duration.ZERO);
-        // Record the sign-out in a cookie, because the account service's session may survive: the user may decline to
-        // end it, or the service may not support sign-out.
-        set(context, SIGNED_OUT, "yes", Tokens.LIFETIME);
+        SignInCookie.LEFT.set(context);
         var address = accounts.endOfSession(
-                Optional.of(token.getValue()).filter(text -> !text.equals(TOO_LONG)),
-                UniversitySignIn.backTo(context),
-                STATE + page);
+                token.filter(text -> !text.equals(TOO_LONG)), UniversitySignIn.backTo(context), STATE + page);
         var thread = context.vertx().getOrCreateContext();
         address.whenComplete((there, failure) -> thread.runOnContext(nothing -> BrowserSignIn.go(
                 context, failure == null ? there.map(Object::toString).orElse(page) : page)));
@@ -83,15 +79,30 @@ final class UniversitySignOut {
         return code == null && error == null && (state == null || state.startsWith(STATE + "/"));
     }
 
-    /** @param lifetime the cookie's lifetime, or zero to delete the cookie */
-    private static void set(RoutingContext context, String name, String text, Duration lifetime) {
-        boolean isToken = name.equals(TOKEN);
-        context.response()
-                .addCookie(Responses.cookie(context, name, text)
-                        .setPath(isToken ? PAGE : UniversitySignIn.BEGIN)
-                        .setMaxAge(lifetime.toSeconds())
-                        // SameSite=Strict stops other sites from signing a user out. Lax is needed for cookies that are
-                        // read on the redirect back from the account service.
-                        .setSameSite(isToken ? CookieSameSite.STRICT : CookieSameSite.LAX));
+    /** Returns the URL at which a browser continues after a sign-out. */
+    static String returnTo(RoutingContext context, String page) {
+        return SignInCookie.KIOSK_RESULT
+                .take(context)
+                .filter(KIOSK_RESULT.asMatchPredicate())
+                .orElse(page);
+    }
+
+    /**
+     * Ends the session that a sign-in at the kiosk has created at the account service. The browser is sent there only
+     * if the service is known to return it without a question; otherwise this node calls the service.
+     *
+     * @return the redirect that must follow the sign-in
+     */
+    CompletableFuture<Redirect> leaveKiosk(RoutingContext context, Visitor visitor, String page) {
+        SignInCookie.LEFT.set(context);
+        if (!visitor.hasLogoutHint()) {
+            accounts.signOut(visitor.idToken());
+            return CompletableFuture.completedFuture(Redirect.TO_PAGE);
+        }
+        return accounts.endOfSession(Optional.of(visitor.idToken()), UniversitySignIn.backTo(context), STATE + page)
+                .thenApply(end -> (session, address) -> {
+                    SignInCookie.KIOSK_RESULT.set(context, address, KIOSK_SIGN_OUT_MAX);
+                    return end.map(URI::toString).orElse(address);
+                });
     }
 }

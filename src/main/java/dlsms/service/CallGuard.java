@@ -83,11 +83,13 @@ public final class CallGuard {
             Function<String, Optional<String>> metadata,
             CallerAddress from,
             Optional<Failure> flaw) {
-        return actor(method, metadata.apply(AUTHORIZATION), from)
+        Optional<String> authorization = metadata.apply(AUTHORIZATION);
+        return actor(method, authorization, from)
                 .flatMap(actor -> Inputs.check(flaw)
                         .flatMap(fine -> CallTerms.read(metadata))
                         .flatMap(terms -> Inputs.check(mayCall(method, actor))
-                                .map(fine -> new Admitted(actor, terms, revocation(method, actor.user())))));
+                                .map(fine ->
+                                        new Admitted(actor, terms, revocation(method, actor.user(), authorization)))));
     }
 
     private static Optional<Failure> mayCall(MethodRule method, Actor actor) {
@@ -96,13 +98,15 @@ public final class CallGuard {
     }
 
     /** Watches for a sign-out during a stream. Other calls end too soon for that to matter. */
-    private BooleanSupplier revocation(MethodRule method, UserId user) {
+    private BooleanSupplier revocation(MethodRule method, UserId user, Optional<String> authorization) {
         if (method.time() != MethodRule.Time.ENDLESS) {
             return () -> false;
         }
         UserRoles roles = gateway.machine().roles();
         Optional<Instant> before = roles.signedOut(user);
+        TokenStatus token = authorization.map(this::verify).orElseGet(TokenStatus.Invalid::new);
         return () -> !roles.signedOut(user).equals(before)
+                || (token instanceof TokenStatus.Valid valid && sessions.isEndedIndividually(valid))
                 || gateway.machine().accounts().isRemoved(user);
     }
 
@@ -113,11 +117,7 @@ public final class CallGuard {
         if (authorization.isEmpty()) {
             return allowUnauthenticated ? Result.ok(ANYBODY) : unauthenticated(Failure.Credentials.TOKEN_REQUIRED);
         }
-        String shown = authorization.get();
-        if (!shown.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            return unauthenticated(Failure.Credentials.TOKEN_INVALID);
-        }
-        return switch (tokens.verify(shown.substring(BEARER.length()).strip())) {
+        return switch (verify(authorization.get())) {
             case TokenStatus.Valid valid
             when sessions.hasEnded(valid) ->
                 method.callers() == Callers.SIGNED_IN_BEFORE
@@ -138,6 +138,12 @@ public final class CallGuard {
             case TokenStatus.Invalid invalid -> unauthenticated(Failure.Credentials.TOKEN_INVALID);
             case TokenStatus.NoSecret none -> Result.failed(Failure.NO_TOKEN_SECRET);
         };
+    }
+
+    private TokenStatus verify(String authorization) {
+        return authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? tokens.verify(authorization.substring(BEARER.length()).strip())
+                : new TokenStatus.Invalid();
     }
 
     /**

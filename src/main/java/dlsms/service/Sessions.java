@@ -1,18 +1,22 @@
 package dlsms.service;
 
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.PrivacyCommand;
+import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.TokenStatus;
 import dlsms.integration.auth.Tokens;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Decides whether the session of a valid token has ended, and renews sessions that stay signed in. Neither needs the
- * main loop or a log entry. Thread-safe.
+ * Checks, renews and revokes the sessions of valid tokens. Only revoking needs the main loop and a log entry.
+ * Thread-safe.
  */
 public final class Sessions {
 
@@ -30,9 +34,19 @@ public final class Sessions {
      * releases would accept the long tokens without checking the limit or the account's permissions.
      */
     public int stayDays() {
-        return gateway.machine().level().compareTo(Level.THREE) >= 0
-                ? (int) tokens.stayMax().toDays()
-                : 0;
+        return isAtLevelThree() ? (int) tokens.stayMax().toDays() : 0;
+    }
+
+    /** Returns whether all nodes support the session handling of level 3. */
+    public boolean isAtLevelThree() {
+        return gateway.machine().level().compareTo(Level.THREE) >= 0;
+    }
+
+    /** Revokes the session that began at {@code signIn}. Below level 3, signs the user out everywhere instead. */
+    public CompletableFuture<Result<User>> end(Call call, UserId user, Instant signIn) {
+        SeatCommand command =
+                isAtLevelThree() ? new PrivacyCommand.EndSession(user, signIn) : new SeatCommand.SignOut(user);
+        return gateway.change(call, command, User.class);
     }
 
     /** Exchanges the token of a new session for one that stays signed in. Returns empty if the user may not stay. */
@@ -63,7 +77,12 @@ public final class Sessions {
     }
 
     public boolean hasEnded(TokenStatus.Valid valid) {
-        return isSignedOut(valid) || isClosedToUniversity(valid) || needsNewSignIn(valid);
+        return isSignedOut(valid) || isEndedIndividually(valid) || isClosedToUniversity(valid) || needsNewSignIn(valid);
+    }
+
+    boolean isEndedIndividually(TokenStatus.Valid valid) {
+        return !valid.staysSignedIn()
+                && gateway.machine().roles().endedSessions(valid.actor().user()).contains(valid.made());
     }
 
     /**

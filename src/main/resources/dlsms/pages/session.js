@@ -55,9 +55,11 @@ export function comeBack() {
   const reason = refused === 'ID_TOKEN_INVALID' && mayHaveSession() ? '' : refused;
   if (told.has('signed-in')) {
     sessionBegins();
-    localStorage.setItem(fromUniversity, 'yes');
   }
   isUnlinked = refused === 'LINK_NEEDS_PASSWORD';
+  if (told.has('signed-in') || isUnlinked) {
+    localStorage.setItem(fromUniversity, 'yes');
+  }
   if (told.has('signed-in') || refused) {
     history.replaceState(null, '', location.pathname + (sessionStorage.getItem(wantedPart) || location.hash));
     sessionStorage.removeItem(wantedPart);

@@ -75,7 +75,7 @@ public final class WebNode implements AutoCloseable {
         this(one, 0, Access.SignIn.BY_PASSWORD);
     }
 
-    private WebNode(OneNode one, int listen, Access.SignIn ways) throws IOException {
+    public WebNode(OneNode one, int listen, Access.SignIn ways) throws IOException {
         this.one = one;
         tokens = new Tokens(one.secrets(), one.clock::now);
         backups = new Backups(one.useCases.gateway(), Pieces::new);

@@ -148,6 +148,7 @@ final class CommandDecoder {
                     BodyCase.RENEW_CALENDAR,
                     command -> new PrivacyCommand.RenewCalendar(
                             AccountEndCodec.users(command.getRenewCalendar()).getFirst())),
+            body(BodyCase.END_SESSION, command -> UserCodec.decode(command.getEndSession())),
             body(
                     BodyCase.NOTE_EXPORT,
                     command -> new PrivacyCommand.NoteExport(AccountEndCodec.users(command.getNoteExport()).stream()

@@ -2,6 +2,7 @@ package dlsms.core.codec;
 
 import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.EndedSessions;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
@@ -20,6 +21,7 @@ import dlsms.wire.command.Branches;
 import dlsms.wire.command.ChangeUser;
 import dlsms.wire.command.ChooseMessages;
 import dlsms.wire.command.Command;
+import dlsms.wire.command.EndSession;
 import dlsms.wire.command.Identity;
 import dlsms.wire.command.ImportUsers;
 import dlsms.wire.command.ImportedUser;
@@ -28,6 +30,7 @@ import dlsms.wire.command.MarkAddress;
 import dlsms.wire.command.Register;
 import dlsms.wire.command.SetCode;
 import dlsms.wire.command.UserRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,6 +73,7 @@ public final class UserCodec {
                 .setCalendarRenewals(standing.access().calendarRenewals())
                 .setIdChanges(standing.access().idChanges())
                 .setEmailChanges(standing.access().emailChanges());
+        standing.access().endedSessions().signIns().forEach(signIn -> record.addEndedSessions(Micros.of(signIn)));
         Assignment assignment = standing.access().assignment();
         if (assignment.since() == Level.THREE) {
             record.setAssignment(encode(assignment));
@@ -108,7 +112,10 @@ public final class UserCodec {
                         standing.getRightsBlocked(),
                         standing.getCalendarRenewals(),
                         standing.getIdChanges(),
-                        standing.getEmailChanges()),
+                        standing.getEmailChanges(),
+                        new EndedSessions(standing.getEndedSessionsList().stream()
+                                .map(Micros::toInstant)
+                                .toList())),
                 HistoryCodec.read(standing),
                 standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
                 standing.getSubscriptionsList().stream()
@@ -261,10 +268,17 @@ public final class UserCodec {
                 command.getCodeDays());
     }
 
+    static SeatCommand decode(EndSession command) {
+        return new PrivacyCommand.EndSession(new UserId(command.getUserId()), Micros.toInstant(command.getSignIn()));
+    }
+
     static Command.Builder put(Command.Builder target, PrivacyCommand command) {
         return switch (command) {
             case PrivacyCommand.RenewCalendar(UserId user) ->
                 target.setRenewCalendar(AccountList.newBuilder().addUserIds(user.value()));
+            case PrivacyCommand.EndSession(UserId user, Instant signIn) ->
+                target.setEndSession(
+                        EndSession.newBuilder().setUserId(user.value()).setSignIn(Micros.of(signIn)));
             case PrivacyCommand.NoteExport(Optional<UserId> user) ->
                 target.setNoteExport(AccountList.newBuilder()
                         .addAllUserIds(user.map(UserId::value).stream().toList()));

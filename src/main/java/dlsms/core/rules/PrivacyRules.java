@@ -1,15 +1,17 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.value.UserId;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/** Renews calendar addresses, and records exports of personal data. */
+/** Renews calendar addresses, ends single sessions, and records exports of personal data. */
 final class PrivacyRules {
 
     /** The audit log's text for an export of all accounts, which changes no record. */
@@ -20,10 +22,11 @@ final class PrivacyRules {
     static Decision decide(RuleContext context, PrivacyCommand command) {
         return switch (command) {
             case PrivacyCommand.RenewCalendar(UserId user) ->
-                context.actor().mayActFor(user)
-                        ? UserRules.changed(
-                                context, user, Cause.CALENDAR_RENEWED, before -> withRenewedCalendar(context, before))
-                        : Decision.of(Refusal.NOT_ALLOWED.rejected());
+                changeAccess(
+                        context, user, Cause.CALENDAR_RENEWED, access -> access.withRenewedCalendar(context.now()));
+            case PrivacyCommand.EndSession(UserId user, Instant signIn) ->
+                changeAccess(
+                        context, user, Cause.SESSION_ENDED, access -> access.withEndedSession(signIn, context.now()));
             case PrivacyCommand.NoteExport(Optional<UserId> user) ->
                 user.map(id -> UserRules.changed(context, id, Cause.DATA_EXPORTED, same -> same))
                         .orElseGet(() -> Decision.of(
@@ -31,7 +34,16 @@ final class PrivacyRules {
         };
     }
 
-    private static User withRenewedCalendar(RuleContext context, User user) {
-        return user.with(user.standing().with(user.standing().access().withRenewedCalendar(context.now())));
+    private static Decision changeAccess(
+            RuleContext context, UserId id, Cause cause, UnaryOperator<AccountAccess> change) {
+        if (!context.actor().mayActFor(id)) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return UserRules.changed(
+                context,
+                id,
+                cause,
+                user -> user.with(
+                        user.standing().with(change.apply(user.standing().access()))));
     }
 }

@@ -2,6 +2,7 @@ package dlsms.core.seat;
 
 import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.StableHash;
 import java.time.Instant;
 
@@ -12,20 +13,26 @@ import java.time.Instant;
  * @param calendarRenewals increases whenever the address of the user's calendar is renewed; needs level 3
  * @param idChanges how often the student ID was replaced since level 3; see {@link Guest#revision}
  * @param emailChanges how often an email address was replaced or removed since level 3
+ * @param endedSessions empty below level 3
  */
 public record AccountAccess(
-        Assignment assignment, boolean rightsBlocked, int calendarRenewals, int idChanges, int emailChanges) {
+        Assignment assignment,
+        boolean rightsBlocked,
+        int calendarRenewals,
+        int idChanges,
+        int emailChanges,
+        EndedSessions endedSessions) {
 
-    public static final AccountAccess NONE = new AccountAccess(Assignment.NONE, false, 0, 0, 0);
+    public static final AccountAccess NONE = new AccountAccess(Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE);
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
     public AccountAccess with(Assignment next) {
-        return new AccountAccess(next, rightsBlocked, calendarRenewals, idChanges, emailChanges);
+        return new AccountAccess(next, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions);
     }
 
     public AccountAccess withRightsBlocked(boolean next) {
-        return new AccountAccess(assignment, next, calendarRenewals, idChanges, emailChanges);
+        return new AccountAccess(assignment, next, calendarRenewals, idChanges, emailChanges, endedSessions);
     }
 
     /** Uses the time instead of a count, so that a restored cluster doesn't repeat a value that it has lost. */
@@ -35,7 +42,7 @@ public record AccountAccess(
     }
 
     public AccountAccess withCalendarRenewals(int next) {
-        return new AccountAccess(assignment, rightsBlocked, next, idChanges, emailChanges);
+        return new AccountAccess(assignment, rightsBlocked, next, idChanges, emailChanges, endedSessions);
     }
 
     public AccountAccess withChangesCounted(boolean ofId, boolean ofEmail) {
@@ -44,7 +51,13 @@ public record AccountAccess(
                 rightsBlocked,
                 calendarRenewals,
                 idChanges + (ofId ? 1 : 0),
-                emailChanges + (ofEmail ? 1 : 0));
+                emailChanges + (ofEmail ? 1 : 0),
+                endedSessions);
+    }
+
+    public AccountAccess withEndedSession(Instant signIn, Instant now) {
+        return new AccountAccess(
+                assignment, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions.with(signIn, now));
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -62,5 +75,6 @@ public record AccountAccess(
         if (idChanges > 0 || emailChanges > 0) {
             hash.add("identifiers").add(idChanges).add(emailChanges);
         }
+        endedSessions.signIns().forEach(signIn -> hash.add("ended session").add(Micros.of(signIn)));
     }
 }

@@ -65,6 +65,8 @@ public enum Cause {
     USER_ERASED,
     /** The address of the user's calendar was renewed. */
     CALENDAR_RENEWED,
+    /** One of the user's sessions was revoked, because its session at the university has ended. */
+    SESSION_ENDED,
     /** Staff exported the user's personal data. The account is unchanged. */
     DATA_EXPORTED,
     /** A reservation was counted towards the user's weekly, monthly or term limit. */

@@ -1,5 +1,6 @@
 package dlsms.core.statemachine;
 
+import dlsms.core.seat.EndedSessions;
 import dlsms.core.seat.MessageChoices;
 import dlsms.core.seat.SeatEvent.Changed;
 import dlsms.core.seat.User;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Publishes each user's rights and last global sign-out to other threads, so that requests can be authorized without
+ * Publishes each user's rights and revoked sessions to other threads, so that requests can be authorized without
  * the main loop. Also tracks who wants messages about their own reservations, which the message thread checks for every
  * reservation. Written only by the main loop's thread.
  */
@@ -27,6 +28,7 @@ public final class UserRoles {
     private volatile Map<Integer, Rights> roles = Map.of();
 
     private volatile Map<Integer, Instant> signedOut = new ConcurrentHashMap<>();
+    private volatile Map<Integer, EndedSessions> endedSessions = new ConcurrentHashMap<>();
 
     /** The privileged users who sign in with a password. */
     private volatile Set<Integer> withPassword = Set.of();
@@ -38,20 +40,28 @@ public final class UserRoles {
     void load(Collection<User> users) {
         var known = new HashMap<Integer, Rights>();
         var out = new ConcurrentHashMap<Integer, Instant>();
+        var ended = new ConcurrentHashMap<Integer, EndedSessions>();
         for (User user : users) {
             if (!user.rights().isNone()) {
                 known.put(user.number(), user.rights());
             }
             user.standing().signedOut().ifPresent(moment -> out.put(user.number(), moment));
+            ended.compute(user.number(), (_, _) -> endedOrNull(user));
         }
         roles = known;
         signedOut = out;
+        endedSessions = ended;
         withPassword = numbers(users, User::isStaffWithPassword);
         hearOfOwn = numbers(users, UserRoles::hearsOfOwn);
     }
 
     private static Set<Integer> numbers(Collection<User> users, Predicate<User> which) {
         return users.stream().filter(which).map(User::number).collect(Collectors.toSet());
+    }
+
+    private static EndedSessions endedOrNull(User user) {
+        EndedSessions ended = user.standing().access().endedSessions();
+        return ended.signIns().isEmpty() ? null : ended;
     }
 
     private static boolean hearsOfOwn(User user) {
@@ -70,6 +80,7 @@ public final class UserRoles {
             boolean isThere = change.after().isPresent();
             withPassword = changed(withPassword, user, isThere && user.isStaffWithPassword());
             hearOfOwn = changed(hearOfOwn, user, isThere && hearsOfOwn(user));
+            endedSessions.compute(user.number(), (_, _) -> isThere ? endedOrNull(user) : null);
             if (isThere) {
                 user.standing().signedOut().ifPresent(moment -> signedOut.put(user.number(), moment));
             } else {
@@ -102,6 +113,10 @@ public final class UserRoles {
     /** Returns whether the user wants messages that confirm their own reservations. */
     public boolean hearsOfOwn(UserId user) {
         return hearOfOwn.contains(user.value());
+    }
+
+    public EndedSessions endedSessions(UserId user) {
+        return endedSessions.getOrDefault(user.value(), EndedSessions.NONE);
     }
 
     /** Returns when the user last signed out on all devices, or empty if this node has no record of that. */

@@ -65,6 +65,10 @@ final class PersonalDataMessages {
     private static void addStanding(PersonalData.Builder data, AccountStanding standing) {
         standing.code().ifPresent(code -> data.setCodeExpireTime(Convert.timestamp(code.until())));
         standing.signedOut().map(Convert::timestamp).ifPresent(data::setSignOutTime);
+        standing.access()
+                .endedSessions()
+                .signIns()
+                .forEach(signIn -> data.addEndedSessionTimes(Convert.timestamp(signIn)));
         standing.identities()
                 .forEach(identity -> data.addIdentities(
                         LinkedIdentity.newBuilder().setIssuer(identity.issuer()).setSubject(identity.subject())));

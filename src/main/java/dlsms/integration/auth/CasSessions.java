@@ -33,9 +33,13 @@ public final class CasSessions {
         this.clock = clock;
     }
 
-    /** Creates a session name for the user. Returns empty if there is no secret yet. */
-    public Optional<String> name(UserId user) {
-        String session = user.value() + "-" + clock.instant().plus(LIFETIME).getEpochSecond();
+    /** A session, identified by its user and the time of the sign-in. */
+    public record Named(UserId user, Instant signIn) {}
+
+    /** Creates the name of a session. Returns empty if there is no secret yet. */
+    public Optional<String> name(Named named) {
+        String session =
+                named.user().value() + "-" + named.signIn().plus(LIFETIME).getEpochSecond();
         return secrets.get().stream().findFirst().map(secret -> signed(session, secret));
     }
 
@@ -43,10 +47,10 @@ public final class CasSessions {
         return session + "-" + HexFormat.of().formatHex(Hmac.of(secret, "cas session\n" + session));
     }
 
-    /** Returns the user of a session name, or empty if the name is forged or has expired. */
-    public Optional<UserId> user(String name) {
+    /** Returns the session with this name, or empty if the name is forged or has expired. */
+    public Optional<Named> session(String name) {
         Matcher parts = NAME.matcher(name);
-        if (!parts.matches() || clock.instant().isAfter(Instant.ofEpochSecond(Long.parseLong(parts.group(2))))) {
+        if (!parts.matches() || clock.instant().isAfter(expiry(parts))) {
             return Optional.empty();
         }
         byte[] shown = name.getBytes(StandardCharsets.US_ASCII);
@@ -55,6 +59,12 @@ public final class CasSessions {
                 .map(secret -> signed(session, secret).getBytes(StandardCharsets.US_ASCII))
                 .filter(own -> MessageDigest.isEqual(own, shown))
                 .findFirst()
-                .map(own -> new UserId(Integer.parseInt(parts.group(1))));
+                .map(own -> new Named(
+                        new UserId(Integer.parseInt(parts.group(1))),
+                        expiry(parts).minus(LIFETIME)));
+    }
+
+    private static Instant expiry(Matcher parts) {
+        return Instant.ofEpochSecond(Long.parseLong(parts.group(2)));
     }
 }

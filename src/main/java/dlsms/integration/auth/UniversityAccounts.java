@@ -50,6 +50,9 @@ public final class UniversityAccounts {
      */
     private static final Duration RECENT = Duration.ofMinutes(10);
 
+    /** Entra ID's optional claim that identifies an account in a sign-out, so that the user needn't select it. */
+    private static final String LOGOUT_HINT = "login_hint";
+
     private final UniversityClient client;
     private final UniversityService service;
     private final ServiceCalls calls = new ServiceCalls();
@@ -81,8 +84,9 @@ public final class UniversityAccounts {
      * A person who has signed in at the account service.
      *
      * @param idToken the ID token, which identifies the session at the service when the person signs out
+     * @param hasLogoutHint whether the ID token allows a sign-out in the browser without a question
      */
-    public record Visitor(Person person, String idToken) {}
+    public record Visitor(Person person, String idToken, boolean hasLogoutHint) {}
 
     /**
      * Whether to ask for the password even if the browser already has a session at the account service, which may be
@@ -140,7 +144,8 @@ public final class UniversityAccounts {
                 return Optional.empty();
             }
             JWT token = idToken.isPresent() ? JWTParser.parse(idToken.get()) : null;
-            return Optional.of(new LogoutRequest(end, token, null, service.id(), back, new State(state), null).toURI());
+            String hint = token == null ? null : token.getJWTClaimsSet().getStringClaim(LOGOUT_HINT);
+            return Optional.of(new LogoutRequest(end, token, hint, service.id(), back, new State(state), null).toURI());
         });
     }
 
@@ -178,7 +183,8 @@ public final class UniversityAccounts {
                     : withUserInfo(idClaims, tokens.getAccessToken());
             return new Visitor(
                     client.claims().person(idClaims.getIssuer(), claims),
-                    tokens.getIDToken().serialize());
+                    tokens.getIDToken().serialize(),
+                    idClaims.getClaim(LOGOUT_HINT) != null);
         });
     }
 

@@ -50,7 +50,12 @@ export class Kiosk {
     setInterval(() => this.tick(), 1000);
     const told = new URLSearchParams(location.search);
     const own = sessionStorage.getItem(ownAddress);
-    if (own && (told.has('signed-in') || told.has('refused'))) {
+    const isBack = told.has('signed-in') || told.has('refused');
+    if (isBack) {
+      // This page ends the session that the sign-in has created at a CAS server.
+      document.body.append(Object.assign(document.createElement('iframe'), { hidden: true, src: '/sign-out/kiosk' }));
+    }
+    if (own && isBack) {
       history.replaceState(null, '', own);
       this.branch = new URLSearchParams(own).get('branch') ?? '';
     }

@@ -28,6 +28,7 @@ export const texts = {
   'password-none': 'keines gespeichert',
   code: 'Code gültig bis',
   'signed-out': 'Überall abgemeldet',
+  'ended-sessions': 'Von der Hochschule beendete Anmeldungen',
   further: 'Weitere Daten',
   nothing: 'Keine Einträge: {lists}',
   more: 'In der Datei stehen weitere: {count}.',

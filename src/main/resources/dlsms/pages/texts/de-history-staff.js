@@ -144,6 +144,7 @@ export const texts = {
   'did.SignedOut': '{person} hat sich auf allen Geräten abgemeldet',
   'did.SignedOut-by': '{actor} hat {person} auf allen Geräten abgemeldet',
   'did.CalendarRenewed': 'Der Kalender von {person} hat eine neue Adresse bekommen',
+  'did.SessionEnded': 'Eine Sitzung von {person} endete zusammen mit der Sitzung bei der Hochschule',
   'did.DataExported': '{actor} hat die Daten von {person} exportiert',
   'did.MessagesChosen': '{person} hat die Einstellungen für Nachrichten geändert',
   'did.MessagesChosen-by': '{actor} hat die Einstellungen für Nachrichten an {person} geändert',

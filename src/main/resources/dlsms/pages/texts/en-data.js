@@ -28,6 +28,7 @@ export const texts = {
   'password-none': 'none stored',
   code: 'Code valid until',
   'signed-out': 'Signed out everywhere',
+  'ended-sessions': 'Sign-ins ended by the university',
   further: 'Further data',
   nothing: 'No entries: {lists}',
   more: 'The file has {count} more.',

@@ -144,6 +144,7 @@ export const texts = {
   'did.SignedOut': '{person} signed out on all devices',
   'did.SignedOut-by': '{actor} signed {person} out on all devices',
   'did.CalendarRenewed': 'The calendar of {person} got a new address',
+  'did.SessionEnded': 'A session of {person} ended together with the university session',
   'did.DataExported': '{actor} exported the personal data of {person}',
   'did.MessagesChosen': '{person} changed the settings for messages',
   'did.MessagesChosen-by': '{actor} changed the settings for messages to {person}',

@@ -28,6 +28,7 @@ export const texts = {
   'password-none': '未保存',
   code: '验证码有效期至',
   'signed-out': '在所有设备上退出',
+  'ended-sessions': '已被学校结束的登录',
   further: '其他数据',
   nothing: '没有记录：{lists}',
   more: '文件中还有 {count} 条。',

@@ -144,6 +144,7 @@ export const texts = {
   'did.SignedOut': '{person} 在所有设备上退出了登录',
   'did.SignedOut-by': '{actor} 让 {person} 在所有设备上退出了登录',
   'did.CalendarRenewed': '{person} 的日历地址已更新',
+  'did.SessionEnded': '{person} 的一个会话已随学校的登录会话结束',
   'did.DataExported': '{actor} 导出了 {person} 的个人数据',
   'did.MessagesChosen': '{person} 更改了消息设置',
   'did.MessagesChosen-by': '{actor} 更改了 {person} 的消息设置',

@@ -90,7 +90,7 @@ class LevelTest {
                 Step.Kind.UNDO,
                 Step.Kind.REPORT_PROBLEM,
                 Step.Kind.ASSIGN_ROLE,
-                Step.Kind.RENEW_CALENDAR,
+                Step.Kind.REVOKE_ACCESS,
                 Step.Kind.NOTE_EXPORT,
                 Step.Kind.SET_LATEST_RULES);
         assertThat(commands(kind -> kind.weight == 0 && !others.contains(kind)))

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Outcome;
@@ -215,21 +216,27 @@ final class NaiveAccounts {
     Outcome privacy(Actor actor, Instant now, PrivacyCommand command) {
         Optional<UserId> id = switch (command) {
             case PrivacyCommand.RenewCalendar renew -> Optional.of(renew.user());
+            case PrivacyCommand.EndSession end -> Optional.of(end.user());
             case PrivacyCommand.NoteExport export -> export.user();
         };
-        boolean renews = command instanceof PrivacyCommand.RenewCalendar;
-        if (!actor.staff() && !(renews && id.equals(Optional.of(actor.user())))) {
+        boolean isExport = command instanceof PrivacyCommand.NoteExport;
+        if (!actor.staff() && (isExport || !id.equals(Optional.of(actor.user())))) {
             return Refusal.NOT_ALLOWED.rejected();
         }
         return id.isEmpty()
                 ? new Outcome.Done()
                 : library.user(id.get())
-                        .map(user -> changed(
-                                renews
-                                        ? user.with(user.standing()
-                                                .with(user.standing().access().withRenewedCalendar(now)))
-                                        : user))
+                        .map(user -> changed(user.with(
+                                user.standing().with(access(user.standing().access(), command, now)))))
                         .orElse(Refusal.ACCOUNT_UNKNOWN.rejected());
+    }
+
+    private static AccountAccess access(AccountAccess before, PrivacyCommand command, Instant now) {
+        return switch (command) {
+            case PrivacyCommand.RenewCalendar _ -> before.withRenewedCalendar(now);
+            case PrivacyCommand.EndSession end -> before.withEndedSession(end.signIn(), now);
+            case PrivacyCommand.NoteExport _ -> before;
+        };
     }
 
     /** Applies a change. From level 3 on, staff lose their rights when they become both blocked and staff. */

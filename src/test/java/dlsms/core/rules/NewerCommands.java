@@ -78,7 +78,10 @@ final class NewerCommands {
             case NOTE_USE -> new AccountCommand.NoteUse(List.of(user, user));
             case ASSIGN_ROLE ->
                 new SeatCommand.ChangeUser(user, UserChange.NONE.assigned(Optional.of(assignment(step))));
-            case RENEW_CALENDAR -> new PrivacyCommand.RenewCalendar(user);
+            case REVOKE_ACCESS ->
+                step.length() % 2 == 0
+                        ? new PrivacyCommand.RenewCalendar(user)
+                        : new PrivacyCommand.EndSession(user, now.minus(Duration.ofHours(step.length() % 30)));
             case NOTE_EXPORT -> new PrivacyCommand.NoteExport(Optional.of(user).filter(any -> step.length() % 3 > 0));
             case END_ACCOUNTS -> new AccountCommand.EndAccounts(List.of(user), 1 + Math.floorMod(step.length(), 3));
             case REVIEW_ACCOUNTS ->

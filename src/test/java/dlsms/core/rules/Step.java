@@ -131,7 +131,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         END_ACCOUNTS(0),
         REVIEW_ACCOUNTS(0),
         ASSIGN_ROLE(0),
-        RENEW_CALENDAR(0),
+        REVOKE_ACCESS(0),
         NOTE_EXPORT(0);
 
         final int weight;

@@ -100,7 +100,11 @@ class CasSignInTest {
     /** Starts a sign-in, and returns the browser's cookie and the service URL that CAS redirects back to. */
     private String[] begin(String page) {
         var answer = node.send(node.request("/sign-in/cas?to=" + page));
-        String cookie = answer.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
+        String cookie = answer.headers().allValues("Set-Cookie").stream()
+                .filter(each -> each.startsWith("dlsms_visit="))
+                .findFirst()
+                .orElseThrow()
+                .split(";")[0];
         String query = URI.create(location(answer)).getRawQuery();
         String service = URLDecoder.decode(query.replaceAll("^service=|&.*", ""), StandardCharsets.UTF_8);
         return new String[] {cookie, service};
@@ -195,19 +199,68 @@ class CasSignInTest {
     }
 
     @Test
-    void signOutAtTheCasServerEndsTheLocalSession() throws IOException {
+    void endOfACasSessionRevokesOnlyItsOwnLocalSession() throws IOException {
+        String phone = signIn();
+        campus.beginAnotherSession();
+        String laptop = signIn();
+        String calendar = calendarAddress(laptop);
+        var live = node.open(node.request("/v1/branches/Main%20Library/live").header("Cookie", laptop));
+        assertThat(live.statusCode()).isEqualTo(200);
+
+        assertThat(campus.signOut()).containsExactly(200, 200);
+
+        Awaitility.await().until(() -> status(laptop) == 401);
+        // A revoked stream ends instead of sending its next event.
+        node.send(WebNode.post(node.byStaff("/v1/branches/Main%20Library/seats"), "{\"area\":\"Roof\"}"));
+        Awaitility.await("the end of the stream")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> live.body().readAllBytes() != null);
+        assertThat(status(phone)).isEqualTo(200);
+        assertThat(calendarAddress(phone)).isEqualTo(calendar);
+        assertThat(status(signIn())).isEqualTo(200);
+    }
+
+    /** Signs in and returns the session cookie. */
+    private String signIn() {
         String[] visit = begin("/");
         var answer = comeBack(visit[0], visit[1], campus.ticket(visit[1], false));
         finalPage(answer);
-        String session = answer.headers().allValues("Set-Cookie").stream()
+        node.one.clock.forward(Duration.ofSeconds(2)); // token timestamps have a resolution of one second
+        return answer.headers().allValues("Set-Cookie").stream()
                 .filter(each -> each.startsWith("dlsms_session="))
                 .map(each -> each.split(";")[0])
                 .findFirst()
                 .orElseThrow();
-        assertThat(status(session)).isEqualTo(200);
-        node.one.clock.forward(Duration.ofSeconds(2)); // token timestamps have a resolution of one second
-        assertThat(campus.signOut()).containsExactly(200, 200);
-        Awaitility.await().until(() -> status(session) == 401);
+    }
+
+    private String calendarAddress(String session) {
+        var answer = node.send(node.request("/v1/users/me/calendarAddress").header("Cookie", session));
+        assertThat(answer.statusCode()).isEqualTo(200);
+        return answer.body();
+    }
+
+    @Test
+    void signInAfterASignOutRequiresThePassword() {
+        var left = node.send(node.request("/sign-out").header("Cookie", "dlsms_cas=yes"));
+        assertThat(left.headers().allValues("Set-Cookie")).anyMatch(each -> each.startsWith("dlsms_left=yes"));
+        String[] visit = begin("/");
+        assertRefused(
+                comeBack(visit[0] + "; dlsms_left=yes", visit[1], campus.ticket(visit[1], false)), "initial login");
+    }
+
+    @Test
+    @NeedsBrowser
+    void kioskEndsTheCasSessionWithoutLeavingItsPage(@TempDir Path profile) {
+        try (var browser = new Browser(profile, 768, 1024)) {
+            browser.open(node.uri("/hall?kiosk"));
+            browser.press("a[href^='/sign-in/cas']");
+            browser.press("button.done");
+            Awaitility.await().until(() -> !campus.logouts.isEmpty());
+            assertThat(campus.logouts.getFirst()).contains("TGC=session");
+
+            browser.open(node.uri("/sign-in/cas"));
+            assertThat(campus.visits.get(1)).containsEntry("renew", "true");
+        }
     }
 
     private int status(String session) {

@@ -10,6 +10,7 @@ import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.SignInProxy;
 import dlsms.integration.auth.UniversityClaims;
 import dlsms.net.gate.TrustedProxies;
+import dlsms.service.OneNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,17 +47,18 @@ class ProxySignInTest {
     }
 
     private void start(String addresses, Optional<String> signOut) throws IOException {
+        node = WebNode.of(folder, 0, ways(addresses, signOut));
+    }
+
+    private static Access.SignIn ways(String addresses, Optional<String> signOut) {
         var claims = UniversityClaims.parse(
                 SignInProxy.USUAL_ATTRIBUTES,
                 "--sso-attributes",
                 "staff=eduPersonEntitlement:urn:mace:example.org:library;desk");
         var proxy =
                 new SignInProxy(TrustedProxies.parse(addresses), List.of("another-" + SECRET, SECRET), claims, signOut);
-        node = WebNode.of(
-                folder,
-                0,
-                new Access.SignIn(
-                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF));
+        return new Access.SignIn(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF);
     }
 
     @AfterEach
@@ -165,9 +167,35 @@ class ProxySignInTest {
         start("127.0.0.1", Optional.of("/sign-in/mellon/logout?ReturnTo="));
         assertThat(signIn()).containsIgnoringCase("set-cookie: dlsms_sso=yes");
         var left = node.send(node.request("/sign-out?to=/staff").header("Cookie", "dlsms_sso=yes"));
-        assertThat(left.headers().firstValue("Location")).contains("/sign-in/mellon/logout?ReturnTo=%2Fstaff");
+        assertThat(left.headers().firstValue("Location")).contains("/sign-in/proxy/out?to=%2Fstaff");
+        var authenticated = node.send(node.request("/sign-in/proxy/out?to=%2Fstaff"));
+        assertThat(authenticated.headers().firstValue("Location")).contains("/sign-in/mellon/logout?ReturnTo=%2Fstaff");
         var again = node.send(node.request("/sign-out?to=/staff"));
         assertThat(again.headers().firstValue("Location")).contains("/staff");
+    }
+
+    @Test
+    void signOutAvoidsTheNewRouteWhileOldNodesMayRun() throws Exception {
+        node = new WebNode(OneNode.ofTheFirstLevel(folder), 0, ways("127.0.0.1", Optional.of("/logout?to=")));
+        var left = node.send(node.request("/sign-out").header("Cookie", "dlsms_sso=yes"));
+        assertThat(left.headers().firstValue("Location")).contains("/logout?to=%2F");
+    }
+
+    @Test
+    void refusedKioskSignInAlsoEndsTheUniversitySession() throws Exception {
+        start("127.0.0.1", Optional.of("/logout?to="));
+        for (String name : List.of("(null)", "S2021001")) {
+            assertThat(signInTo("/hall%3Fkiosk", "eduPersonPrincipalName: " + name, "subject-id: 7@example.org"))
+                    .contains("ocation: /logout?to=%2Fhall%3Fkiosk%26refused");
+        }
+    }
+
+    @Test
+    void nobodyIsSignedInWhileASignOutIsUnfinished() throws Exception {
+        start("127.0.0.1", Optional.of("/logout?to="));
+        assertThat(signIn("+Cookie: dlsms_leaving=yes"))
+                .contains("ocation: /logout?to=%2Fsign-in%2Fproxy", "dlsms_leaving=;")
+                .doesNotContain("dlsms_session");
     }
 
     @Test

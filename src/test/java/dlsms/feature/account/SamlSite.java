@@ -8,11 +8,15 @@ import dlsms.net.gate.TrustedProxies;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A node behind an Apache server that authenticates users with SAML. */
 final class SamlSite implements AutoCloseable {
@@ -36,14 +40,16 @@ final class SamlSite implements AutoCloseable {
     }
 
     /**
-     * @param port Apache's port, as registered with the identity provider
+     * @param front the Apache server, which this site starts and stops
      * @param provider the identity provider's entity ID
+     * @param more additional entries of {@code --sso-attributes}
      */
-    SamlSite(Path folder, Module module, int port, URI provider) throws IOException {
+    SamlSite(Path folder, Module module, Apache front, URI provider, String... more) throws IOException {
         var attributes = UniversityClaims.parse(
                 SignInProxy.USUAL_ATTRIBUTES,
                 "--sso-attributes",
-                "domain=example.org,staff=eduPersonEntitlement:librarians");
+                Stream.concat(Stream.of("domain=example.org", "staff=eduPersonEntitlement:librarians"), Stream.of(more))
+                        .collect(Collectors.joining(",")));
         var proxy = new SignInProxy(
                 TrustedProxies.parse("127.0.0.1"), List.of(Apache.SECRET), attributes, Optional.of(module.signOut));
         node = WebNode.of(
@@ -53,7 +59,7 @@ final class SamlSite implements AutoCloseable {
                         Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF));
         String metadata = node.send(HttpRequest.newBuilder(URI.create(provider + "/protocol/saml/descriptor")))
                 .body();
-        front = new Apache(port);
+        this.front = front;
         switch (module) {
             case MELLON -> startMellon(metadata);
             case SHIBBOLETH -> startShibboleth(provider, metadata);
@@ -71,7 +77,7 @@ final class SamlSite implements AutoCloseable {
         if (made.onExit().join().exitValue() != 0) {
             throw new IOException(output);
         }
-        try (var files = Files.newDirectoryStream(folder, "http_*")) {
+        try (var files = Files.newDirectoryStream(folder, "{http,https}_*")) {
             for (Path file : files) {
                 Files.move(file, folder.resolve("sp" + file.toString().replaceFirst(".*[.]", ".")));
             }
@@ -84,6 +90,14 @@ final class SamlSite implements AutoCloseable {
         var shibd = new Shibd(front.folder, front.uri(""), provider.toString(), metadata);
         daemon = Optional.of(shibd);
         front.start(node.port().port(), "shib", "shib.conf", shibd.environment);
+    }
+
+    /** Returns the name of the module's session cookie. */
+    String sessionCookie() {
+        byte[] application = ("default" + front.uri("/shibboleth")).getBytes(StandardCharsets.US_ASCII);
+        return daemon.isEmpty()
+                ? "mellon-cookie"
+                : "_shibsession_" + HexFormat.of().formatHex(application);
     }
 
     @Override

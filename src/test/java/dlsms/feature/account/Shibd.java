@@ -1,10 +1,13 @@
 package dlsms.feature.account;
 
+import static org.awaitility.Awaitility.await;
+
 import dlsms.servers.ServerProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +58,7 @@ final class Shibd implements AutoCloseable {
                 List.of(SignInTools.FOLDER + "/usr/sbin/shibd", "-f", "-F"),
                 environment,
                 folder.resolve("shibd.output"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(settings.resolve("shibd.sock")));
     }
 
     /** Applies the configuration changes that docs/running/sign-in.md describes. */
@@ -63,12 +67,14 @@ final class Shibd implements AutoCloseable {
         String text = Files.readString(main)
                 .replace("https://sp.example.org", site.toString())
                 .replace("https://idp.example.org/idp/shibboleth", provider)
-                .replace("handlerSSL=\"true\"", "handlerSSL=\"false\"") // the site has no TLS
+                .replace("handlerSSL=\"true\"", "handlerSSL=\"false\"") // not all tests use TLS
+                .replace("lifetime=\"28800\" timeout=\"3600\"", "lifetime=\"86400\" timeout=\"86400\"")
                 .replace("<!-- Map to", "<MetadataProvider type=\"XML\" path=\"idp.xml\"/>\n<!-- Map to");
         Files.writeString(main, text);
         Path map = settings.resolve("attribute-map.xml");
         String name = "<Attribute name=\"urn:oid:2.16.840.1.113730.3.1.241\" id=\"displayName\"/>";
-        Files.writeString(map, Files.readString(map).replace("</Attributes>", name + "</Attributes>"));
+        String mail = "<Attribute name=\"urn:oid:0.9.2342.19200300.100.1.3\" id=\"mail\"/>";
+        Files.writeString(map, Files.readString(map).replace("</Attributes>", name + mail + "</Attributes>"));
     }
 
     /** Rewrites the XML schema catalogs, whose paths assume an installed package. */

@@ -29,6 +29,9 @@ public final class StrictCas implements AutoCloseable {
     /** The query parameters of each login request. */
     final List<Map<String, String>> visits = new CopyOnWriteArrayList<>();
 
+    /** The cookies of each logout request. */
+    final List<String> logouts = new CopyOnWriteArrayList<>();
+
     private record Ticket(String service, boolean isFromPassword) {}
 
     private final HttpServer server;
@@ -39,8 +42,7 @@ public final class StrictCas implements AutoCloseable {
     public StrictCas() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/cas/login", exchange -> login(exchange, query(exchange)));
-        server.createContext(
-                "/cas/logout", exchange -> go(exchange, query(exchange).get("service")));
+        server.createContext("/cas/logout", this::logout);
         server.createContext("/cas/p3/serviceValidate", exchange -> validate(exchange, query(exchange)));
         server.start();
     }
@@ -64,6 +66,11 @@ public final class StrictCas implements AutoCloseable {
         tickets.put(ticket, new Ticket(service, isFromPassword));
         services.put(service, ticket);
         return ticket;
+    }
+
+    /** Starts another single sign-on session, as in another browser. The earlier one never ends. */
+    void beginAnotherSession() {
+        services.clear();
     }
 
     /**
@@ -92,9 +99,18 @@ public final class StrictCas implements AutoCloseable {
 
     private void login(HttpExchange exchange, Map<String, String> asked) throws IOException {
         visits.add(asked);
+        exchange.getResponseHeaders().add("Set-Cookie", "TGC=session; Path=/cas");
         String service = asked.get("service");
         String ticket = ticket(service, "true".equals(asked.get("renew")));
         go(exchange, service + (service.contains("?") ? "&" : "?") + "ticket=" + ticket);
+    }
+
+    /** Doesn't redirect to the service, like Apereo CAS with its default settings. */
+    private void logout(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            logouts.add(exchange.getRequestHeaders().getFirst("Cookie"));
+            exchange.sendResponseHeaders(200, -1);
+        }
     }
 
     private void validate(HttpExchange exchange, Map<String, String> asked) throws IOException {

@@ -289,7 +289,7 @@ class UniversitySignInIT {
     @EnumSource
     void samlSignInWorksThroughApache(SamlSite.Module module, @TempDir Path folder) throws IOException {
         assumeTrue(SignInTools.areThere(), "no Apache here");
-        try (var site = new SamlSite(folder, module, PORTS.get("@" + module + "@"), campus.samlName())) {
+        try (var site = new SamlSite(folder, module, new Apache(PORTS.get("@" + module + "@")), campus.samlName())) {
             browser.open(site.front.uri("/"));
             signIn("l8");
             browser.press("nav a.to-me");
@@ -298,6 +298,15 @@ class UniversitySignInIT {
             assertThat(zoe.get("role").getAsString()).isEqualTo("STAFF");
             assertThat(zoe.getAsJsonArray("linked_services")).hasSize(1);
 
+            signOut(site.front.uri("/"));
+            browser.press("a[href^='/sign-in']");
+            browser.find("#username");
+
+            // Without its cookie, the module no longer knows the session.
+            browser.open(site.front.uri("/"));
+            signIn("l8");
+            browser.press("nav a.to-me");
+            browser.tell("Network.deleteCookies", Map.of("name", site.sessionCookie(), "domain", "127.0.0.1"));
             signOut(site.front.uri("/"));
             browser.press("a[href^='/sign-in']");
             browser.find("#username");

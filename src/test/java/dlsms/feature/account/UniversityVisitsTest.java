@@ -108,7 +108,40 @@ class UniversityVisitsTest {
 
         var kiosk = new Visitor();
         kiosk.goes(kiosk.signsIn(kiosk.goes("/sign-in?to=/hall%3Fkiosk&stay=yes")));
-        assertThat(kiosk.cookies).containsOnlyKeys("dlsms_session");
+        assertThat(kiosk.cookies).containsOnlyKeys("dlsms_session", "dlsms_left");
+    }
+
+    @Test
+    void everyPageRequiresThePasswordAfterAKioskSignIn() {
+        var kiosk = new Visitor();
+        kiosk.goes(kiosk.signsIn(kiosk.goes("/sign-in?to=/hall%3Fkiosk")));
+        assertThat(kiosk.goes("/sign-in?to=/")).contains("prompt=login");
+    }
+
+    /** Entra ID ends a session only in the browser, and needs the hint to do so without a question. */
+    @Test
+    void kioskSignsOutInTheBrowserIfTheTokenHasALoginHint() {
+        campus.knows(Map.of("uid", "a.meyer", "login_hint", "O.opaque"));
+        var kiosk = new Visitor();
+        String end = kiosk.goes(kiosk.signsIn(kiosk.goes("/sign-in?to=/hall%3Fkiosk")));
+        assertThat(end).startsWith(campus.issuer() + "/end?").contains("logout_hint=O.opaque");
+        assertThat(kiosk.goes(kiosk.signsIn(end))).isEqualTo("/hall?kiosk&signed-in");
+        assertThat(kiosk.cookies).containsOnlyKeys("dlsms_session", "dlsms_left");
+    }
+
+    @Test
+    @NeedsBrowser
+    void signOutAfterLinkingAnAccountAlsoSignsOutAtTheProvider() {
+        campus.knows(Map.of("uid", "S2021001"));
+        try (var browser = new Browser(profile, 390, 800)) {
+            browser.open(node.uri("/"));
+            browser.press("a[href^='/sign-in']");
+            browser.fill("form.link input", "password123");
+            browser.press("form.link button");
+            browser.press("nav a.to-me");
+            browser.press("button.sign-out");
+            org.awaitility.Awaitility.await().until(() -> !campus.ends.isEmpty());
+        }
     }
 
     @Test

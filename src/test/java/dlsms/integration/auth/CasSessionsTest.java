@@ -11,20 +11,21 @@ import org.junit.jupiter.api.Test;
 
 class CasSessionsTest {
 
-    private static final UserId ADA = new UserId(17);
+    private static final CasSessions.Named ADA =
+            new CasSessions.Named(new UserId(17), Instant.parse("2026-03-02T08:00:00Z"));
 
-    private Instant now = Instant.parse("2026-03-02T08:00:00Z");
+    private Instant now = ADA.signIn();
     private List<byte[]> secrets = List.of(new byte[32]);
     private final CasSessions sessions = new CasSessions(() -> secrets, () -> now);
 
     @Test
     void sessionNameExpiresWithTheSession() {
         String name = sessions.name(ADA).orElseThrow();
-        assertThat(sessions.user(name)).contains(ADA);
+        assertThat(sessions.session(name)).contains(ADA);
         now = now.plus(Tokens.LIFETIME);
-        assertThat(sessions.user(name)).contains(ADA);
+        assertThat(sessions.session(name)).contains(ADA);
         now = now.plus(Duration.ofSeconds(1));
-        assertThat(sessions.user(name)).isEmpty();
+        assertThat(sessions.session(name)).isEmpty();
     }
 
     @Test
@@ -33,7 +34,7 @@ class CasSessionsTest {
         String key = name.substring(name.lastIndexOf('-'));
         for (String wrong : List.of(
                 "", "17", name + "0", name.replaceFirst("17", "18"), "17-99999999999" + key, name.substring(1))) {
-            assertThat(sessions.user(wrong)).as(wrong).isEmpty();
+            assertThat(sessions.session(wrong)).as(wrong).isEmpty();
         }
     }
 
@@ -41,9 +42,9 @@ class CasSessionsTest {
     void sessionNameStaysValidUntilItsSecretIsRemoved() {
         String name = sessions.name(ADA).orElseThrow();
         secrets = List.of("another secret with its 32 bytes".getBytes(StandardCharsets.US_ASCII), new byte[32]);
-        assertThat(sessions.user(name)).contains(ADA);
+        assertThat(sessions.session(name)).contains(ADA);
         secrets = secrets.subList(0, 1);
-        assertThat(sessions.user(name)).isEmpty();
+        assertThat(sessions.session(name)).isEmpty();
         secrets = List.of();
         assertThat(sessions.name(ADA)).isEmpty();
     }

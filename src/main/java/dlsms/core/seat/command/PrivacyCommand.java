@@ -2,6 +2,7 @@ package dlsms.core.seat.command;
 
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.UserId;
+import java.time.Instant;
 import java.util.Optional;
 
 /** A command about who can see a user's data. */
@@ -14,6 +15,9 @@ public sealed interface PrivacyCommand extends SeatCommand.SinceTwo {
 
     /** Gives the user's calendar a new secret address, which invalidates the old one. */
     record RenewCalendar(UserId user) implements PrivacyCommand {}
+
+    /** Revokes the session that began at {@code signIn}, and nothing else. */
+    record EndSession(UserId user, Instant signIn) implements PrivacyCommand {}
 
     /**
      * Records in the audit log that the actor is exporting personal data.
