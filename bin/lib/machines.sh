@@ -5,7 +5,9 @@ debian_release=trixie
 groups=$(findmnt -n -t cgroup2 -o TARGET | head -1)/dlsms-servers
 
 # The packages that the machines install. They are downloaded in advance, because the machines have no network access.
-to_install=(nginx nftables adduser prometheus postgresql)
+to_install=(nginx nftables adduser prometheus postgresql age)
+
+has_base() { [[ $(cat "$1/complete" 2>/dev/null) == "${to_install[*]}" ]]; }
 
 # make_base FOLDER: creates a minimal Debian installation with ssh.
 make_base() {
@@ -23,7 +25,7 @@ make_base() {
   ) || return 1
   echo nameserver 127.0.0.1 >"$base/etc/resolv.conf" # no name server listens there
   : >"$base/etc/machine-id"
-  touch "$base/complete"
+  echo "${to_install[*]}" >"$base/complete"
 }
 
 # Creates the network that connects the machines and this computer.

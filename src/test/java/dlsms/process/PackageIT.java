@@ -13,7 +13,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the output of {@code bin/package} as a user without Java would run it. */
-@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@EnabledOnOs(
+        value = OS.LINUX,
+        architectures = {"amd64", "aarch64"})
 @Tier.Packaging
 class PackageIT {
 
@@ -25,7 +27,8 @@ class PackageIT {
 
     @Test
     void packagesAreReproducibleAndRunWithoutInstalledJava() throws Exception {
-        assertThat(make("first")).isEqualTo(make("second")).contains("-linux-x64.tar.gz");
+        String architecture = System.getProperty("os.arch").equals("amd64") ? "x64" : "arm64";
+        assertThat(make("first")).isEqualTo(make("second")).contains("-linux-" + architecture + ".tar.gz");
 
         Path empty = Files.createDirectory(folder.resolve("empty"));
         succeeds("/usr/bin/tar", "--extract", "--file", only(folder.resolve("first"), "*.tar.gz"), "-C", "" + empty);
