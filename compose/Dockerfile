@@ -17,6 +17,10 @@ RUN cd "$(mktemp -d)" \
     && jar --create --file /opt/dlsms/lib/rocksdbjni-*.jar .
 
 FROM eclipse-temurin:25-jre
+# age encrypts the backups, and curl uploads them.
+RUN apt-get update -qq \
+    && apt-get install -y -qq --no-install-recommends age curl \
+    && rm -rf /var/lib/apt/lists/*
 RUN useradd --system --uid 10001 --user-group --no-create-home --shell /usr/sbin/nologin dlsms \
     && install -d -o dlsms -g dlsms -m 700 /data /backups
 COPY --from=build /opt/dlsms /opt/dlsms

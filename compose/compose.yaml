@@ -3,7 +3,6 @@
 #
 #   compose/make-secrets                                     once
 #   docker compose -f compose/compose.yaml up -d --build
-#   docker compose -f compose/compose.yaml --profile monitoring up -d
 name: dlsms
 
 # What happens at the limits of a container:
@@ -107,9 +106,11 @@ services:
     volumes: ["n5-data:/data", "./private/node:/etc/dlsms:ro"]
     networks: {cluster: {ipv4_address: 10.190.0.15}, stores: {}}
 
-  # Makes a backup each night, verifies it with a trial restore, and deletes all but the newest backups.
+  # Makes a backup each night, verifies it with a trial restore, and deletes all but the newest backups. It has no
+  # profile, because `down` would then leave it running, with n1's volume.
   backup:
-    profiles: [backups]
+    # This is also the name of its folder in S3.
+    hostname: compose
     image: dlsms:${DLSMS_VERSION:-local}
     pull_policy: never
     entrypoint: ["/opt/dlsms/bin/nightly", "/backups"]
@@ -128,6 +129,7 @@ services:
       DLSMS_TOKEN_FILE: /data/operator-token
       BACKUP_AT: ${BACKUP_AT:-03:00}
       BACKUP_COUNT: ${BACKUP_COUNT:-14}
+      BACKUP_HOURLY_COUNT: ${BACKUP_HOURLY_COUNT:-0}
     volumes: ["backups:/backups", "n1-data:/data:ro", "./private/node:/etc/dlsms:ro"]
     networks: [cluster]
     healthcheck:
@@ -147,7 +149,9 @@ services:
   nginx:
     image: nginx:1.30-alpine
     entrypoint: ["nginx", "-e", "stderr", "-p", "/tmp", "-c", "/etc/nginx/nginx.conf"]
-    user: "101:101"
+    # The master process runs as root, so that it can read a TLS key that only its owner on the host may read. The
+    # workers, which handle all connections, run as nginx's default user without capabilities.
+    cap_add: [CHOWN, DAC_OVERRIDE, KILL, SETGID, SETUID]
     restart: unless-stopped
     # A graceful shutdown lets calls in flight finish.
     stop_signal: SIGQUIT

@@ -9,6 +9,11 @@ check_one_server() {
   follow_page one-server
   began=$SECONDS
   check_reservation lib1 127.0.0.1
+  # shellcheck disable=SC2016
+  on lib1 'systemctl is-active dlsms-backup-hourly.timer; systemctl start dlsms-backup-hourly
+    age --decrypt --identity backup-key.txt --output lib.backup "$(ls /var/lib/dlsms-backups/*.hourly.backup.age | tail -1)"
+    dlsms restore lib.backup --data restored' >/dev/null || wrong "no hourly backup can be decrypted and restored"
+  say "an hourly backup was decrypted and restored"
   mkdir "$work/machines/lib1/root/root/new"
   cp "$work"/packages/new/*.deb "$work/machines/lib1/root/root/new/"
   run_step "$(step_for 'lib1, later')"
@@ -21,7 +26,7 @@ check_one_server() {
 # Sets up a single server as install.md describes, with a seat and a reservation.
 begin_alone() {
   cp "$work"/packages/old/*.deb "$work/machines/lib1/root/root/"
-  on lib1 'cd; apt-get install -y ./dlsms_*_amd64.deb; systemctl enable --now dlsms' >"$work/machines/alone.log" 2>&1 ||
+  on lib1 'cd; apt-get install -y ./dlsms_*.deb; systemctl enable --now dlsms' >"$work/machines/alone.log" 2>&1 ||
     wrong "no first server: $(tail -3 "$work/machines/alone.log")"
   await "the first server has a seat" on lib1 'dlsms seat add --branch "Main Library" --area "Reading Room"'
   via=(nsenter --target "$(<"$work/machines/lib1/pid")" --net)

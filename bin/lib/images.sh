@@ -1,8 +1,9 @@
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 # For bin/check-containers: builds substitutes for the images that compose/ names, from unpacked Debian packages and
 # this checkout's JDK and Maven. They declare the same as the real images, as far as compose.yaml relies on it.
 
 postgres_version=17
+root_packages=('?essential' passwd nginx redis-server "postgresql-$postgres_version" wget age curl)
 
 # Adds the users and symbolic links that the packages' installation scripts would have created.
 complete_root() { # root folder
@@ -39,6 +40,15 @@ S
   chmod 755 "$1"
 }
 
+# Writes a substitute for apt-get, because the engine has no network. It installs the programs in /opt/available.
+write_apt_get() { # file
+  cat >"$1" <<'S'
+#!/bin/bash -e
+for word in "${@:2}"; do [[ $word == -* ]] || cp "/opt/available/$word"* /usr/bin/; done
+S
+  chmod 755 "$1"
+}
+
 # image NAME... <DOCKERFILE: builds an image without a build context and tags it with the names.
 image() {
   local name tags=()
@@ -58,9 +68,12 @@ make_images() {
   rm -rf "$extra"/opt/java/openjdk/{jmods,lib/src.zip}
   cp -rL "$maven" "$extra/usr/share/maven"
   ln -s /usr/share/maven/bin/mvn "$extra/usr/local/bin/mvn"
+  write_apt_get "$extra/usr/local/bin/apt-get"
   docker build -q --network none -t check/java -f - "$extra" >/dev/null <<'D'
 FROM check/debian
 COPY . /
+# Temurin's image has none of these programs.
+RUN mkdir /opt/available && mv /usr/bin/age* /usr/bin/curl /usr/bin/wget /opt/available/
 ENV JAVA_HOME=/opt/java/openjdk LANG=C.UTF-8 PATH=/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
 D
   rm -rf "$extra"

@@ -40,7 +40,7 @@ class ComposeFileTest {
         assertThat(services.values().stream()
                         .filter(service -> !service.words("profiles").isEmpty())
                         .map(service -> service.name() + service.words("profiles")))
-                .containsExactly("backup[backups]", "grafana[monitoring]", "prometheus[monitoring]");
+                .containsExactly("grafana[monitoring]", "prometheus[monitoring]");
     }
 
     private String image(String service) {
@@ -66,6 +66,28 @@ class ComposeFileTest {
         assertThat(ComposeFile.read(versions).nodes())
                 .extracting(node -> node.keys().get("image"))
                 .containsExactly("dlsms:old", "dlsms:new", "dlsms:old", "dlsms:old", "dlsms:old");
+    }
+
+    /** The host name is the folder in S3. The default changes with each container, so old uploads would remain. */
+    @Test
+    void backupServiceHasAFixedHostName() {
+        assertThat(services.get("backup").keys()).containsEntry("hostname", "compose");
+    }
+
+    @Test
+    void nginxCanReadAKeyOfAnotherOwner() {
+        assertThat(services.get("nginx").keys()).doesNotContainKey("user");
+        assertThat(services.get("nginx").words("cap_add")).contains("DAC_OVERRIDE");
+    }
+
+    @Test
+    void restoreReplacesTheDataOfEveryNode() {
+        var restoring =
+                new ComposeFile((Map<?, ?>) ComposeFile.yaml(ComposeFile.FOLDER.resolve("restoring/compose.yaml")));
+        assertThat(compose.nodes())
+                .allSatisfy(
+                        node -> assertThat(restoring.services().get("backup").words("volumes"))
+                                .contains(node.name() + "-data:/nodes/" + node.name()));
     }
 
     /** A container with its own ulimits fails to start if the engine is not allowed to raise them. */

@@ -77,6 +77,13 @@ class DockerfileTest {
         assertThat(all("FROM").getLast()).endsWith(release + "-jre");
     }
 
+    /** Temurin's images for Java 25 have no curl. */
+    @Test
+    void imageInstallsTheProgramsThatBackupsNeed() {
+        assertThat(all("RUN"))
+                .anySatisfy(command -> assertThat(command).contains("apt-get install", " age ", " curl "));
+    }
+
     @Test
     void imageAndCheckoutUseTheSameJvmSettings() {
         Path image = ComposeFile.FOLDER.resolve("image");

@@ -195,7 +195,7 @@ public final class Nginx implements AutoCloseable {
                 .toList();
     }
 
-    // The container and the package's service don't run nginx as root either.
+    // The package's service doesn't run nginx as root either.
     private static List<String> withoutRoot(List<String> words) {
         var command = new ArrayList<String>();
         if (System.getProperty("user.name").equals("root")) {

@@ -3,16 +3,16 @@ package dlsms.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dlsms.servers.CampusProxy;
 import dlsms.tier.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class BackupStoreIT {
     private Path folder;
 
     private Process store;
-    private final Map<String, String> variables = new HashMap<>();
+    private BackupScripts scripts;
 
     @BeforeEach
     void start() throws IOException {
@@ -63,13 +63,9 @@ class BackupStoreIT {
             new Socket("127.0.0.1", port).close();
             return true;
         });
-        variables.put("BACKUP_S3", "http://127.0.0.1:" + port + "/backups/main");
-        variables.put("BACKUP_S3_KEYS", keys(KEYS));
-        // Lay out the scripts as in the package and the image.
-        for (String script : List.of("backup", "s3")) {
-            Files.copy(Path.of("compose/image", script), folder.resolve(script));
-        }
-        Files.createSymbolicLink(folder.resolve("dlsms"), Path.of("bin/dlsms").toAbsolutePath());
+        scripts = new BackupScripts(folder, extension.cluster());
+        scripts.set("BACKUP_S3", "http://127.0.0.1:" + port + "/backups/main");
+        scripts.set("BACKUP_S3_KEYS", keys(KEYS));
     }
 
     @AfterEach
@@ -81,35 +77,44 @@ class BackupStoreIT {
         return Files.writeString(Files.createTempFile(folder, "keys", ""), text).toString();
     }
 
-    private Tool.Result run(String script, String... arguments) {
-        return Tool.run(folder.resolve(script).toString(), List.of(arguments), variables);
-    }
-
     @Test
     void newestBackupsAreUploadedToS3() throws IOException {
-        var cluster = extension.cluster();
-        cluster.operatorToken();
-        variables.put("DLSMS_NODES", "127.0.0.1:" + cluster.node(0).grpcPort());
-        variables.put("DLSMS_TOKEN_FILE", cluster.node(0).operatorTokenFile().toString());
-        variables.put("DLSMS_ID", "n1");
         Path backups = Files.createDirectory(folder.resolve("backups"));
         for (String old : List.of("n1/dlsms-20250101T030000Z.backup", "n1/dlsms-20250102T030000Z.backup", "n2/mine")) {
-            assertThat(run("s3", "put", "pom.xml", old).exitCode()).isZero();
+            assertThat(scripts.run("s3", "put", "pom.xml", old).exitCode()).isZero();
         }
-        var made = run("backup", backups.toString(), "2");
+        var made = scripts.run("backup", backups.toString(), "2");
         assertThat(made.exitCode()).as(made.output()).isZero();
         String newest = String.join("", backups.toFile().list((in, name) -> name.endsWith(".backup")));
-        assertThat(run("s3", "list").output().lines())
+        assertThat(scripts.run("s3", "list").output().lines())
                 .containsExactly("n1/dlsms-20250102T030000Z.backup", "n1/" + newest, "n2/mine");
         Path back = folder.resolve("back");
-        assertThat(run("s3", "get", "n1/" + newest, back.toString()).exitCode()).isZero();
+        assertThat(scripts.run("s3", "get", "n1/" + newest, back.toString()).exitCode())
+                .isZero();
         assertThat(back).hasSameBinaryContentAs(backups.resolve(newest));
 
         // Nodes look for these files.
         assertThat(backups.resolve(".complete")).exists();
-        variables.put("BACKUP_S3_KEYS", keys(""));
-        assertThat(run("backup", backups.toString(), "2").exitCode()).isNotZero();
+        scripts.set("BACKUP_S3_KEYS", keys(""));
+        assertThat(scripts.run("backup", backups.toString(), "2").exitCode()).isNotZero();
         assertThat(backups.resolve(".failed")).exists();
+    }
+
+    @Test
+    void transfersUseTheOutgoingProxyUnlessTheHostIsExempt() throws IOException {
+        assumeTrue(CampusProxy.isThere(), "tinyproxy is not installed");
+        try (var proxy = new CampusProxy(folder)) {
+            scripts.set("DLSMS_OUTGOING_PROXY", "http://seats@127.0.0.1:" + proxy.port);
+            scripts.set("DLSMS_OUTGOING_PROXY_PASSWORD_FILE", keys(CampusProxy.PASSWORD));
+            scripts.run("s3", "put", "pom.xml", "n1/direct"); // loopback is exempt by default
+            scripts.set("DLSMS_NO_PROXY", "none");
+            scripts.run("s3", "put", "pom.xml", "n1/proxied");
+            assertThat(scripts.run("s3", "list").output().lines()).containsExactly("n1/direct", "n1/proxied");
+            assertThat(proxy.log()).contains("n1/proxied").doesNotContain("n1/direct");
+
+            scripts.set("DLSMS_OUTGOING_PROXY_PASSWORD_FILE", keys("wrong"));
+            assertThat(scripts.run("s3", "list").exitCode()).isNotZero();
+        }
     }
 
     @Test
@@ -118,7 +123,7 @@ class BackupStoreIT {
         for (int each = 0; each < MANY; each++) {
             Files.writeString(there.resolve("dlsms-" + (10_000 + each)), "x", UTF_8);
         }
-        assertThat(run("s3", "list", "n1/dlsms-").output().lines())
+        assertThat(scripts.run("s3", "list", "n1/dlsms-").output().lines())
                 .hasSize(MANY)
                 .startsWith("n1/dlsms-10000", "n1/dlsms-10001")
                 .endsWith("n1/dlsms-" + (10_000 + MANY - 1));
@@ -126,16 +131,16 @@ class BackupStoreIT {
 
     @Test
     void uploadFailuresAreReported() throws IOException {
-        assertThat(run("s3", "get", "n1/none", folder.resolve("none").toString())
+        assertThat(scripts.run("s3", "get", "n1/none", folder.resolve("none").toString())
                         .output())
                 .contains("404");
         assertThat(folder.resolve("none")).doesNotExist();
-        assertThat(run("s3", "put", "pom.xml", "a name").output()).contains("'a name' is no name here");
-        variables.put("BACKUP_S3_KEYS", keys("library:wrong"));
-        var refused = run("s3", "list");
+        assertThat(scripts.run("s3", "put", "pom.xml", "a name").output()).contains("'a name' is no name here");
+        scripts.set("BACKUP_S3_KEYS", keys("library:wrong"));
+        var refused = scripts.run("s3", "list");
         assertThat(refused.output()).contains("403");
         assertThat(refused.exitCode()).isNotZero();
-        variables.put("BACKUP_S3", "backups");
-        assertThat(run("s3", "list").output()).contains("BACKUP_S3 must be https://HOST/BUCKET, not 'backups'");
+        scripts.set("BACKUP_S3", "backups");
+        assertThat(scripts.run("s3", "list").output()).contains("BACKUP_S3 must be https://HOST/BUCKET, not 'backups'");
     }
 }

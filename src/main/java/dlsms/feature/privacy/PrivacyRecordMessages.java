@@ -138,7 +138,8 @@ final class PrivacyRecordMessages {
         if (privacyUrl().isEmpty()) {
             all.add("The pages have no link to a privacy notice (dlsms library).");
         }
-        all.add("DL-SMS doesn't encrypt its data folders and backups. The operating system can do that.");
+        all.add("DL-SMS doesn't encrypt its data folders. The operating system can do that."
+                + " Scheduled backups are encrypted with age if the operator has configured a public key.");
         return all;
     }
 }

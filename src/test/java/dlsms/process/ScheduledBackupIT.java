@@ -1,0 +1,118 @@
+package dlsms.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dlsms.server.DataTools;
+import dlsms.tier.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the encryption and retention of scheduled backups, with a real node and the program age. */
+@Tier.All
+class ScheduledBackupIT {
+
+    private static final String NIGHTLY_1 = "dlsms-20250101T030000Z.backup";
+    private static final String HOURLY_1 = "dlsms-20250101T040000Z.hourly.backup";
+    private static final String NIGHTLY_2 = "dlsms-20250102T030000Z.backup.age";
+    private static final String HOURLY_2 = "dlsms-20250102T040000Z.hourly.backup.age";
+    private static final String MANUAL = "dlsms-1.0.backup";
+
+    @RegisterExtension
+    static final ClusterExtension extension = ClusterExtension.ofNodes(1, "--sample-data");
+
+    @TempDir
+    private Path folder;
+
+    @TempDir
+    private Path backups;
+
+    private BackupScripts scripts;
+
+    @BeforeEach
+    void layOut() throws IOException {
+        scripts = new BackupScripts(folder, extension.cluster());
+    }
+
+    @Test
+    void onlyAnEncryptedFileIsKeptAndEachKeyDecryptsIt() throws IOException {
+        scripts.set("BACKUP_PUBLIC_KEYS", newKey("first") + ", " + newKey("second"));
+        Files.createDirectories(backups.resolve("trial.killed/data"));
+        String saved = backUp(backups.toString(), "2");
+        assertThat(saved).endsWith("Z.backup.age");
+        assertThat(files()).containsExactlyInAnyOrder(saved, ".complete");
+        for (String key : List.of("first", "second")) {
+            Path plain = folder.resolve(key + ".backup");
+            program("age", "-d", "-i", "" + folder.resolve(key), "-o", "" + plain, "" + backups.resolve(saved));
+            assertThat(DataTools.checkBackup(plain)).contains("made by n1");
+        }
+    }
+
+    @Test
+    void failedEncryptionLeavesNoPlainTextAndDeletesNoBackup() throws IOException {
+        create(NIGHTLY_1, NIGHTLY_2);
+        scripts.set("BACKUP_PUBLIC_KEYS", "age1mistyped");
+        assertThat(scripts.run("backup", backups.toString(), "1").exitCode()).isNotZero();
+        assertThat(files()).containsExactlyInAnyOrder(NIGHTLY_1, NIGHTLY_2, ".failed");
+    }
+
+    @Test
+    void privateKeyIsRefusedAndNotLogged() {
+        scripts.set("BACKUP_PUBLIC_KEYS", "AGE-SECRET-KEY-1ABC");
+        assertThat(scripts.run("backup", backups.toString(), "1").output())
+                .contains("must have public keys")
+                .doesNotContain("1ABC");
+        assertThat(files()).containsExactly(".failed");
+    }
+
+    @Test
+    void hourlyBackupsDisplaceOnlyHourlyBackups() throws IOException {
+        create(NIGHTLY_1, HOURLY_1, NIGHTLY_2, HOURLY_2, MANUAL);
+        String saved = backUp(backups.toString(), "2", "hourly");
+        assertThat(saved).endsWith("Z.hourly.backup");
+        assertThat(files()).containsExactlyInAnyOrder(NIGHTLY_1, NIGHTLY_2, HOURLY_2, MANUAL, saved, ".complete");
+    }
+
+    @Test
+    void hourlyBackupsDoNotOutliveTheOldestNightlyBackup() throws IOException {
+        create(NIGHTLY_1, HOURLY_1, NIGHTLY_2, HOURLY_2, MANUAL, ".failed");
+        String saved = backUp(backups.toString(), "2");
+        assertThat(files()).containsExactlyInAnyOrder(NIGHTLY_2, HOURLY_2, MANUAL, saved, ".complete");
+    }
+
+    // Returns the name of the new file.
+    private String backUp(String... arguments) {
+        var result = scripts.run("backup", arguments);
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return result.output().lines().toList().getLast().replace("saved " + backups + "/", "");
+    }
+
+    private void create(String... names) throws IOException {
+        for (String name : names) {
+            Files.createFile(backups.resolve(name));
+        }
+    }
+
+    private String[] files() {
+        return backups.toFile().list();
+    }
+
+    // Writes a private key to the file, and returns its public key.
+    private String newKey(String name) {
+        program("age-keygen", "-o", folder.resolve(name).toString());
+        return program("age-keygen", "-y", folder.resolve(name).toString());
+    }
+
+    private static String program(String... command) {
+        var result = Tool.run("/usr/bin/env", List.of(command));
+        assumeTrue(result.exitCode() != 127, command[0] + " is not installed");
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return result.output().strip();
+    }
+}
