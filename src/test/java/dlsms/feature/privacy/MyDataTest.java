@@ -211,9 +211,11 @@ class MyDataTest {
         assertThat(node.send(node.byStaff("/v1/users/999/personalData")).statusCode())
                 .isEqualTo(404);
         assertThat(node.send(node.by(ALICE, "/v1/privacyRecord")).statusCode()).isEqualTo(403);
+        // An export by staff adds an entry, so it must come second.
+        var ownEntries = lane.get(ALICE, OWN).get("audit_entries");
         assertThat(json(node.send(node.byStaff("/v1/users/student:S2021001/personalData")))
                         .get("audit_entries"))
-                .isEqualTo(lane.get(ALICE, OWN).get("audit_entries"));
+                .isEqualTo(ownEntries);
     }
 
     @Test
