@@ -37,7 +37,7 @@ public final class MailSender implements Sender, AutoCloseable {
     /** How long {@link #check} waits. A call usually has a deadline of ten seconds. */
     private static final Duration CHECK_WAIT_MAX = Duration.ofSeconds(8);
 
-    static final Duration BUSY_PAUSE = Duration.ofSeconds(30);
+    private static final Duration BUSY_PAUSE = Duration.ofSeconds(30);
 
     /** The maximum number of timed-out attempts whose results are kept for the next retry. */
     private static final int LATE_MAX = 100;

@@ -9,16 +9,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /** Sends the codes with which users confirm their email address. Thread-safe. */
 public final class MailedCodes implements EmailCodeSender {
 
     private static final Executor THREADS =
             task -> Thread.ofVirtual().name("mail-code").start(task);
-
-    /** The page gives up after twelve seconds, and would then blame the network. */
-    private static final Duration WAIT_MAX = Duration.ofSeconds(11);
 
     private final MailSender mails;
 
@@ -29,21 +25,16 @@ public final class MailedCodes implements EmailCodeSender {
     @Override
     public CompletableFuture<Result<Inputs.Success>> send(User reader, String email, String code) {
         String language = reader.standing().profile().get(ProfileField.LANGUAGE);
-        var slow = new Delivery.Later("the mail server is slow", MailSender.BUSY_PAUSE);
-        return CompletableFuture.supplyAsync(() -> mails.say(language, "code", Map.of("code", code), email), THREADS)
-                .completeOnTimeout(slow, WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApply(MailedCodes::result);
-    }
-
-    private static Result<Inputs.Success> result(Delivery delivery) {
-        return switch (delivery) {
-            case Delivery.Sent sent -> Result.ok(new Inputs.Success());
-            case Delivery.Later(String problem, Duration pause) ->
-                Result.failed(new Failure.Busy("mailServer", pause.toMillis()));
-            case Delivery.Never never ->
-                Result.failed(
-                        Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "email", "The mail server refuses this address"));
-        };
+        return CompletableFuture.supplyAsync(
+                () -> switch (mails.say(language, "code", Map.of("code", code), email)) {
+                    case Delivery.Sent sent -> Result.ok(new Inputs.Success());
+                    case Delivery.Later(String problem, Duration pause) ->
+                        Result.failed(new Failure.Busy("mailServer", pause.toMillis()));
+                    case Delivery.Never never ->
+                        Result.failed(Failure.Invalid.of(
+                                Failure.Flaw.BAD_VALUE, "email", "The mail server refuses this address"));
+                },
+                THREADS);
     }
 
     @Override

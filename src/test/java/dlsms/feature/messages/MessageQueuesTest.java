@@ -239,7 +239,8 @@ class MessageQueuesTest {
         reserve();
         await().until(() -> {
             courier.createAndSend();
-            return ids.size() == 1;
+            int queued = Dispatch.value(queues.waiting(CALL).join()).total();
+            return ids.size() == 1 && queued == 0;
         });
         assertThat(Dispatch.value(queues.replay(CALL, "sms", before).join()))
                 .isEqualTo(new MessageQueues.Replayed(1, Optional.empty()));
