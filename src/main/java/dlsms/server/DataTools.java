@@ -99,9 +99,9 @@ public final class DataTools {
     /** @param renewSecrets whether all keys of the old cluster are withdrawn */
     public static String restore(Restoring wanted, Optional<Path> newer, boolean renewSecrets) {
         Path source = newer.orElse(wanted.data());
-        Optional<LaterErasures> known =
-                erasures(source, reading(wanted.file(), input -> new BackupReader(input).info()));
+        Optional<LaterErasures> known = erasures(source, wanted.file());
         if (known.isEmpty() && newer.isPresent()) {
+            checkBackup(wanted.file()); // the cause may be the backup rather than the folder
             throw FatalCondition.usage("--erasures-from: " + newer.get()
                     + " is not the readable folder of a stopped node of this cluster, or is older than the backup");
         }
@@ -115,9 +115,9 @@ public final class DataTools {
 
     // Reads the erasures made after the backup from a data folder. Ignores an unreadable folder, because corruption is
     // a common reason for a restore.
-    private static Optional<LaterErasures> erasures(Path data, BackupInfo backup) {
+    private static Optional<LaterErasures> erasures(Path data, Path backup) {
         try {
-            return LaterErasures.knownTo(data, backup);
+            return LaterErasures.knownTo(data, reading(backup, input -> new BackupReader(input).info()));
         } catch (RuntimeException e) {
             return Optional.empty();
         }
