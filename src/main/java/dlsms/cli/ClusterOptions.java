@@ -52,7 +52,7 @@ final class ClusterOptions {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "how long to keep retrying (10; 60 for exports and reports; 900 for imports)")
+            description = "how long to keep retrying (10; 20 for doctor; 60 for exports and reports; 900 for imports)")
     private Integer timeoutSeconds;
 
     private final LocalNodes localNodes = LocalNodes.ofThisProcess();
@@ -74,6 +74,13 @@ final class ClusterOptions {
         return open(timeout());
     }
 
+    /** Opens a client that gives each node the whole timeout. */
+    LibraryClient openForSlowNode() {
+        Duration timeout = timeout(2 * DEFAULT_SECONDS);
+        ClientSettings usual = settings(timeout);
+        return open(new ClientSettings(usual.nodes(), usual.token(), timeout, timeout, usual.authority()));
+    }
+
     ClientSettings settingsForLong() {
         return settings(timeout(LONG_SECONDS));
     }
@@ -89,7 +96,10 @@ final class ClusterOptions {
     }
 
     private LibraryClient open(Duration timeout) {
-        ClientSettings settings = settings(timeout);
+        return open(settings(timeout));
+    }
+
+    private static LibraryClient open(ClientSettings settings) {
         try {
             return new LibraryClient(settings);
         } catch (IllegalArgumentException e) {

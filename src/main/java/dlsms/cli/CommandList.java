@@ -20,6 +20,7 @@ final class CommandList {
 
     static {
         ALL.put("status", StatusCommand.class);
+        ALL.put("doctor", DoctorCommand.class);
         ALL.put("seat", SeatsCommand.class);
         ALL.put("branch", BranchCommand.class);
         ALL.put("library", LibraryCommand.class);

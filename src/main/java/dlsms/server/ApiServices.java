@@ -10,6 +10,8 @@ import dlsms.feature.audit.SeatVisitors;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.cluster.OperatorApi;
 import dlsms.feature.cluster.Upkeep;
+import dlsms.feature.doctor.Doctor;
+import dlsms.feature.doctor.DoctorApi;
 import dlsms.feature.imports.ImportApi;
 import dlsms.feature.imports.ImportQueue;
 import dlsms.feature.imports.MissingPeople;
@@ -50,7 +52,8 @@ public record ApiServices(
         Access access,
         SeatFeed feed,
         AuditLog audit,
-        MessageQueues queues) {
+        MessageQueues queues,
+        Doctor doctor) {
 
     public GrpcApi api(Gate gate, ServerConfig config) {
         var services = new ArrayList<>(OriginalApi.services(
@@ -101,6 +104,7 @@ public record ApiServices(
                 new ReportApi(useCases.reports()),
                 new PrivacyApi(gateway, useCases.noticeList(), audit, access.accounts(), Installations.of(config)),
                 new AuditApi(audit, new SeatStays(new SeatVisitors(gateway), audit), access.accounts(), gateway::now),
+                new DoctorApi(doctor),
                 new OperatorApi(upkeep, backups, access.tokens().prints()));
     }
 }

@@ -5,10 +5,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Nightly backup metrics. The backup script ({@code package/backup}) leaves an empty marker file in the backup folder;
+ * Backup metrics. The backup script ({@code compose/image/backup}) leaves an empty marker file in the backup folder;
  * the file's name indicates success or failure.
  */
 final class BackupMetrics {
@@ -22,23 +23,29 @@ final class BackupMetrics {
     static void watch(MeterRegistry registry, Optional<Path> folder) {
         Gauge.builder(
                         "dlsms.backup.complete.seconds",
-                        () -> folder.map(BackupMetrics::completeSeconds).orElse(Double.NaN))
+                        () -> folder.flatMap(BackupMetrics::completed)
+                                .map(time -> (double) time.getEpochSecond())
+                                .orElse(Double.NaN))
                 .register(registry);
         Gauge.builder(
                         "dlsms.backup.failed",
-                        () -> folder.filter(each -> Files.exists(each.resolve(FAILED)))
+                        () -> folder.filter(BackupMetrics::hasFailed)
                                 .map(failed -> 1)
                                 .orElse(0))
                 .register(registry);
     }
 
-    private static double completeSeconds(Path folder) {
+    static boolean hasFailed(Path folder) {
+        return Files.exists(folder.resolve(FAILED));
+    }
+
+    /** Returns when the last successful backup ended, if there was one. */
+    static Optional<Instant> completed(Path folder) {
         try {
-            return Files.getLastModifiedTime(folder.resolve(COMPLETE))
-                    .toInstant()
-                    .getEpochSecond();
+            return Optional.of(
+                    Files.getLastModifiedTime(folder.resolve(COMPLETE)).toInstant());
         } catch (IOException e) {
-            return Double.NaN; // no backup has completed yet
+            return Optional.empty();
         }
     }
 }

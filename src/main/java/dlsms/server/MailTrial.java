@@ -38,14 +38,17 @@ public record MailTrial(String server, Optional<String> problem) {
         ((Logger) LoggerFactory.getLogger(MailSender.class)).setLevel(Level.OFF);
         try (var sender = new MailSender(settings)) {
             return new MailTrial(
-                    settings.server().toString(), sender.test(address).failure().or(() -> mailboxProblem(settings)));
+                    settings.server().toString(),
+                    sender.test(address)
+                            .failure()
+                            .or(() -> mailboxProblem(settings).map(problem -> "The mail was sent. " + problem)));
         }
     }
 
-    private static Optional<String> mailboxProblem(MailSettings settings) {
+    static Optional<String> mailboxProblem(MailSettings settings) {
         return settings.bounces().flatMap(bounces -> {
             try (var mailbox = new BounceMailbox(bounces, settings.trust())) {
-                return mailbox.test().map(problem -> "The mail was sent. " + problem);
+                return mailbox.test();
             }
         });
     }

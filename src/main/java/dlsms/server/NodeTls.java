@@ -27,8 +27,7 @@ final class NodeTls implements AutoCloseable {
     private KeyAndCertificates shown;
 
     private NodeTls(ServerConfig config, ServerConfig.Tls wanted) {
-        // If plain text is allowed, the nodes can connect to each other even with a server-only certificate.
-        this.folder = new TlsFolder(wanted.folder(), config.peers().size() > 1 && !wanted.allowsPlain());
+        this.folder = readFolder(config, wanted);
         this.shown = folder.now().callers();
         this.ports = new SecurePorts(folder, wanted.allowsPlain(), () -> hosts(config));
     }
@@ -40,6 +39,12 @@ final class NodeTls implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw FatalCondition.usage(NodeOption.TLS.flag() + ": " + e.getMessage());
         }
+    }
+
+    /** @throws IllegalArgumentException if a file is invalid */
+    static TlsFolder readFolder(ServerConfig config, ServerConfig.Tls wanted) {
+        // If plain text is allowed, the nodes can connect to each other even with a server-only certificate.
+        return new TlsFolder(wanted.folder(), config.peers().size() > 1 && !wanted.allowsPlain());
     }
 
     private Set<String> hosts(ServerConfig config) {

@@ -11,6 +11,7 @@ import dlsms.engine.transport.PeerLinks;
 import dlsms.engine.transport.PeerServer;
 import dlsms.engine.transport.PeerService;
 import dlsms.engine.transport.TransportSettings;
+import dlsms.feature.doctor.Doctor;
 import dlsms.integration.auth.TokenKeyFingerprints;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
@@ -95,8 +96,8 @@ final class Replica {
     }
 
     /** Opens the peer port and returns its address. Returns empty if the cluster has never had more than one node. */
-    Optional<HostPort> openPeerPort(ServerServiceDefinition probe) {
-        var service = new PeerService(transport, links, node, io).with(probe);
+    Optional<HostPort> openPeerPort(ServerServiceDefinition probe, Doctor doctor) {
+        var service = new PeerService(transport, links, node, io, doctor::encodedNodeFindings).with(probe);
         Optional<HostPort> address = config.peerAddress(membersAtStart);
         address.ifPresent(each -> Ports.start(
                 each,

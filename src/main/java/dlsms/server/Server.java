@@ -93,12 +93,20 @@ public final class Server implements AutoCloseable {
             var access = Access.of(
                     gateway, tokens, passwords, signIn, config.access().allowUnauthenticated());
             var seatFeed = parts.own(new SeatFeed(gateway));
-            var services = new ApiServices(useCases, upkeep, backups, access, seatFeed, audit, messaging.queues());
+            var doctor = DoctorSetup.create(
+                    config,
+                    gateway,
+                    upkeep.projections(),
+                    messaging.queues(),
+                    tokens.prints(),
+                    replica.links()::diagnose);
+            var services =
+                    new ApiServices(useCases, upkeep, backups, access, seatFeed, audit, messaging.queues(), doctor);
             var api = parts.own(services.api(gate, config));
             GateMetrics.watch(
                     metrics.registry(), api, access.attempts(), access.guard().sessions());
 
-            Optional<HostPort> peerAddress = replica.openPeerPort(api.probe());
+            Optional<HostPort> peerAddress = replica.openPeerPort(api.probe(), doctor);
             publicPort = parts.own(new PublicPort(config.grpcAddress(), api, metrics.calls(), io));
             httpPort = web.serve(api.directCalls(metrics.calls()), new WallClocks(gateway), access);
             replica.start();

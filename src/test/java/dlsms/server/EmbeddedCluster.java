@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -26,7 +27,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     private final List<Member> members = IntStream.rangeClosed(1, SIZE)
             .mapToObj(number -> Member.onFreePorts("n" + number))
             .toList();
-    private final List<Server> servers = new CopyOnWriteArrayList<>();
+    private final Map<String, Server> servers = new ConcurrentSkipListMap<>();
 
     /** A node's name and its ports on loopback. */
     public record Member(String id, int grpcPort, int httpPort, int peerPort) {
@@ -42,12 +43,17 @@ public final class EmbeddedCluster implements AutoCloseable {
      * @param options additional options for every node
      */
     public EmbeddedCluster(Path folder, Map<NodeOption, String> options) {
+        this(folder, id -> options);
+    }
+
+    /** @param options returns the additional options of the node with the given name */
+    public EmbeddedCluster(Path folder, Function<String, Map<NodeOption, String>> options) {
         this.folder = folder;
         try {
             // The founding nodes wait for each other, so they must start concurrently.
             var starts = members.stream()
-                    .map(member ->
-                            CompletableFuture.runAsync(() -> start(member, options), Thread.ofPlatform()::start));
+                    .map(member -> CompletableFuture.runAsync(
+                            () -> start(member, options.apply(member.id())), Thread.ofPlatform()::start));
             CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new)).join();
             try (var client = NodeClient.of("127.0.0.1", members.getFirst().grpcPort(), Optional.empty())) {
                 client.awaitSampleData();
@@ -70,12 +76,16 @@ public final class EmbeddedCluster implements AutoCloseable {
         options.put(NodeOption.PEERS, peers);
         options.put(NodeOption.SAMPLE_DATA, "true");
         var server = new Server(ServerConfig.read(options, Map.of()));
-        servers.add(server);
+        servers.put(member.id(), server);
         server.awaitReady();
     }
 
     public List<Member> members() {
         return members;
+    }
+
+    public void stop(String id) {
+        servers.remove(id).close();
     }
 
     /** Returns an operator's token that all nodes accept. */
@@ -88,6 +98,6 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(Server::close);
+        servers.values().forEach(Server::close);
     }
 }

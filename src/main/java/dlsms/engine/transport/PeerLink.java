@@ -8,6 +8,8 @@ import dlsms.wire.raft.AppendEntriesRequest;
 import dlsms.wire.raft.AppendEntriesResponse;
 import dlsms.wire.raft.CountAttemptRequest;
 import dlsms.wire.raft.CountAttemptResponse;
+import dlsms.wire.raft.DiagnoseRequest;
+import dlsms.wire.raft.DiagnoseResponse;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.ReadClockRequest;
 import dlsms.wire.raft.ReadClockResponse;
@@ -18,6 +20,7 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -101,6 +104,15 @@ final class PeerLink {
         long millis = settings.limits().waits().vote().toMillis();
         stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).countAttempt(request, new OneAnswer<>(answer));
         return answer;
+    }
+
+    CompletableFuture<Optional<byte[]>> diagnose(Duration timeout) {
+        var answer = new CompletableFuture<DiagnoseResponse>();
+        stub.withDeadlineAfter(timeout).diagnose(DiagnoseRequest.getDefaultInstance(), new OneAnswer<>(answer));
+        return answer.thenApply(response -> Optional.of(response.getDiagnosis().toByteArray()))
+                .exceptionallyCompose(error -> Status.fromThrowable(error).getCode() == Status.Code.UNIMPLEMENTED
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(error));
     }
 
     /**

@@ -155,6 +155,16 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 .thenApply(answer -> Duration.ofMillis(answer.getWaitMillis()));
     }
 
+    /**
+     * Asks a peer to run its health checks. The result is empty if its release has none, and the future fails if it
+     * doesn't answer.
+     */
+    public CompletableFuture<Optional<byte[]>> diagnose(String peer, Duration timeout) {
+        return Optional.ofNullable(links.get(new NodeId(peer)))
+                .map(link -> link.peer.diagnose(timeout))
+                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));
+    }
+
     AttemptCounts attempts() {
         return attempts;
     }

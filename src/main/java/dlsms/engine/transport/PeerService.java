@@ -1,5 +1,6 @@
 package dlsms.engine.transport;
 
+import com.google.protobuf.ByteString;
 import dlsms.engine.node.Node;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
@@ -7,6 +8,8 @@ import dlsms.wire.raft.AppendEntriesRequest;
 import dlsms.wire.raft.AppendEntriesResponse;
 import dlsms.wire.raft.CountAttemptRequest;
 import dlsms.wire.raft.CountAttemptResponse;
+import dlsms.wire.raft.DiagnoseRequest;
+import dlsms.wire.raft.DiagnoseResponse;
 import dlsms.wire.raft.ForwardRequest;
 import dlsms.wire.raft.ForwardResponse;
 import dlsms.wire.raft.HelloRequest;
@@ -28,7 +31,9 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,12 +49,20 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     private final PeerLinks links;
     private final Node node;
     private final IoLoop io;
+    private final Supplier<CompletableFuture<byte[]>> diagnosis;
 
-    public PeerService(TransportSettings settings, PeerLinks links, Node node, IoLoop io) {
+    /** @param diagnosis starts this node's health checks, without blocking */
+    public PeerService(
+            TransportSettings settings,
+            PeerLinks links,
+            Node node,
+            IoLoop io,
+            Supplier<CompletableFuture<byte[]>> diagnosis) {
         this.settings = settings;
         this.links = links;
         this.node = node;
         this.io = io;
+        this.diagnosis = diagnosis;
     }
 
     /**
@@ -160,6 +173,16 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     public void countAttempt(CountAttemptRequest request, StreamObserver<CountAttemptResponse> response) {
         response.onNext(links.attempts().count(request));
         response.onCompleted();
+    }
+
+    @Override
+    public void diagnose(DiagnoseRequest request, StreamObserver<DiagnoseResponse> response) {
+        diagnosis.get().thenAccept(encoded -> {
+            response.onNext(DiagnoseResponse.newBuilder()
+                    .setDiagnosis(ByteString.copyFrom(encoded))
+                    .build());
+            response.onCompleted();
+        });
     }
 
     private static Throwable invalid(IllegalArgumentException why) {

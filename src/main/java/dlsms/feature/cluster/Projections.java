@@ -43,7 +43,7 @@ public final class Projections {
     }
 
     /** Returns the projection's status, or empty if the node runs without PostgreSQL. */
-    Optional<ProjectionStatus> status() {
+    public Optional<ProjectionStatus> status() {
         return projection.map(known -> known.status(gateway::now));
     }
 

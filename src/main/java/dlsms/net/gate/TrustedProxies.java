@@ -41,6 +41,11 @@ public final class TrustedProxies {
         return new TrustedProxies(networks);
     }
 
+    /** Returns the addresses that have acted as a proxy since the node started, but are not trusted. */
+    public List<String> untrusted() {
+        return untrusted.detected();
+    }
+
     public boolean has(InetAddress address) {
         for (Network network : networks) {
             if (network.has(address)) {

@@ -3,6 +3,7 @@ package dlsms.net.gate;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -50,5 +51,9 @@ final class UntrustedProxies {
                     from.getHostAddress(),
                     CALLERS_MIN);
         }
+    }
+
+    synchronized List<String> detected() {
+        return logged.stream().map(InetAddress::getHostAddress).sorted().toList();
     }
 }

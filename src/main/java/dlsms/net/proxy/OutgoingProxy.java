@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.ProxySelector;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -109,6 +110,17 @@ public final class OutgoingProxy extends ProxySelector {
     @Override
     public void connectFailed(URI target, SocketAddress proxy, IOException failure) {
         // There is no other proxy to try, and the caller reports the failure.
+    }
+
+    /** Opens and closes a connection to the proxy. Returns the problem, if any. */
+    public Optional<String> connectionProblem() {
+        try (var socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("The outgoing proxy " + this + " is unreachable (" + e.getMessage()
+                    + "). Check --outgoing-proxy and the firewall.");
+        }
     }
 
     /** Returns the host and port. */

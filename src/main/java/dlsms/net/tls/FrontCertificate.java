@@ -48,10 +48,19 @@ public final class FrontCertificate {
 
     private Optional<Instant> read() {
         try {
-            return Files.exists(file) ? Optional.of(KeyAndCertificates.end(Pem.certificates(file))) : Optional.empty();
+            return readEnd(file);
         } catch (IllegalArgumentException e) {
             LOG.error("event=front-certificate-unreadable nobody watches when it ends: {}", e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /**
+     * Returns when the certificate in a file expires, or empty if there is no such file.
+     *
+     * @throws IllegalArgumentException if the file is invalid
+     */
+    public static Optional<Instant> readEnd(Path file) {
+        return Files.exists(file) ? Optional.of(KeyAndCertificates.end(Pem.certificates(file))) : Optional.empty();
     }
 }

@@ -9,6 +9,7 @@ import dlsms.wire.v1.AllocationsProto;
 import dlsms.wire.v1.Audit;
 import dlsms.wire.v1.BookingRulesProto;
 import dlsms.wire.v1.DailyDrawsProto;
+import dlsms.wire.v1.Doctor;
 import dlsms.wire.v1.Imports;
 import dlsms.wire.v1.LibraryProto;
 import dlsms.wire.v1.LoansProto;
@@ -56,6 +57,7 @@ public final class PublicApi {
                 ReportsProto.getDescriptor(),
                 Audit.getDescriptor(),
                 Privacy.getDescriptor(),
+                Doctor.getDescriptor(),
                 Operator.getDescriptor());
     }
 

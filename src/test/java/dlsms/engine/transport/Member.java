@@ -111,7 +111,8 @@ final class Member implements AutoCloseable {
 
     void startServer() {
         BindableService noOperations = new RaftServiceGrpc.RaftServiceImplBase() {};
-        var service = new PeerService(settings, links, node, io).with(noOperations.bindService());
+        var service =
+                new PeerService(settings, links, node, io, CompletableFuture::new).with(noOperations.bindService());
         server = new PeerServer(listen, service, io, settings.limits(), links::somebodyConnected);
         try {
             server.start();

@@ -30,6 +30,17 @@ class OperatorPagesTest {
             browser.await(".states", "The only server answers");
             assertThat(browser.ask("return [...document.querySelectorAll('nav a')].map(each => each.hash).join()"))
                     .isEqualTo("#messages,#log,#cluster");
+            browser.await(".doctor .warning[open]", "No node reports a backup");
+            for (var finding : WebNode.json(StaffPagesTest.ask(node, node.byStaff("/v1/cluster/diagnosis")))
+                    .getAsJsonArray("findings")) {
+                String text = finding.getAsJsonObject()
+                        .get("text")
+                        .getAsString()
+                        .replaceFirst("^\\d+", ""); // free space varies
+                assertThat(browser.ask("return document.querySelector('.doctor').textContent"))
+                        .asString()
+                        .contains(text);
+            }
             browser.picture(StaffPagesTest.PICTURES.resolve("staff-operator.png"));
             assertThat(browser.barriers()).isEmpty();
             browser.press("nav a[href='#messages']");

@@ -5,10 +5,12 @@ import dlsms.feature.cluster.Backups;
 import dlsms.feature.seats.SeatFeed;
 import dlsms.net.gate.Gate;
 import dlsms.server.ApiServices;
+import dlsms.server.DoctorSetup;
 import dlsms.server.NodeOption;
 import dlsms.server.ServerConfig;
 import dlsms.service.OneNode;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Wires all gRPC services to one node, as {@code Server} does. */
 public final class WholeApi {
@@ -16,7 +18,15 @@ public final class WholeApi {
     private WholeApi() {}
 
     public static GrpcApi of(OneNode one, Backups backups, Access access, Gate gate, SeatFeed feed) {
-        return new ApiServices(one.useCases, one.upkeep, backups, access, feed, one.audit, one.messageQueues)
-                .api(gate, ServerConfig.read(Map.of(NodeOption.ID, "n1"), Map.of()));
+        var config = ServerConfig.read(Map.of(NodeOption.ID, "n1", NodeOption.DATA, "target"), Map.of());
+        var doctor = DoctorSetup.create(
+                config,
+                one.useCases.gateway(),
+                one.upkeep.projections(),
+                one.messageQueues,
+                access.tokens().prints(),
+                (peer, timeout) -> new CompletableFuture<>());
+        return new ApiServices(one.useCases, one.upkeep, backups, access, feed, one.audit, one.messageQueues, doctor)
+                .api(gate, config);
     }
 }

@@ -1,4 +1,4 @@
-/** The cluster status page, which describes the nodes' health in sentences. */
+/** The page for servers: their status, the health checks, and the retention settings. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -6,6 +6,7 @@ import { count, say } from '../../words.js';
 import { attempt, desk, look } from '../desk.js';
 import { keepNames } from '../privacy/keep-names.js';
 import { field, fields } from '../parts.js';
+import { diagnose, diagnosis } from './doctor.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -31,37 +32,23 @@ setInterval(() => desk.page === cluster && !document.hidden && !desk.isBusy && r
 
 /** @type {import('../desk.js').Page} */
 export const cluster = {
-  enter: () => { refresh(); },
+  enter: () => { refresh(); diagnose(); },
   view: () => html`
     <div class="title"><h1>${say('staff.cluster')}</h1>
       <a class="button" href="/v1/node/backup" download="dlsms.backup">${say('staff.backup')}</a></div>
-    ${state.node ? html`
-      <ul class="states">${sentences(state.node).map(([isGood, text]) => html`
-        <li class="card ${isGood ? '' : 'bad'}"><b aria-hidden="true">${isGood ? '✓' : '!'}</b> ${text}</li>`)}</ul>
-      ${table(state.node)}
-      ${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
+    ${state.node ? summary(state.node) : nothing}${diagnosis()}
+    ${state.node ? html`${table(state.node)}${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
 };
 
-/**
- * @param {Schemas['Node']} node
- * @returns {[boolean, string][]} for each check, whether it passed and its description
- */
-function sentences(node) {
+/** @param {Schemas['Node']} node */
+function summary(node) {
   const { answering = 0, needed = 0, total = 0, away = [] } = node.voters ?? {};
-  const projection = node.projection;
-  const isBehind = Boolean(projection?.alarm || projection?.problem);
-  return [
-    answering === total ? [true, count('staff.node-answers', 'staff.nodes-answer', total)]
-      : answering >= needed ? [false, say('staff.nodes-away', { away: away.join(', '), answering, total })]
-        : [false, say('staff.nodes-few', { away: away.join(', '), answering, needed })],
-    node.leader ? [true, say('staff.leads', { node: node.leader })] : [false, say('staff.leads-nobody')],
-    node.disk_health === 'good' ? [true, say('staff.disk-good')]
-      : [false, say(node.disk_health === 'full' ? 'staff.disk-full' : 'staff.disk-sick', { node: node.id ?? '' })],
-    node.clock?.agreed === 'apart' ? [false, say('staff.clocks-apart')] : [true, say('staff.clocks-good')],
-    ...(projection ? [/** @type {[boolean, string]} */ ([!isBehind, isBehind
-      ? say('staff.copy-bad', { problem: projection.problem ?? '' }) : say('staff.copy-good')])] : []),
-    ...(node.upgrade?.held ? [/** @type {[boolean, string]} */ ([false, say('staff.upgrade-held')])] : []),
-  ];
+  const isGood = answering === total;
+  const values = { away: away.join(', '), answering, needed, total };
+  return html`
+    <ul class="states"><li class="card ${isGood ? '' : 'bad'}"><b aria-hidden="true">${isGood ? '✓' : '!'}</b>
+      ${isGood ? count('staff.node-answers', 'staff.nodes-answer', total)
+    : say(answering >= needed ? 'staff.nodes-away' : 'staff.nodes-few', values)}</li></ul>`;
 }
 
 /** @param {Schemas['Node']} node */

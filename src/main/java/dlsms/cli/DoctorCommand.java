@@ -1,0 +1,67 @@
+package dlsms.cli;
+
+import dlsms.client.LibraryClient;
+import dlsms.server.ExitCode;
+import dlsms.wire.v1.Diagnosis;
+import dlsms.wire.v1.DoctorServiceGrpc;
+import dlsms.wire.v1.Finding;
+import dlsms.wire.v1.GetDiagnosisRequest;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The {@code doctor} command: prints the results of all health checks. */
+@Command(
+        description = "Checks the disks, clocks, certificates, backups, sign-in, email and proxies of all nodes, and"
+                + " says what to do. Exits with code 10 if there is a problem.")
+final class DoctorCommand implements Callable<Integer> {
+
+    private static final String PROBLEM = "problem";
+    private static final String WARNING = "warning";
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private Output output;
+
+    @Override
+    public Integer call() {
+        try (LibraryClient client = cluster.openForSlowNode()) {
+            Diagnosis diagnosis = FirstAnswer.of(
+                    client,
+                    node -> client.callAt(
+                            node, DoctorServiceGrpc.getGetDiagnosisMethod(), GetDiagnosisRequest.getDefaultInstance()));
+            output.print(() -> text(diagnosis), () -> Json.of(diagnosis));
+            return (count(diagnosis, PROBLEM) == 0 ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
+        }
+    }
+
+    private static String text(Diagnosis diagnosis) {
+        return diagnosis.getFindingsList().stream().map(DoctorCommand::line).collect(Collectors.joining())
+                + "\nproblems: " + count(diagnosis, PROBLEM) + ", warnings: " + count(diagnosis, WARNING);
+    }
+
+    private static String line(Finding finding) {
+        String nodes = finding.getNodesCount() == 0 ? "" : String.join(", ", finding.getNodesList()) + ": ";
+        // The text can quote other servers, which must not control the terminal.
+        String text = nodes + finding.getText().replaceAll("\\p{Cc}", " ");
+        String severity = finding.getSeverity();
+        return severity.equals(PROBLEM) || severity.equals(WARNING)
+                ? row(severity.toUpperCase(Locale.ROOT), finding.getTopic(), text)
+                        + row("", "", "See " + finding.getManual())
+                : row(severity, finding.getTopic(), text);
+    }
+
+    private static String row(String severity, String topic, String text) {
+        return "%-8s %-13s %s\n".formatted(severity, topic, text);
+    }
+
+    private static long count(Diagnosis diagnosis, String severity) {
+        return diagnosis.getFindingsList().stream()
+                .filter(each -> each.getSeverity().equals(severity))
+                .count();
+    }
+}

@@ -1,0 +1,82 @@
+package dlsms.feature.doctor;
+
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import dlsms.service.Voters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The checks of the replicated state. Only the called node runs them. */
+final class ClusterChecks {
+
+    private ClusterChecks() {}
+
+    static List<Check> of(Gateway gateway) {
+        return List.of(
+                Check.local(Topic.NODES, () -> List.of(majority(gateway))),
+                Check.local(Topic.NODES, () -> upgrade(gateway)),
+                Check.local(Topic.MESSAGES, () -> messages(gateway)));
+    }
+
+    private static Finding majority(Gateway gateway) {
+        Voters voters = gateway.voters();
+        if (voters.answering() < voters.needed()) {
+            return Topic.NODES.problem(voters.sentence() + ". Nothing can be reserved until you start more nodes.");
+        }
+        return gateway.node()
+                .leader()
+                .map(leader -> Topic.NODES.ok("The leader is " + leader + "."))
+                .orElse(Topic.NODES.problem("There is no leader. If this lasts, check the network between the nodes."));
+    }
+
+    private static List<Finding> upgrade(Gateway gateway) {
+        return gateway.machine().upgradeHold().held()
+                ? List.of(Topic.NODES.warning(
+                        "Upgrades are on hold, so new features stay disabled. See 'dlsms upgrade --help'."))
+                : List.of();
+    }
+
+    private static List<Finding> messages(Gateway gateway) {
+        record Queue(List<QueuedMessage> messages, List<Webhook> webhooks) {}
+        Result<Queue> read = gateway.read(
+                        Call.bySystem("", Check.WAIT_MAX).here(0),
+                        state -> new Queue(
+                                List.copyOf(state.messages().all()),
+                                state.messages().webhooks()))
+                .join();
+        return read instanceof Result.Ok<Queue>(Queue queue, var _)
+                ? messages(queue.messages(), queue.webhooks())
+                : List.of(Topic.MESSAGES.warning("The node is too busy to read the queue. Try again."));
+    }
+
+    /** A failed attempt is only a warning, because one full mailbox or unreachable phone causes it. */
+    static List<Finding> messages(List<QueuedMessage> queue, List<Webhook> webhooks) {
+        var found = new ArrayList<Finding>();
+        webhooks.stream()
+                .filter(webhook -> !webhook.isOn())
+                .forEach(webhook -> found.add(Topic.MESSAGES.problem("The webhook " + webhook.name()
+                        + " is disabled. Add it again when its receiver works. Reason: " + webhook.problem())));
+        queue.stream()
+                .filter(message -> !message.problem().isEmpty())
+                .collect(Collectors.groupingBy(QueuedMessage::channel, TreeMap::new, Collectors.toList()))
+                .forEach((channel, failed) ->
+                        found.add(Topic.MESSAGES.warning(name(channel) + " waiting for another attempt: "
+                                + failed.size() + ". 'dlsms message list' shows the reasons, such as: "
+                                + failed.getLast().problem())));
+        return found.isEmpty() ? List.of(Topic.MESSAGES.ok("No message is waiting after a failed attempt.")) : found;
+    }
+
+    private static String name(MessageChannel channel) {
+        return switch (channel) {
+            case MAIL -> "Emails";
+            case PHONE -> "Push notifications";
+            case WEBHOOK -> "Webhook events";
+        };
+    }
+}

@@ -1,0 +1,49 @@
+package dlsms.feature.doctor;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** The findings of all nodes, sorted by topic and severity. Equal findings are merged into one line. */
+record Diagnosis(List<Line> lines) {
+
+    /** One node is enough for each of these topics, so they are missing only if no node reports on them. */
+    private static final List<Finding> IF_UNREPORTED = List.of(
+            Topic.BACKUPS.warning(
+                    "No node reports a backup. Enable dlsms-backup.timer or the backup service of compose,"
+                            + " and check that the node's --backups names its folder."),
+            Topic.CERTIFICATES.off("No certificate is monitored. See --tls and --front-certificate."));
+
+    /** @param nodes empty if the finding concerns the cluster as a whole */
+    record Line(Finding finding, List<String> nodes) {}
+
+    static Diagnosis of(List<Finding> ofCluster, SortedMap<String, List<Finding>> byNode) {
+        var nodes = new LinkedHashMap<Finding, List<String>>();
+        ofCluster.forEach(finding -> nodes.put(finding, new ArrayList<>()));
+        byNode.forEach((node, findings) -> findings.forEach(finding ->
+                nodes.computeIfAbsent(finding, first -> new ArrayList<>()).add(node)));
+        Set<Topic> inUse = nodes.keySet().stream()
+                .filter(finding -> finding.severity() != Finding.Severity.OFF)
+                .map(Finding::topic)
+                .collect(Collectors.toSet());
+        IF_UNREPORTED.stream()
+                .filter(finding -> !inUse.contains(finding.topic()))
+                .forEach(finding -> nodes.put(finding, List.of()));
+        return new Diagnosis(nodes.entrySet().stream()
+                .map(each -> new Line(comparedWithOtherNodes(each.getKey(), inUse), each.getValue()))
+                .sorted(Comparator.comparing(
+                        Line::finding, Comparator.comparing(Finding::topic).thenComparing(Finding::severity)))
+                .toList());
+    }
+
+    /** A feature that only some nodes have stops working when another node leads or takes the call. */
+    private static Finding comparedWithOtherNodes(Finding finding, Set<Topic> inUse) {
+        return finding.severity() == Finding.Severity.OFF && inUse.contains(finding.topic())
+                ? finding.topic().problem(finding.text() + " Other nodes use it, so give all nodes the same options.")
+                : finding;
+    }
+}

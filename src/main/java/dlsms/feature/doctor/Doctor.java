@@ -1,0 +1,71 @@
+package dlsms.feature.doctor;
+
+import dlsms.engine.node.NodeView;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Collects the health checks of all nodes. Each node runs its own, with its own files and network. Thread-safe. */
+public final class Doctor {
+
+    private static final Duration PEER_WAIT = Check.WAIT_MAX.plusSeconds(2);
+
+    private static final Finding SILENT = Topic.NODES.problem(
+            "The node doesn't answer. Read its log and start it. If it is running, check its peer port.");
+    private static final Finding OLDER =
+            Topic.NODES.warning("The node runs a release without these checks. Finish the upgrade.");
+
+    private final Gateway gateway;
+    private final List<Check> nodeChecks;
+    private final List<Check> clusterChecks;
+    private final Peers peers;
+
+    /** Calls {@link #encodedNodeFindings} on another node. */
+    public interface Peers {
+
+        /** The result is empty if the peer's release has no checks. The future fails if the peer doesn't answer. */
+        CompletableFuture<Optional<byte[]>> diagnose(String peer, Duration timeout);
+    }
+
+    public Doctor(Gateway gateway, List<Check> nodeChecks, Peers peers) {
+        this.gateway = gateway;
+        this.nodeChecks = List.copyOf(nodeChecks);
+        this.clusterChecks = ClusterChecks.of(gateway);
+        this.peers = peers;
+    }
+
+    CompletableFuture<Result<Diagnosis>> diagnose() {
+        NodeView view = gateway.node().view();
+        var running = new TreeMap<String, CompletableFuture<List<Finding>>>();
+        running.put(view.self(), run(nodeChecks));
+        view.members().members().forEach(member -> running.computeIfAbsent(member.id(), this::ask));
+        return gateway.runAsync(() -> {
+            List<Finding> ofCluster = run(clusterChecks).join();
+            var byNode = new TreeMap<String, List<Finding>>();
+            running.forEach((node, findings) -> byNode.put(node, findings.join()));
+            return Result.ok(Diagnosis.of(ofCluster, byNode));
+        });
+    }
+
+    /** Runs this node's checks for a peer. */
+    public CompletableFuture<byte[]> encodedNodeFindings() {
+        return run(nodeChecks).thenApply(DoctorMessages::encode);
+    }
+
+    private CompletableFuture<List<Finding>> ask(String peer) {
+        return peers.diagnose(peer, PEER_WAIT)
+                .thenApply(encoded -> encoded.map(DoctorMessages::decode).orElse(List.of(OLDER)))
+                .exceptionally(error -> List.of(SILENT));
+    }
+
+    private static CompletableFuture<List<Finding>> run(List<Check> checks) {
+        var running = checks.stream().map(Check::run).toList();
+        return CompletableFuture.allOf(running.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done ->
+                        running.stream().flatMap(each -> each.join().stream()).toList());
+    }
+}

@@ -1,0 +1,95 @@
+package dlsms.feature.doctor;
+
+import dlsms.engine.node.NodeView;
+import dlsms.integration.projection.ProjectionStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Evaluates a node's measurements. The thresholds are those of the Prometheus alerts. */
+public final class NodeFindings {
+
+    private static final long GIBIBYTE = 1L << 30;
+    private static final long FREE_BYTES_MIN = 2 * GIBIBYTE;
+    private static final long CLOCK_OFFSET_MICROS_MAX = 1_000_000;
+    private static final long STATE_AHEAD_MILLIS_MAX = 60_000;
+    private static final Duration CERTIFICATE_VALIDITY_MIN = Duration.ofDays(14);
+    private static final Duration BACKUP_AGE_MAX = Duration.ofDays(2);
+    private static final Duration PROJECTION_LAG_MAX = Duration.ofMinutes(1);
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private NodeFindings() {}
+
+    /** @param health as in {@link NodeView.DiskView} */
+    public static Finding disk(String health, long freeBytes) {
+        if (health.equals("sick")) {
+            return Topic.DISK.problem("A write failed or was too slow. If this recurs, replace the disk.");
+        }
+        if (health.equals("full")) {
+            return Topic.DISK.problem("The disk is full, so the node accepts no writes. Free up space.");
+        }
+        return freeBytes < FREE_BYTES_MIN
+                ? Topic.DISK.problem("Only " + (freeBytes >> 20) + " MiB are free. Free up space.")
+                : Topic.DISK.ok(freeBytes / GIBIBYTE + " GiB are free.");
+    }
+
+    public static Finding clock(NodeView.ClockView clock, long stateAheadMillis) {
+        if (clock.agreed().equals("apart")) {
+            return Topic.CLOCKS.problem("No majority of the clocks agrees. Synchronize all servers with NTP.");
+        }
+        if (Math.abs(clock.offMicros()) > CLOCK_OFFSET_MICROS_MAX) {
+            return Topic.CLOCKS.problem("The clock is " + Math.abs(clock.offMicros()) / 1_000_000
+                    + (clock.offMicros() > 0 ? " s fast." : " s slow.") + " Synchronize it with NTP.");
+        }
+        if (stateAheadMillis > STATE_AHEAD_MILLIS_MAX) {
+            return Topic.CLOCKS.problem(
+                    "The cluster's time is in the future. Correct the clocks, then run 'dlsms clock set-back'.");
+        }
+        return clock.agreed().equals("yes")
+                ? Topic.CLOCKS.ok("The clock agrees with the cluster's time.")
+                : Topic.CLOCKS.warning("Too few nodes answer to compare the clocks. Start the others.");
+    }
+
+    /** @param renewal the sentence that says how to renew the certificate */
+    public static Finding certificate(Path file, Instant end, Instant now, String renewal) {
+        return end.isAfter(now.plus(CERTIFICATE_VALIDITY_MIN))
+                ? Topic.CERTIFICATES.ok(file + " is valid until " + TIME.format(end) + ".")
+                : Topic.CERTIFICATES.problem(file + (end.isAfter(now) ? " expires at " : " expired at ")
+                        + TIME.format(end) + ". " + renewal);
+    }
+
+    /** Returns empty if this server has never attempted a backup. */
+    public static Optional<Finding> backup(Optional<Instant> completed, boolean failed, Instant now) {
+        if (failed) {
+            return Optional.of(Topic.BACKUPS.problem("The last backup failed. 'journalctl -u dlsms-backup*' or"
+                    + " the log of the backup container says why."));
+        }
+        return completed.map(time -> {
+            String text = "The last backup was made at " + TIME.format(time) + ".";
+            return time.isAfter(now.minus(BACKUP_AGE_MAX))
+                    ? Topic.BACKUPS.ok(text)
+                    : Topic.BACKUPS.problem(
+                            text + " Check that dlsms-backup.timer or the backup container is running.");
+        });
+    }
+
+    public static Finding projection(ProjectionStatus status) {
+        String advice = "Reservations are unaffected; see 'dlsms projection status'.";
+        return switch (status.state()) {
+            case STANDBY -> Topic.POSTGRESQL.ok("On standby: only the leader writes to PostgreSQL.");
+            case AWAY, REFUSED, STOPPED ->
+                Topic.POSTGRESQL.problem("The copy is not being updated. " + advice + " Reason: " + status.problem());
+            case REBUILDING -> Topic.POSTGRESQL.warning("The copy is being rebuilt. " + advice);
+            case WAITING, PROJECTING ->
+                status.lag().compareTo(PROJECTION_LAG_MAX) > 0
+                        ? Topic.POSTGRESQL.warning("The copy is " + status.lag().toSeconds() + " s behind. " + advice)
+                        : Topic.POSTGRESQL.ok("The copy is up to date.");
+        };
+    }
+}

@@ -1,0 +1,63 @@
+/** The results of the health checks, as `dlsms doctor` prints them. Topics that need attention are first, and open. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { clock, libraryNow } from '../../times.js';
+import { say } from '../../words.js';
+import { look, show } from '../desk.js';
+
+/** @typedef {import('../desk.js').Schemas['Finding']} Finding */
+
+/** The nodes wait up to eight seconds for each other. */
+const millisMax = 12_000;
+
+/** @type {Record<string, string>} */
+const marks = { problem: '✕', warning: '!', ok: '✓', off: '–' };
+
+const state = { findings: /** @type {Finding[]} */ ([]), time: '', isRunning: false };
+
+/** Runs the checks. They sign in at other servers, so the page doesn't poll them. */
+export const diagnose = () => look(async () => {
+  state.isRunning = true;
+  show();
+  try {
+    state.findings = (await ask('/v1/cluster/diagnosis', { millisMax })).findings;
+    state.time = clock(libraryNow());
+  } finally {
+    state.isRunning = false;
+  }
+});
+
+/** @param {Finding} finding */
+const rank = (finding) => Object.keys(marks).indexOf(finding.severity);
+
+/** @param {string} word a topic or a severity */
+const translated = (word) => say(/** @type {import('../../words.js').Text} */ (`doctor.${word}`));
+
+export function diagnosis() {
+  const sorted = [...state.findings].sort((one, other) => rank(one) - rank(other));
+  const topics = [...new Set(sorted.map((each) => each.topic))];
+  return html`
+    <section class="card doctor">
+      <div class="row"><h2 class="grow">${say('doctor.title')}</h2>
+        <span class="small" role="status">${state.isRunning ? say('doctor.running')
+    : state.time && say('doctor.checked', { time: state.time })}</span>
+        <button @click=${() => state.isRunning || diagnose()}>${say('doctor.again')}</button></div>
+      <p class="small">${say('doctor.hint')}</p>
+      ${topics.map((name) => topic(sorted.filter((each) => each.topic === name)))}
+    </section>`;
+}
+
+/** @param {Finding[]} findings those of one topic, the most severe first */
+function topic(findings) {
+  const [worst] = findings;
+  const needsAttention = ['problem', 'warning'].includes(worst.severity);
+  return html`
+    <details class=${worst.severity} ?open=${needsAttention}>
+      <summary>${translated(worst.topic)}
+        <span><span aria-hidden="true">${marks[worst.severity]}</span> ${translated(worst.severity)}</span></summary>
+      <ul lang="en">${findings.map((each) => html`
+        <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${each.text}</li>`)}</ul>
+      ${needsAttention ? html`<p class="small">${say('doctor.manual', { section: worst.manual })}</p>` : nothing}
+    </details>`;
+}

@@ -1,0 +1,122 @@
+package dlsms.feature.doctor;
+
+import static dlsms.feature.doctor.Finding.Severity.OK;
+import static dlsms.feature.doctor.Finding.Severity.PROBLEM;
+import static dlsms.feature.doctor.Finding.Severity.WARNING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.engine.node.NodeView;
+import dlsms.integration.projection.ProjectionState;
+import dlsms.integration.projection.ProjectionStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks the thresholds of the health checks, and how their results are shared. */
+class FindingsTest {
+
+    private static final Instant NOW = Instant.parse("2027-03-04T08:00:00Z");
+
+    @Test
+    void diskNeedsTwoFreeGibibytesAndWorkingWrites() {
+        assertThat(NodeFindings.disk("good", 2L << 30)).isEqualTo(Topic.DISK.ok("2 GiB are free."));
+        assertThat(List.of(
+                        NodeFindings.disk("good", (2L << 30) - 1),
+                        NodeFindings.disk("full", 9L << 30),
+                        NodeFindings.disk("sick", 9L << 30)))
+                .extracting(Finding::severity)
+                .containsOnly(PROBLEM);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "yes, 1000000, 0, OK, agrees",
+        "yes, -5000000, 0, PROBLEM, 5 s slow",
+        "yes, 5000000, 0, PROBLEM, 5 s fast",
+        "apart, 0, 0, PROBLEM, NTP",
+        "unheard, 0, 0, WARNING, Too few",
+        "yes, 0, 61000, PROBLEM, clock set-back"
+    })
+    void clockIsComparedWithTheCluster(String agreed, long offset, long ahead, Finding.Severity severity, String text) {
+        Finding found = NodeFindings.clock(new NodeView.ClockView(agreed, offset), ahead);
+        assertThat(found.severity()).isEqualTo(severity);
+        assertThat(found.text()).contains(text);
+    }
+
+    @Test
+    void backupMayBeTwoDaysOld() {
+        assertThat(Stream.of(47, 49)
+                        .flatMap(hours ->
+                                NodeFindings.backup(Optional.of(NOW.minus(Duration.ofHours(hours))), false, NOW)
+                                        .stream()))
+                .extracting(Finding::severity)
+                .containsExactly(OK, PROBLEM);
+        assertThat(NodeFindings.backup(Optional.empty(), false, NOW)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PROJECTING, 1, OK", "PROJECTING, 61, WARNING", "AWAY, 0, PROBLEM", "STANDBY, 61, OK"})
+    void projectionMustKeepUpOnTheLeader(ProjectionState state, int lagSeconds, Finding.Severity severity) {
+        var status = new ProjectionStatus(state, "", Optional.empty(), 0, Duration.ofSeconds(lagSeconds), 1, 0, "");
+        assertThat(NodeFindings.projection(status).severity()).isEqualTo(severity);
+    }
+
+    @Test
+    void disabledWebhooksAndFailedDeliveriesAreReportedWithTheirReason() {
+        var webhook = new Webhook("doors", "https://doors.example", "secret", NOW, "410 Gone");
+        var failed = new QueuedMessage("1", MessageChannel.PHONE, "", null, 1, NOW, NOW, "407");
+        var fresh = new QueuedMessage("2", MessageChannel.MAIL, "", null, 0, NOW, NOW, "");
+
+        List<Finding> found = ClusterChecks.messages(List.of(failed, fresh), List.of(webhook));
+
+        assertThat(found).extracting(Finding::severity).containsExactly(PROBLEM, WARNING);
+        assertThat(found.getFirst().text()).contains("doors", "410 Gone");
+        assertThat(found.getLast().text()).contains("Push notifications", "407");
+    }
+
+    @Test
+    void repeatedRunsSignInAtAnotherServerOnlyOnce() {
+        var attempts = new AtomicInteger();
+        var check = Check.remote(
+                Topic.EMAIL, "server", () -> List.of(Topic.EMAIL.problem("attempt " + attempts.incrementAndGet())));
+        check.run().join();
+        assertThat(check.run().join()).containsExactly(Topic.EMAIL.problem("attempt 1"));
+    }
+
+    @Test
+    void exceptionInACheckBecomesAProblem() {
+        var check = Check.local(Topic.DISK, () -> {
+            throw new IOException("no such device");
+        });
+        assertThat(check.run().join()).singleElement().asString().contains("PROBLEM", "no such device");
+    }
+
+    @Test
+    void findingOfALaterReleaseIsKept() {
+        var later = dlsms.wire.v1.Diagnosis.newBuilder();
+        later.addFindingsBuilder().setTopic("memory").setSeverity("problem").setText("Low.");
+        assertThat(DoctorMessages.decode(later.build().toByteArray())).containsExactly(Topic.NODES.problem("Low."));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void topicHasASectionInTheManualAndANameOnThePage(Topic topic) throws IOException {
+        String[] link = (topic.manual() + "#").split("#", -1);
+        assertThat(Files.readString(Path.of(link[0]))).containsIgnoringCase("# " + link[1].replace('-', ' '));
+        assertThat(Files.readString(Path.of("src/main/resources/dlsms/pages/texts/en-manage-staff.js")))
+                .containsIgnoringCase("'doctor." + topic.name().replace('_', '-') + "'");
+    }
+}
