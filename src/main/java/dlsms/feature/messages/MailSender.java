@@ -39,6 +39,9 @@ public final class MailSender implements Sender, AutoCloseable {
 
     private static final Duration BUSY_PAUSE = Duration.ofSeconds(30);
 
+    /** How long {@link #check} reports a refused sender, unless an email is accepted first. */
+    private static final Duration REFUSAL_REPORTED = Duration.ofMinutes(10);
+
     /** The maximum number of timed-out attempts whose results are kept for the next retry. */
     private static final int LATE_MAX = 100;
 
@@ -48,6 +51,8 @@ public final class MailSender implements Sender, AutoCloseable {
     private final Optional<BounceTokens> tokens;
     private final HourlyLimit limit;
     private final Outage outage;
+    // Only reported: it holds back no emails.
+    private final Outage refusedSender;
     private final Duration waitMax;
     private final Semaphore free = new Semaphore(CONNECTIONS_MAX);
     private final AtomicInteger shortMailCount = new AtomicInteger();
@@ -73,6 +78,7 @@ public final class MailSender implements Sender, AutoCloseable {
         this.writer = new MailWriter(connections.session(), settings);
         this.limit = new HourlyLimit(settings.mailsPerHour(), nanoClock);
         this.outage = new Outage(nanoClock);
+        this.refusedSender = new Outage(nanoClock);
         this.waitMax = waitMax;
     }
 
@@ -105,7 +111,11 @@ public final class MailSender implements Sender, AutoCloseable {
     synchronized CompletableFuture<Optional<String>> check() {
         if (lastCheck.isDone()) {
             lastCheck = CompletableFuture.supplyAsync(
-                            () -> outage.now().or(this::signIn).map(Later::problem), Thread::startVirtualThread)
+                            () -> outage.now()
+                                    .or(refusedSender::now)
+                                    .or(this::signIn)
+                                    .map(Later::problem),
+                            Thread::startVirtualThread)
                     .completeOnTimeout(
                             Optional.of(silence().problem()), CHECK_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -206,6 +216,7 @@ public final class MailSender implements Sender, AutoCloseable {
         try {
             connections.send(draft.write(), onConnected);
             hasWorked = true;
+            refusedSender.end();
             if (outage.end()) {
                 LOG.info("event=mail-works server={}", settings.server());
             }
@@ -216,14 +227,18 @@ public final class MailSender implements Sender, AutoCloseable {
             MailFault fault = MailFault.of(e, settings);
             return switch (fault.scope()) {
                 case MAIL -> fault.delivery();
-                case SETTINGS ->
-                    hasWorked ? fault.delivery() : beginOutageIfWidespread((Later) fault.delivery(), target);
+                case SETTINGS -> senderRefused((Later) fault.delivery(), target);
                 case UNCLEAR -> beginOutageIfWidespread((Later) fault.delivery(), target);
                 case SERVER -> beginOutage((Later) fault.delivery());
             };
         } finally {
             free.release();
         }
+    }
+
+    private Later senderRefused(Later fault, String target) {
+        refusedSender.begin(new Later(fault.problem(), REFUSAL_REPORTED));
+        return hasWorked ? fault : beginOutageIfWidespread(fault, target);
     }
 
     private Later silence() {

@@ -190,6 +190,18 @@ class MailSenderTest {
     }
 
     @Test
+    void checkReportsARefusedSenderUntilAnEmailIsAccepted() {
+        try (MailSender sender = sender()) {
+            server.answer(line -> line.startsWith("RCPT") ? "553 5.7.1 Sender address rejected: not owned" : null);
+            sender.test("ann@uni.example");
+            assertThat(sender.check().join().orElseThrow()).contains("refuses the sender");
+            server.answer(line -> null);
+            assertThat(sender.test("ann@uni.example").failure()).isEmpty();
+            assertThat(sender.check().join()).isEmpty();
+        }
+    }
+
+    @Test
     void addressWithOtherLettersIsSentInPunycodeOrRefused() {
         try (MailSender sender = sender()) {
             for (String address : List.of("aleš@uni.example", "kovač@uni.example", "ann@straße.example")) {
