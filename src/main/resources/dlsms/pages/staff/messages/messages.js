@@ -83,8 +83,8 @@ const webhooks = () => html`
         ${each.own_actions ? html`<p class="small">${say('staff.webhook-gets-own')}</p>` : nothing}
         ${each.problem ? html`<p>${say('staff.webhook-off', { problem: each.problem })}</p>` : nothing}</div>
         <div class="row"><button @click=${() => test(each)}>${say('staff.webhook-test')}</button>
-          ${each.problem
-    ? html`<button @click=${() => open(() => newWebhook(each))}>${say('staff.webhook-again')}</button>`
+          <button @click=${() => open(() => newWebhook(each))}>${say('staff.webhook-again')}</button>
+          ${each.problem ? nothing
     : html`<button @click=${() => open(() => replay(each))}>${say('staff.webhook-replay')}</button>`}
           <button @click=${() => open(() => removal(each))}>${say('staff.remove')}</button></div></li>`)}</ul>
   </section>`;
