@@ -3,7 +3,7 @@
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { isClosed, overlaps } from '../../standing.js';
-import { clock, date, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { date, ending, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, close, desk, open, seatName, seats, show } from '../desk.js';
 import { box, field, form, reason, select, value } from '../parts.js';
@@ -119,7 +119,7 @@ async function send(values) {
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
   }
   desk.said = say('staff.said-booked', {
-    name: user.name ?? '', seat: seatName(desk.live?.seats.get(seat)), time: clock(end()) });
+    name: user.name ?? '', seat: seatName(desk.live?.seats.get(seat)), time: ending(end()) });
   close();
   desk.page?.seatsChanged?.();
 }

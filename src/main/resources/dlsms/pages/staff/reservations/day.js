@@ -128,7 +128,7 @@ export function dayGrid(day, reservations) {
             <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`}</section>`)}
       <p class="unseen" role="status">${moved ? say('staff.moving', {
         name: moved.reservation.user_name ?? '', seat: seatName(desk.live?.seats.get(moved.seat)),
-        time: clock(new Date(moved.until)) }) : ''}</p>
+        time: ending(new Date(moved.until)) }) : ''}</p>
     </section>`;
 }
 

@@ -4,7 +4,7 @@ import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
 import { nameOf, overlaps, standing } from '../../standing.js';
-import { clock, ending, libraryNow } from '../../times.js';
+import { ending, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserve, sitDown, wait } from '../act.js';
 import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
@@ -134,7 +134,7 @@ function taken(seat, now, wish) {
       <p>${next.seat.area === seat.area ? say('desk.next', { seat: nameOf(next.seat) })
     : say('desk.next-area', { seat: nameOf(next.seat), area })}</p>
       <button class="main wide" @click=${() => reserve(next.seat, wish.from, endAt(wish, next.now))}>
-        ${say('desk.reserve-next', { seat: nameOf(next.seat), time: clock(endAt(wish, next.now)) })}</button>`
+        ${say('desk.reserve-next', { seat: nameOf(next.seat), time: ending(endAt(wish, next.now)) })}</button>`
     : html`<p>${say('desk.none')}</p>`}
     ${now.kind === 'taken' ? html`
       <button class="wide" @click=${() => wait(wish.from, wish.until, seat.id)}>${say('seats.wait-this')}</button>`

@@ -47,7 +47,7 @@ function offer(entry) {
     <section class="card offer" aria-label=${say('waiting.offer-title')}>
       <div class="grow"><h2>${from > libraryNow()
     ? say('waiting.offer-later', { seat, when: period(from, until) })
-    : say('waiting.offer', { seat, time: clock(until) })}</h2>
+    : say('waiting.offer', { seat, time: ending(until) })}</h2>
         ${placeOf(entry)}
         <small>${say('waiting.answer-by', { time: clock(answerBy), left: left(answerBy) })}</small></div>
       ${asksForPeople(room, rules)

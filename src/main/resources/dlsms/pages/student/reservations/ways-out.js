@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, nameOf, standing } from '../../standing.js';
-import { clock, date, libraryNow, shortDay } from '../../times.js';
+import { clock, date, ending, libraryNow, shortDay } from '../../times.js';
 import { count, say } from '../../words.js';
 import { reserve, wait } from '../act.js';
 import { nearestTo, neighbours } from '../seats/choice.js';
@@ -65,7 +65,8 @@ function inThisArea(wish, fitting) {
   const [longest] = fitting.filter((each) => each.now.kind === 'short').sort((one, other) => end(other) - end(one));
   if (longest && canHave(longest, wish)) {
     return html`<button class="main" @click=${() => choose(longest)}>
-      ${say('out.shorter', { seat: nameOf(longest.seat), time: clock(endAt(wish, longest.now)) })}</button>`;
+      ${say('out.shorter', { seat: nameOf(longest.seat),
+    time: ending(endAt(wish, longest.now), wish.from) })}</button>`;
   }
   const first = Math.min(...fitting.filter((each) => each.now.kind === 'taken').map(end));
   return first < wish.closing.getTime()
