@@ -94,7 +94,8 @@ check_refused_restores() {
 }
 
 # Restores a local file over a running cluster, in which only the other nodes know of an erasure that n1 has missed.
-check_restore_after_break_in() {
+# Then withdraws a key and restores the same file again.
+check_repeated_restore() {
   local leaver
   leaver=$(call '' /v1/users:register '{"student_id":"S2","password":"a good password","name":"Leaver"}' | field token)
   leaver=$(call "$leaver" /v1/users/me | field id)
@@ -102,13 +103,24 @@ check_restore_after_break_in() {
   compose stop n1 2>/dev/null
   sign_in
   call "$staff" "/v1/users/$leaver:erase" '{}' >/dev/null
-  restore "backups/${backup#compose/}" --key backup-key.txt --force --renew-secrets || wrong "$(tail -20 "$work/step.log")"
+  restore_over_cluster
+  call "$staff" "/v1/users/$(call "$api_key" /v1/users/me | field id):signOut" '{}' >/dev/null
+  restore_over_cluster
+  expect "keys that work after a withdrawal and a second restore" "gate calendar" "$(working_keys)"
+}
+
+restore_over_cluster() { # options
+  restore "backups/${backup#compose/}" --key backup-key.txt --force "$@" || wrong "$(tail -20 "$work/step.log")"
   cat "$work/step.log"
   sign_in
   [[ $(call "$staff" /v1/users) == *Student* && $(call "$staff" /v1/users) != *Leaver* ]] || wrong "the erasure was lost"
+}
+
+check_restore_after_break_in() {
+  restore_over_cluster --renew-secrets
   expect "keys that work after a restore with --renew-secrets" "" "$(working_keys)"
   check_restored_cluster
-  expect "folders with n1's replaced data" 1 "$(compose exec -T n1 ls -A /data | grep -c replaced-)"
+  expect "folders with n1's replaced data" 3 "$(compose exec -T n1 ls -A /data | grep -c replaced-)"
   restore --delete-replaced
   expect "leftovers after --delete-replaced" 0 "$(compose exec -T n1 ls -A /data | grep -cE 'replaced-|restoring')"
 }

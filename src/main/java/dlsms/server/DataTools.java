@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Operations on backups and on the data folder of a stopped node. Failures are reported as {@link FatalCondition}. */
 public final class DataTools {
@@ -65,7 +66,7 @@ public final class DataTools {
 
     /** Restores a backup as the first node of a new cluster, and returns a human-readable summary. */
     public static String restore(Restoring wanted) {
-        return restoreWith(wanted, new Restore.Secrets(false, Optional.empty()));
+        return restoreWith(wanted, new Restore.Secrets(false, List.of()));
     }
 
     private static String restoreWith(Restoring wanted, Restore.Secrets secrets) {
@@ -105,7 +106,8 @@ public final class DataTools {
             throw FatalCondition.usage("--erasures-from: " + newer.get()
                     + " is not the readable folder of a stopped node of this cluster, or is older than the backup");
         }
-        String restored = restoreWith(wanted, new Restore.Secrets(renewSecrets, Optional.of(source)));
+        List<Path> folders = Stream.of(source, wanted.data()).distinct().toList();
+        String restored = restoreWith(wanted, new Restore.Secrets(renewSecrets, folders));
         if (known.isEmpty()) {
             return restored + "\nerasures after the backup are not known: repeat them, or restore with --erasures-from";
         }

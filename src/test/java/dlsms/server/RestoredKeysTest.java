@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.PushSubscription;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.UserId;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +86,51 @@ class RestoredKeysTest {
         recover("third");
 
         assertThat(accepted("third")).containsExactlyElementsOf(keys.keySet());
+    }
+
+    @Test
+    void withdrawalsOfTheOriginalClusterAndOfAnEarlierRestoreAreCombined() throws IOException {
+        try (var node = start("old")) {
+            List.of("kept", "old", "new").forEach(name -> issueKeys(node, name));
+        }
+        Path backup = backup("old");
+        restore(backup, "new", false);
+        awaitNextSecond();
+        for (String name : List.of("old", "new")) {
+            try (var node = start(name)) {
+                node.ok("POST /v1/users/student:api:" + name + ":signOut", "{}");
+            }
+        }
+
+        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old")));
+
+        assertThat(accepted("new")).containsExactly("kept API", "kept calendar", "kept gate", "kept screen");
+    }
+
+    @Test
+    void sessionThatCasHasEndedStaysEnded() throws IOException {
+        Path backup = backup("old");
+        Instant signIn = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        var user = new UserId(1);
+        try (var node = OneNode.withSampleData(folder.resolve("old"))) {
+            node.gateway
+                    .change(
+                            Call.bySystem("", Duration.ofMinutes(1)),
+                            new PrivacyCommand.EndSession(user, signIn),
+                            User.class)
+                    .join();
+        }
+
+        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old")));
+
+        assertThat(state("new")
+                        .user(user)
+                        .orElseThrow()
+                        .standing()
+                        .access()
+                        .endedSessions()
+                        .signIns())
+                .containsExactly(signIn);
     }
 
     @Test

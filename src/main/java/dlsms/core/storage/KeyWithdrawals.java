@@ -1,6 +1,7 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.UserCodec;
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Level;
@@ -15,19 +16,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Withdraws keys in a restored database before a node serves it: those that a newer state no longer accepts, or all of
- * them. Passwords and rights are never copied from the newer state, because an intruder may have set them.
+ * Withdraws keys in a restored database before a node serves it: those that any newer state no longer accepts, or all
+ * of them. Passwords and rights are never copied from the newer state, because an intruder may have set them.
  */
 final class KeyWithdrawals {
 
     private static final String WEBHOOK_PROBLEM = "its secret was withdrawn in a restore: add the webhook again";
 
     private final Credentials backup;
-    private final Optional<Credentials> newer;
+    private final List<Credentials> newer;
     private final boolean withdrawsAll;
     private final Instant now;
 
-    KeyWithdrawals(Credentials backup, Optional<Credentials> newer, boolean withdrawsAll, Instant now) {
+    KeyWithdrawals(Credentials backup, List<Credentials> newer, boolean withdrawsAll, Instant now) {
         this.backup = backup;
         this.newer = newer;
         this.withdrawsAll = withdrawsAll;
@@ -61,8 +62,8 @@ final class KeyWithdrawals {
         }
         staged.write(batch);
         // A successor may itself have lost withdrawals.
-        boolean isComplete =
-                newer.filter(state -> state.cluster().equals(backup.cluster())).isPresent();
+        boolean isComplete = !newer.isEmpty()
+                && newer.stream().allMatch(state -> state.cluster().equals(backup.cluster()));
         return new Restore.Losses(
                 isComplete,
                 ids(changed.stream()),
@@ -78,13 +79,15 @@ final class KeyWithdrawals {
         if (withdrawsAll) {
             return withoutKeys(user);
         }
-        if (newer.isEmpty()) {
-            return user.standing();
+        AccountStanding standing = user.standing();
+        for (Credentials state : newer) {
+            User later = state.users().get(user.number());
+            if (later == null || later.isErased() || needsSignOut(user, later)) {
+                return withoutKeys(user);
+            }
+            standing = limitedTo(standing, later.standing());
         }
-        User later = newer.get().users().get(user.number());
-        return later == null || later.isErased() || needsSignOut(user, later)
-                ? withoutKeys(user)
-                : limitedTo(user.standing(), later.standing());
+        return standing;
     }
 
     private AccountStanding withoutKeys(User user) {
@@ -100,11 +103,12 @@ final class KeyWithdrawals {
     }
 
     // Keys are bound to the exact time of the last sign-out, so copying it also keeps their replacements valid.
-    private static AccountStanding limitedTo(AccountStanding standing, AccountStanding later) {
+    private AccountStanding limitedTo(AccountStanding standing, AccountStanding later) {
         return later.signedOut()
+                .filter(time -> standing.signedOut().stream().allMatch(time::isAfter))
                 .map(standing::signedOutAt)
                 .orElse(standing)
-                .with(standing.access().withCalendarRenewals(later.access().calendarRenewals()))
+                .with(limitedTo(standing.access(), later.access()))
                 .with(standing.code().filter(code -> later.code().equals(standing.code())))
                 .withSubscriptions(standing.subscriptions().stream()
                         .filter(each -> later.subscriptions().stream()
@@ -112,11 +116,23 @@ final class KeyWithdrawals {
                         .toList());
     }
 
+    private AccountAccess limitedTo(AccountAccess access, AccountAccess later) {
+        if (!isFrom(Level.THREE) || access.equals(later)) {
+            return access;
+        }
+        AccountAccess limited =
+                access.withCalendarRenewals(Math.max(access.calendarRenewals(), later.calendarRenewals()));
+        for (Instant signIn : later.endedSessions().signIns()) {
+            limited = limited.withEndedSession(signIn, now);
+        }
+        return limited;
+    }
+
     private boolean isWithdrawn(WebhookRecord webhook) {
         return withdrawsAll
-                || newer.isPresent()
-                        && newer.get().webhooks().stream()
-                                .noneMatch(each -> each.getSecret().equals(webhook.getSecret()));
+                || newer.stream()
+                        .anyMatch(state -> state.webhooks().stream()
+                                .noneMatch(each -> each.getSecret().equals(webhook.getSecret())));
     }
 
     private boolean hasOtherAccess(User later) {
@@ -139,6 +155,7 @@ final class KeyWithdrawals {
     private static List<String> ids(Stream<User> users) {
         return users.sorted(Comparator.comparing(User::canEnd))
                 .map(User::studentId)
+                .distinct()
                 .toList();
     }
 }

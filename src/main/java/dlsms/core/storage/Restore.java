@@ -51,9 +51,9 @@ public final class Restore {
      * What happens to the old cluster's keys.
      *
      * @param renew whether all of them are withdrawn
-     * @param newer a data folder that may record later withdrawals; ignored if it is unreadable or unrelated
+     * @param newer the data folders that may record later withdrawals; unreadable or unrelated ones are ignored
      */
-    public record Secrets(boolean renew, Optional<Path> newer) {}
+    public record Secrets(boolean renew, List<Path> newer) {}
 
     /**
      * The access that changes in a restore. Accounts are given by their student IDs.
@@ -97,12 +97,15 @@ public final class Restore {
      * @throws DiskException if the disk can't be written or the backup can't be read
      */
     public static Done into(Target target, InputStream backup) {
-        return into(target, backup, new Secrets(false, Optional.empty()));
+        return into(target, backup, new Secrets(false, List.of()));
     }
 
     /** Like {@link #into(Target, InputStream)}, but also withdraws keys. */
     public static Done into(Target target, InputStream backup, Secrets secrets) {
-        Optional<Credentials> newer = secrets.newer().flatMap(Restore::credentials);
+        List<Credentials> newer = secrets.newer().stream()
+                .map(Restore::credentials)
+                .flatMap(Optional::stream)
+                .toList();
         return FolderLock.whileHeld(
                 target.dataDir(),
                 () -> replace(target, folder -> stage(folder, target, backup, newer, secrets.renew())));
@@ -137,8 +140,7 @@ public final class Restore {
         }
     }
 
-    private static Done stage(
-            Path folder, Target target, InputStream backup, Optional<Credentials> newer, boolean renew) {
+    private static Done stage(Path folder, Target target, InputStream backup, List<Credentials> newer, boolean renew) {
         var reader = new BackupReader(backup);
         BackupInfo info = reader.info();
         try (RocksFolder staged = RocksFolder.open(folder, new RocksOptions())) {
@@ -148,8 +150,9 @@ public final class Restore {
             Instant now = Instant.now();
             ClusterRecord cluster = identityAfter(old, renew, now);
             LogBase base = successor.finish(info.base(), cluster);
-            Losses losses =
-                    new KeyWithdrawals(old, newer.filter(state -> state.descendsFrom(old)), renew, now).writeTo(staged);
+            List<Credentials> descendants =
+                    newer.stream().filter(state -> state.descendsFrom(old)).toList();
+            Losses losses = new KeyWithdrawals(old, descendants, renew, now).writeTo(staged);
             long disk = RocksDatabase.newDisk();
             metadata(target, base, disk).writeTo(staged);
             staged.flush();
