@@ -35,6 +35,7 @@
     <lit-html.version>3.3.2</lit-html.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
     <biweekly.version>0.6.8</biweekly.version>
+    <icu4j.version>79.1</icu4j.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -242,6 +243,11 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
       <version>${commons-csv.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+      <version>${icu4j.version}</version>
     </dependency>
     <dependency>
       <groupId>org.dhatim</groupId>

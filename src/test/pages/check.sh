@@ -7,6 +7,7 @@ rm -rf target/pages/scripts
 mkdir -p target/pages
 cp --preserve=timestamps src/test/pages/*.js* target/pages/
 cp -r src/main/resources/dlsms/pages target/pages/scripts
+cp -r src/main/resources/dlsms/languages target/pages/
 cd target/pages
 [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --no-audit --no-fund --loglevel=error
 

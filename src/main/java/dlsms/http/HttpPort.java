@@ -236,6 +236,7 @@ public final class HttpPort implements AutoCloseable {
     private Router api(List<Route> routes, DirectCalls calls, List<String> origins) {
         Router all = router();
         var table = new RouteTable(routes);
+        new PageTexts().addTo(all);
         new StaticPages().addTo(all);
         if (!origins.isEmpty()) {
             handleCalls(all, new CorsPolicy(origins)::look);

@@ -51,7 +51,7 @@ final class StaticPages {
      */
     static final int ORDER = -1;
 
-    private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD);
+    static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
     private final Map<String, EncodedMessage> read = new ConcurrentHashMap<>();
 

@@ -1,28 +1,19 @@
 /**
  * A widget that shows the free seats on the library's own website, at the position of its script element. See
- * docs/using/pages.md for the attributes. It is a classic script that imports nothing, sends no cookies and leaves all
- * styling to the site.
+ * docs/using/pages.md for the attributes. It is a classic script that sends no cookies and leaves all styling
+ * to the site.
  */
-(() => {
+(async () => {
   const refreshMillis = 30_000;
   const answerMillisMax = 10_000;
-
-  /** @type {Record<string, {free: string, closed: string, unknown: string}>} */
-  const languages = {
-    en: { free: '{free} of {seats} seats free', closed: 'closed', unknown: 'The number of free seats is not known.' },
-    de: {
-      free: '{free} von {seats} Plätzen frei', closed: 'geschlossen',
-      unknown: 'Die Zahl der freien Plätze ist nicht bekannt.',
-    },
-    zh: { free: '{seats} 个座位中有 {free} 个空闲', closed: '已闭馆', unknown: '暂时无法获取空闲座位数。' },
-  };
 
   /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} FreePlace */
 
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
   const { branch, area, language: wanted = document.documentElement.lang } = script.dataset;
-  const language = Object.keys(languages).find((each) => wanted.toLowerCase().startsWith(each)) ?? 'en';
-  const texts = languages[language];
+  const tag = wanted.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,2}/i)?.[0] ?? 'en';
+  /** @type {import('./language.js').Section} */
+  const { language, texts } = (await import(new URL(`/texts/${tag}/widget.js`, script.src).href)).default;
 
   const list = document.createElement('ul');
   list.className = 'dlsms-free';
@@ -50,7 +41,8 @@
   function line({ open, free = 0, seats = 0, ...place }) {
     const name = place[/** @type {'name_en'} */ (`name_${language}`)] || place.name;
     const count = document.createElement('strong');
-    count.textContent = open ? texts.free.replace('{free}', `${free}`).replace('{seats}', `${seats}`) : texts.closed;
+    count.textContent = open
+      ? texts.free.replace('{{free}}', `${free}`).replace('{{seats}}', `${seats}`) : texts.closed;
     return item(open ? (free ? 'open' : 'full') : 'closed', `${name}: `, count);
   }
 

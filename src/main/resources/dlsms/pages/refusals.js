@@ -3,9 +3,8 @@
  * sentences.
  */
 
-import { texts } from './texts/en-refusals.js';
 import { clock, date, libraryNow, shortDay, time } from './times.js';
-import { locale, say } from './words.js';
+import { locale, say, texts } from './words.js';
 
 /** @typedef {import('./words.js').Text} Text */
 
@@ -47,8 +46,7 @@ export function sentence(refused) {
   if (details.item) {
     says.unshift(say('refusal-item', values));
   }
-  const saysWhen = !text || text.endsWith('DRAW_UNDER_WAY')
-    || texts[/** @type {keyof typeof texts} */ (text)].includes('{possible_from_time}');
+  const saysWhen = !text || text.endsWith('DRAW_UNDER_WAY') || texts[text].includes('{{possible_from_time}}');
   if (details.possible_from_time && !saysWhen) {
     says.push(say('refusal-from', values));
   }
@@ -59,8 +57,7 @@ export function sentence(refused) {
 function textOf(reason, details) {
   const isPassword = details.field?.endsWith('password') || details.limit?.startsWith('loginFailures');
   const part = details.account ?? (isPassword ? 'password' : cases[details.limit]);
-  const known = Object.keys(texts);
-  const found = [`${reason}-${part}`, reason].find((each) => known.includes(each));
+  const found = [`${reason}-${part}`, reason].find((each) => each in texts);
   return /** @type {Text | undefined} */ (found);
 }
 
@@ -85,7 +82,7 @@ function valueOf(name, value, start) {
   }
   if (name === 'field') {
     const known = `field-${value}`;
-    return Object.keys(texts).includes(known) ? say(/** @type {Text} */ (known)) : value;
+    return known in texts ? say(/** @type {Text} */ (known)) : value;
   }
   const unit = ['minute', 'hour', 'day'].find((each) => name.includes(`${each}s`));
   return unit ? span(Number(value), unit) : value;

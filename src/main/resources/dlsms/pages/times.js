@@ -183,5 +183,5 @@ export function left(moment) {
     return say('span.soon');
   }
   const days = Math.round(minutes / 1440);
-  return minutes < 1440 ? span(minutes) : count('span.day', 'span.days', days);
+  return minutes < 1440 ? span(minutes) : count('span.days', days);
 }

@@ -1,63 +1,75 @@
+/** Provides the texts in the user's language. See docs/contributing/translating.md. */
+
+import { loadSection, pageSections, preferred } from './language.js';
+
+export { speak } from './language.js';
+
+/** @typedef {typeof import('../languages/en.json')} English */
 /**
- * Provides the UI strings in the user's language. The folder texts/ has the files for each language, and the build
- * checks for missing strings.
+ * A key without its plural suffix.
+ * @template Key
+ * @typedef {Key extends `${infer Stem}_${'one' | 'other'}` ? Stem : Key} Stem
  */
-
-import { texts as booking } from './texts/en-booking.js';
-import { texts as refusals } from './texts/en-refusals.js';
-import { texts as student } from './texts/en-student.js';
-
-/** @typedef {keyof typeof import('./texts/en-all.js').texts} Text */
+/**
+ * The keys of a section.
+ * @template {keyof English} Name
+ * @typedef {Stem<keyof English[Name]>} TextOf
+ */
+/** @typedef {TextOf<'student'> | TextOf<'refusals'> | TextOf<'hall'> | TextOf<'staff'>} Text */
 /** @typedef {Record<string, string | number>} Values */
-/** @typedef {{texts: Partial<Record<Text, string>>}} Texts */
+
+const sections = await pageSections;
+
+export const { language, languages } = sections[0];
 
 /**
- * The UI string loaders by language. Student pages load only their own strings, because phones may be slow.
- * @type {Record<string, () => Promise<Texts>>}
+ * The page's texts by key, with unfilled placeholders.
+ * @type {Record<string, string>}
  */
-const files = document.documentElement.dataset.texts === 'all'
-  ? {
-    en: () => import('./texts/en-all.js'),
-    de: () => import('./texts/de-all.js'),
-    zh: () => import('./texts/zh-all.js'),
+export const texts = Object.assign({}, ...sections.map((each) => each.texts));
+
+/** The locale for dates and numbers: the language as it is used in the browser's region, such as `en-GB`. */
+export const locale = regionalLocale() ?? sections[0].formats;
+
+Object.assign(document.documentElement, { lang: language, dir: sections[0].direction });
+
+function regionalLocale() {
+  try {
+    const region = new Intl.Locale(preferred[0]).region ?? new Intl.Locale(navigator.language).maximize().region;
+    const wanted = `${new Intl.Locale(language, { region })}`;
+    return new Intl.DateTimeFormat(wanted).resolvedOptions().locale === wanted ? wanted : undefined;
+  } catch {
+    return undefined; // some browsers report a system locale that is not a language tag
   }
-  : { de: () => import('./texts/de.js'), zh: () => import('./texts/zh.js') };
+}
 
-/** The native name of each language. */
-export const languages = { en: 'English', de: 'Deutsch', zh: '中文' };
+const plural = new Intl.PluralRules(language);
 
-const chosen = 'dlsms.language';
-const wanted = [localStorage.getItem(chosen) ?? '', ...navigator.languages];
-
-/** The user's locale, such as `en-GB`. The country determines the date format. */
-export const locale = wanted.find((each) => each.slice(0, 2) in languages) ?? 'en';
-
-export const language = locale.slice(0, 2);
-
-/** @type {Partial<Record<Text, string>>} */
-const texts = language in files ? (await files[language]()).texts : { ...student, ...booking, ...refusals };
-document.documentElement.lang = locale;
-
-/** @param {keyof typeof languages} next */
-export function speak(next) {
-  localStorage.setItem(chosen, next);
-  location.reload();
+/** @param {Record<string, string>} from @param {string} key @param {Values} values */
+function translate(from, key, values) {
+  const text = from[`${key}_${plural.select(Number(values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
+  return text.replace(/\{\{(\w+)\}\}/g, (all, name) => String(values[name] ?? all));
 }
 
 /**
- * Replaces each `{name}` placeholder with its value.
- * @param {string} text
- * @param {Values} [values]
- */
-export const fillIn = (text, values = {}) => text.replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
-
-/**
- * Returns the translated text for a key, with its placeholders filled in.
+ * Returns a text with its placeholders filled in. The value `count` selects the plural form.
  * @param {Text} text
  * @param {Values} [values]
  */
-export function say(text, values = {}) {
-  return fillIn(texts[text] ?? text, values);
+export const say = (text, values = {}) => translate(texts, text, values);
+
+/** @param {Text} text @param {number} count @param {Values} [values] */
+export const count = (text, count, values = {}) => say(text, { count, ...values });
+
+/**
+ * Loads a section that the first view doesn't need, and returns the equivalent of {@link say} for it.
+ * @template {keyof English} Name
+ * @param {Name} name
+ * @returns {Promise<(text: TextOf<Name>, values?: Values) => string>}
+ */
+export async function loadTexts(name) {
+  const section = await loadSection(name);
+  return (text, values = {}) => translate(section.texts, String(text), values);
 }
 
 /** Compares names in natural order (floor 2 before floor 10), ignoring case and accents. */
@@ -75,15 +87,3 @@ const letters = { ß: 'ss', ı: 'i', ø: 'o', đ: 'd', ð: 'd', ł: 'l', ħ: 'h'
  */
 export const plain = (text) => text.normalize('NFKD').toLowerCase().replace(/[\u0300-\u036f]+/g, '')
   .replace(/[ßıøđðłħþæœ]/g, (letter) => letters[letter]).trim();
-
-const plural = new Intl.PluralRules(locale);
-
-/**
- * Returns the singular or plural message for a count, with `{count}` filled in.
- * @param {Text} one
- * @param {Text} many
- * @param {number} count
- * @param {Values} [values]
- */
-export const count = (one, many, count, values = {}) =>
-  say(plural.select(count) === 'one' ? one : many, { count, ...values });

@@ -56,6 +56,7 @@ class ArchitectureTest {
         LIBRARIES.put("org.flywaydb.", "flyway");
         LIBRARIES.put("io.lettuce.", "lettuce");
         LIBRARIES.put("org.apache.commons.csv.", "csv");
+        LIBRARIES.put("com.ibm.icu.", "icu");
         LIBRARIES.put("biweekly.", "biweekly");
         LIBRARIES.put("jakarta.mail.", "mail");
         LIBRARIES.put("jakarta.activation.", "mail");

@@ -189,7 +189,7 @@ class RefusalTextsTest {
                 # What people read when something is refused
 
                 The pages' sentence for each reason in docs/api/api.md, with example values. After a change of
-                `src/main/resources/dlsms/pages/texts/*-refusals.js`, run `bin/test RefusalTextsTest`. It writes the new
+                the section `refusals` of a language file, run `bin/test RefusalTextsTest`. It writes the new
                 version of this file to `target/refusals.md` and fails until you copy it here.
 
                 | reason | English | Deutsch | 中文 |

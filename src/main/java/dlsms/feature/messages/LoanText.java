@@ -86,7 +86,7 @@ final class LoanText {
         }
         allocation.draw().freeze().ifPresent(freeze -> {
             put("hash", freeze.sha256());
-            put("tickets", String.valueOf(freeze.tickets()));
+            put("count", String.valueOf(freeze.tickets()));
         });
         allocation
                 .draw()

@@ -12,6 +12,8 @@ import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.settings.Places;
 import dlsms.integration.auth.CalendarAddresses;
+import dlsms.integration.language.Language;
+import dlsms.integration.language.Translations;
 import dlsms.integration.sheet.CalendarFile;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -34,17 +36,6 @@ public final class PersonalCalendars {
 
     private static final Reservations.Wanted COMING =
             new Reservations.Wanted(Set.of(Reservation.Status.CONFIRMED, Reservation.Status.CHECKED_IN), true);
-
-    /**
-     * @param seat a format string for the seat's name
-     * @param tentative a format string for the title of a room that awaits guests or approval
-     */
-    private record Texts(String language, String name, String seat, String tentative) {}
-
-    private static final Map<String, Texts> TEXTS = Map.of(
-            "en", new Texts("en", "Library seats", "Seat %s", "%s (not confirmed yet)"),
-            "de", new Texts("de", "Plätze in der Bibliothek", "Platz %s", "%s (noch nicht bestätigt)"),
-            "zh", new Texts("zh", "图书馆座位", "座位 %s", "%s（尚未确认）"));
 
     private final Gateway gateway;
     private final Places places;
@@ -91,7 +82,7 @@ public final class PersonalCalendars {
      * @param language the language of its texts, such as {@code de}; unsupported languages fall back to English
      */
     public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
-        Texts texts = TEXTS.getOrDefault(language, TEXTS.get("en"));
+        Language texts = Translations.bundled().choose(language);
         return gateway.read(
                         call,
                         state -> CalendarAddresses.user(address)
@@ -138,10 +129,10 @@ public final class PersonalCalendars {
         return Result.of(found, Refusal.ACCOUNT_UNKNOWN);
     }
 
-    private byte[] file(Agenda coming, Map<Scope, PlaceDetails> places, Texts texts) {
+    private byte[] file(Agenda coming, Map<Scope, PlaceDetails> places, Language texts) {
         Instant now = gateway.now();
         return CalendarFile.write(
-                texts.name(),
+                say(texts, "calendar", Map.of()),
                 now,
                 coming.stays().stream()
                         .map(each -> event(each, coming.ids(), places, texts, now))
@@ -149,24 +140,28 @@ public final class PersonalCalendars {
     }
 
     private CalendarFile.Event event(
-            Reservations.Detail detail, CalendarIds ids, Map<Scope, PlaceDetails> places, Texts texts, Instant now) {
+            Reservations.Detail detail, CalendarIds ids, Map<Scope, PlaceDetails> places, Language texts, Instant now) {
         Reservation reservation = detail.reservation();
         Seat seat = detail.seat();
         String area = name(places, Scope.of(seat), texts);
-        String title = texts.seat().formatted(seat.shown()) + (area.isEmpty() ? "" : " · " + area);
+        String title = say(texts, "seat", Map.of("seat", seat.shown())) + (area.isEmpty() ? "" : " · " + area);
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 ids.of(reservation),
                 CalendarFile.revision(origin.created(), now),
                 reservation.slot().start(),
                 reservation.slot().end(),
-                reservation.isPending() ? texts.tentative().formatted(title) : title,
+                reservation.isPending() ? say(texts, "tentative", Map.of("title", title)) : title,
                 name(places, new Scope(seat.branch(), ""), texts),
                 reservation.isPending(),
                 link(site, reservation));
     }
 
-    private static String name(Map<Scope, PlaceDetails> places, Scope place, Texts texts) {
-        return places.getOrDefault(place, PlaceDetails.none(0, place)).shown(texts.language());
+    private static String name(Map<Scope, PlaceDetails> places, Scope place, Language texts) {
+        return places.getOrDefault(place, PlaceDetails.none(0, place)).shown(texts.tag());
+    }
+
+    private static String say(Language texts, String key, Map<String, String> values) {
+        return texts.say("email", key, values).orElseThrow();
     }
 }

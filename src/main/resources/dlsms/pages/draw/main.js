@@ -78,7 +78,7 @@ function show() {
     : html`<p role="status">${tell('loading')}</p>`}
       <p class="languages">${Object.entries(languages).map(([key, name]) => html`
         <button class="quiet" lang=${key} aria-pressed=${key === language}
-          @click=${() => speak(/** @type {'en'} */ (key))}>${name}</button>`)}</p>
+          @click=${() => speak(key)}>${name}</button>`)}</p>
       ${links()}
     </main>`, root);
 }

@@ -2,16 +2,11 @@
 
 import { html } from '../lib/lit-html.js';
 import { calendarDay, time } from '../times.js';
-import { language, locale } from '../words.js';
+import { loadTexts, locale } from '../words.js';
 
-/** @typedef {keyof typeof import('../texts/en-draw.js').texts} Text */
+/** @typedef {import('../words.js').TextOf<'draw'>} Text */
 
-/** @type {{texts: Record<Text, string>}} */
-const { texts } = await import(`../texts/${language}-draw.js`);
-
-/** @param {Text} text @param {import('../words.js').Values} [values] */
-export const tell = (text, values = {}) =>
-  texts[text].replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
+export const tell = await loadTexts('draw');
 
 export const figure = new Intl.NumberFormat(locale).format;
 

@@ -68,7 +68,7 @@ function about(kind, seats, hours, now, closes) {
   const everywhere = features.filter((feature) => seats.every((seat) => seat.features?.includes(feature)));
   const lent = seats.filter((seat) => lentAt(seat, now)).length;
   return [
-    count('hall-seat', 'hall-seats', seats.length),
+    count('hall-seats', seats.length),
     ...(lent ? [say('hall-lent', { count: lent })] : []),
     ...everywhere.slice(0, 2).map((feature) => say(`hall-${feature}`)),
   ].join(' · ');

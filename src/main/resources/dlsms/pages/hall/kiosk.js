@@ -7,7 +7,7 @@ import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { sentence } from '../refusals.js';
 import { signInWays, universityLinks } from '../session.js';
-import { languages, locale, say, speak } from '../words.js';
+import { language, languages, say, speak } from '../words.js';
 import { isServed, renew } from './version.js';
 import { Visit } from './visit.js';
 
@@ -43,7 +43,7 @@ export class Kiosk {
   }
 
   async begin() {
-    sessionStorage.setItem(defaultLanguageKey, sessionStorage.getItem(defaultLanguageKey) ?? locale.slice(0, 2));
+    sessionStorage.setItem(defaultLanguageKey, sessionStorage.getItem(defaultLanguageKey) ?? language);
     for (const each of ['pointerdown', 'keydown', 'input']) {
       addEventListener(each, () => { this.touchedAt = Date.now(); }, true);
     }
@@ -112,8 +112,8 @@ export class Kiosk {
       this.show();
     }
     this.focus();
-    const own = /** @type {keyof typeof languages} */ (sessionStorage.getItem(defaultLanguageKey));
-    if (!locale.startsWith(own)) {
+    const own = sessionStorage.getItem(defaultLanguageKey) ?? language;
+    if (own !== language) {
       isServed().then((isIt) => isIt && speak(own));
     }
   }
@@ -147,8 +147,8 @@ export class Kiosk {
         </form>
         ${this.alert()}
         <p class="languages">${Object.entries(languages).map(([each, name]) => html`
-          <button class="quiet" lang=${each} aria-pressed=${locale.startsWith(each)}
-            @click=${() => speak(/** @type {keyof typeof languages} */ (each))}>${name}</button>`)}</p>
+          <button class="quiet" lang=${each} aria-pressed=${each === language}
+            @click=${() => speak(each)}>${name}</button>`)}</p>
       </main>`;
   }
 

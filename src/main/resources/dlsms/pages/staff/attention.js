@@ -80,7 +80,7 @@ export const lendingNotices = () => (lending.branch === desk.branch ? html`
     <a href="#loans/allocations/${each.id}">${say('lending.enter-number')}</a></p>`)}
   ${lending.overdue ? html`<p class="alert needs-staff" role="status">
     ${lending.overdue > overdueMax ? say('lending.overdue-more', { count: overdueMax })
-      : count('lending.overdue-one', 'lending.overdue-many', lending.overdue)}
+      : count('lending.overdue', lending.overdue)}
     <a href="#loans/overdue">${say('lending.show-overdue')}</a></p>` : nothing}` : nothing);
 
 export const refreshAttention = () => Promise.all([glance(loadAttention), glance(loadLending)]);

@@ -186,7 +186,7 @@ const work = () => html`
     <footer>
       ${isOpen(pages.start) ? stepsLink(shown === 'start') : nothing}
       <select aria-label=${say('staff.language')} lang=${language}
-          @change=${(/** @type {Event} */ event) => speak(/** @type {keyof typeof languages} */ (value(event)))}>
+          @change=${(/** @type {Event} */ event) => speak(value(event))}>
         ${Object.entries(languages).map(([id, name]) => html`
           <option value=${id} lang=${id} ?selected=${id === language}>${name}</option>`)}</select>
       <button class="quiet" @click=${signOut}>${say('staff.sign-out')}</button>

@@ -9,6 +9,7 @@ import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.engine.node.NodeView;
+import dlsms.integration.language.Translations;
 import dlsms.integration.projection.ProjectionState;
 import dlsms.integration.projection.ProjectionStatus;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -116,7 +118,7 @@ class FindingsTest {
     void topicHasASectionInTheManualAndANameOnThePage(Topic topic) throws IOException {
         String[] link = (topic.manual() + "#").split("#", -1);
         assertThat(Files.readString(Path.of(link[0]))).containsIgnoringCase("# " + link[1].replace('-', ' '));
-        assertThat(Files.readString(Path.of("src/main/resources/dlsms/pages/texts/en-manage-staff.js")))
-                .containsIgnoringCase("'doctor." + topic.name().replace('_', '-') + "'");
+        assertThat(Translations.bundled().choose("en").section("staff"))
+                .containsKey("doctor." + topic.name().replace('_', '-').toLowerCase(Locale.ROOT));
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -71,7 +72,7 @@ class MessageTextTest {
                 .as("%s in %s", letter.notice().name(), language)
                 .doesNotContain("{")
                 .hasSizeLessThan(90)
-                .isNotEqualTo(MessageWords.in(language).texts().getProperty("other"));
+                .isNotEqualTo(MessageWords.in(language).say("other", Map.of()).orElseThrow());
         return (text.subject() + "<br>" + text.advice()).replaceFirst("<br>$", "");
     }
 
@@ -85,15 +86,10 @@ class MessageTextTest {
     }
 
     @Test
-    void allLanguagesHaveTheSameTranslationKeys() {
-        var english = MessageWords.in("en").texts().stringPropertyNames();
-        assertThat(LANGUAGES)
-                .allSatisfy(
-                        language -> assertThat(MessageWords.in(language).texts().stringPropertyNames())
-                                .isEqualTo(english));
+    void unknownLanguagesFallBackToEnglish() {
         assertThat(MessageWords.in("de-AT").language()).isEqualTo("de");
         assertThat(MessageWords.in("").language()).isEqualTo("en");
-        assertThat(MessageWords.in("fr").language()).isEqualTo("en");
+        assertThat(MessageWords.in("fi").language()).isEqualTo("en");
     }
 
     @Test

@@ -85,7 +85,7 @@ const more = (total) => (total > shownMax
 
 /** @param {AccountEnds} known */
 const endingList = ({ ending_count: total = 0 }) => (state.ending.length ? html`
-  <div class="title ending"><h2 class="grow">${count('ends.ending-one', 'ends.ending-many', total)}</h2>
+  <div class="title ending"><h2 class="grow">${count('ends.ending', total)}</h2>
     ${saveButton(state.ending, 'ending-accounts.xlsx')}
     <button id="keep-all" @click=${() => keep(state.ending)}>${say('ends.keep-all')}</button></div>
   <div class="sheets" tabindex="0" role="region" aria-label=${say('ends.title')}><table class="table">
@@ -104,7 +104,7 @@ const keep = (users) => attempt(async () => {
   await ask('/v1/users:keep', { verb: 'POST', body: { user_ids: users.map((each) => each.id) } });
   await refresh();
   document.getElementById('content')?.focus(); // The focused button was removed with its row.
-}, count('ends.kept-one', 'ends.kept-many', users.length));
+}, count('ends.kept', users.length));
 
 /** Opens a dialog that lists the users missing from an uploaded file, and ends the accounts that staff select. */
 function compare() {
@@ -123,7 +123,7 @@ function compare() {
   const send = async (/** @type {Record<string, string>} */ values) => {
     const body = { user_ids: [...ticked].map((each) => each.id), days: Number(values.days) };
     await ask('/v1/users:end', { verb: 'POST', body });
-    desk.said = count('ends.ending-one', 'ends.ending-many', ticked.size);
+    desk.said = count('ends.ending', ticked.size);
     close();
     await refresh();
   };
@@ -132,7 +132,7 @@ function compare() {
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
     ${found ? missingList(found, ticked) : progressBar()}`,
-  found && ticked.size ? { text: count('ends.end-one', 'ends.end-many', ticked.size), send } : undefined,
+  found && ticked.size ? { text: count('ends.end', ticked.size), send } : undefined,
   found?.users.length ? saveButton(found.users, 'missing-accounts.xlsx') : nothing));
 }
 
@@ -158,7 +158,7 @@ function missingList({ users, total_count: total }, ticked) {
   const groups = [...new Set(users.map((each) => each.group))].map((group) => users.filter((u) => u.group === group));
   const untold = [...ticked].filter((each) => !each.email).length;
   return html`
-    <p role="status"><b>${count('ends.missing-one', 'ends.missing-many', total)}</b> ${say('ends.untick')}</p>
+    <p role="status"><b>${count('ends.missing-count', total)}</b> ${say('ends.untick')}</p>
     ${2 * total > (capacity.known?.user_count ?? 0) ? html`<p class="alert">${say('ends.most')}</p>` : nothing}
     ${groups.length > 1 ? html`<div class="row groups">${groups.map((group) => tick(
       `${group[0].group || say('ends.no-group')} (${figure(group.length)})`, group, ticked))}</div>` : nothing}
@@ -168,6 +168,6 @@ function missingList({ users, total_count: total }, ticked) {
       <tbody>${users.slice(0, shownMax).map((each) => html`<tr><td>${tick(each.name ?? '', [each], ticked)}</td>
         <td>${each.student_id}</td><td>${each.group}</td></tr>`)}</tbody></table></div>
     ${more(users.length)}
-    ${untold ? html`<p>${count('ends.untold-one', 'ends.untold-many', untold)}</p>` : nothing}
+    ${untold ? html`<p>${count('ends.untold', untold)}</p>` : nothing}
     ${select(say('ends.when'), 'days', usualDays.map((id) => ({ id, text: say('ends.in-days', { count: id }) })), 30)}`;
 }

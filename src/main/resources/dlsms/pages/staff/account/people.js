@@ -153,7 +153,7 @@ const slipRanges = () => select(say('staff.slips-shown'), '',
   String(state.firstSlip), (event) => { state.firstSlip = Number(value(event)); show(); });
 
 const codes = () => html`
-  <div class="title no-print"><h1>${count('staff.code-one', 'staff.code-many', state.codes.length)}</h1>
+  <div class="title no-print"><h1>${count('staff.code-count', state.codes.length)}</h1>
     <button class="main" ?disabled=${!printedAddress()} @click=${() => print()}>${say('staff.print')}</button>
     <button @click=${() => save('codes.xlsx', codesTable())}>${say('staff.save-codes')}</button>
     <button @click=${() => { state.codes = []; show(); }}>${say('staff.done')}</button></div>

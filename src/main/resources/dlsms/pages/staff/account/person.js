@@ -73,7 +73,7 @@ function standingOf(user) {
       { day: day(time(user.paused_until_time)) })}</p>` : nothing}
     ${localSuspensions(user).map((each) => html`<p class="alert">${say('staff.is-paused-here',
       { place: each.area || (each.branch ?? ''), day: day(time(each.end_time)) })}</p>`)}
-    ${missed ? html`<p class="small">${count('staff.missed-once', 'staff.missed-often', missed)}</p>` : nothing}`;
+    ${missed ? html`<p class="small">${count('staff.missed', missed)}</p>` : nothing}`;
 }
 
 /** @param {User} user @param {boolean} mayResume */

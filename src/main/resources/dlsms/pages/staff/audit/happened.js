@@ -1,4 +1,4 @@
-/** Turns audit log entries into sentences. The texts are in texts/en-history-staff.js and its translations. */
+/** Turns audit log entries into sentences. */
 
 import { calendarDay, clock, date, shortDay, time } from '../../times.js';
 import { languages, say } from '../../words.js';
@@ -189,7 +189,7 @@ function valueInWords(name, value, areaName) {
   const special = {
     area: () => areaName(value),
     features: () => value.split(',').map((/** @type {string} */ each) => optional(`staff.has-${each}`)).join(', '),
-    language: () => languages[/** @type {'en'} */ (value)] ?? value,
+    language: () => languages[value] ?? value,
     presence: () => optional(`staff.choice-${value}`),
     ends_at: () => dayAndTime(value),
     paused_until_at: () => dayAndTime(value),

@@ -162,7 +162,7 @@ function summary() {
     return state.hint;
   }
   const found = state.next ? say('log.newest', { count: lines.length })
-    : lines.length ? count('log.found-one', 'log.found-many', lines.length) : say('log.none');
+    : lines.length ? count('log.found', lines.length) : say('log.none');
   const days = [typed.first, typed.last].filter(Boolean).map((each) => day(moment(each, '12:00'))).join(' – ');
   const before = typed.last ? say('log.days-until', { count: usualDays, day: days })
     : say('log.last-days', { count: usualDays });

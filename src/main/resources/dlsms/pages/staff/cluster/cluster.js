@@ -47,7 +47,7 @@ function summary(node) {
   const values = { away: away.join(', '), answering, needed, total };
   return html`
     <ul class="states"><li class="card ${isGood ? '' : 'bad'}"><b aria-hidden="true">${isGood ? '✓' : '!'}</b>
-      ${isGood ? count('staff.node-answers', 'staff.nodes-answer', total)
+      ${isGood ? count('staff.nodes-answer', total)
     : say(answering >= needed ? 'staff.nodes-away' : 'staff.nodes-few', values)}</li></ul>`;
 }
 

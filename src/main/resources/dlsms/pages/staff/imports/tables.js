@@ -159,7 +159,7 @@ function preview(report) {
       <p class="small">${say('staff.ignored', { columns: report.ignored_columns.join(', ') })}</p>` : nothing}
     ${problems.length ? html`
       <div class="alert" role="alert"><b>${lacksColumns(report) ? say('staff.wrong-columns')
-        : count('staff.wrong-one', 'staff.wrong-many', report.problem_count ?? 0)}</b>
+        : count('staff.wrong', report.problem_count ?? 0)}</b>
         <ul class="hit">${problems.slice(0, rowsShownMax).map((each) => html`<li>
           ${each.row ? say('staff.row', { row: each.row }) : ''} 
           ${each.text?.includes(each.column ?? '') ? '' : each.column} ${each.text}</li>`)}</ul></div>`

@@ -52,6 +52,6 @@ export const termFacts = (terms) => [
   ['lending.substitute', sourceFact(terms.substitute)],
   ['lending.answer-hours', String(terms.answer_hours)],
   ['lending.extension', terms.extension_days
-    ? count('lending.extension-one', 'lending.extension-many', terms.extension_days) : say('lending.no-extension')],
+    ? count('lending.extension-count', terms.extension_days) : say('lending.no-extension')],
   ['lending.note', terms.note],
 ];

@@ -127,7 +127,7 @@ const markBroken = (place, loans) => open(() => form(`${wordFor('place', 'broken
 
 /** @param {Place[]} places */
 const remove = (places) => open(() => form(say('staff.remove'), html`
-  <p>${count('lending.remove-one', 'lending.remove-many', places.length,
+  <p>${count('lending.remove', places.length,
     { first: placeName(places[0]), last: placeName(places[places.length - 1]) })}</p>`, {
   text: say('staff.remove'),
   send: async () => {

@@ -45,7 +45,7 @@ export const messages = {
     ${state.mailProblem ? html`<p class="alert" role="alert"><span><strong>${say('staff.mail-down')}</strong>
       <span lang="en">${state.mailProblem}</span></span></p>` : nothing}
     ${state.isKnown ? html`
-      <p class="lead">${state.total ? count('staff.message-waits', 'staff.messages-wait', state.total)
+      <p class="lead">${state.total ? count('staff.messages-wait', state.total)
     : say('staff.messages-none')}</p>
       <p class="totals">${say('staff.messages-totals', { sent: state.sent, dropped: state.dropped })}</p>
       ${failed().length ? queue() : nothing}

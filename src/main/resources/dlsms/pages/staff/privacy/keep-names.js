@@ -15,7 +15,7 @@ const daysMax = 36_500;
 export const keepNames = (days, refresh) => html`
   <form class="card history keep-names" @submit=${(/** @type {SubmitEvent} */ event) =>
     change(days, Number(fields(event).keep_names_days), refresh)}><h2>${say('names.title')}</h2>
-    <p class="now">${days ? count('names.kept-one', 'names.kept-many', days) : say('names.for-ever')}</p>
+    <p class="now">${days ? count('names.kept', days) : say('names.for-ever')}</p>
     <p class="small">${say('names.how')}</p>
     <div class="row"><label class="field">${say('names.days')}
       <input name="keep_names_days" type="number" min="0" max=${daysMax} required .value=${String(days)}></label>
@@ -34,7 +34,7 @@ function change(before, days, refresh) {
     await refresh();
   };
   if (days && (!before || days < before)) {
-    open(() => form(say('names.title'), html`<p>${count('names.sure-one', 'names.sure-many', days)}</p>`,
+    open(() => form(say('names.title'), html`<p>${count('names.sure', days)}</p>`,
       { text: say('names.delete'), said: say('names.said'), send }));
   } else {
     attempt(send, say('names.said'));

@@ -95,6 +95,6 @@ function effect(area, seats) {
     }) : say('report.seats-enough');
   }
   const full = minutesWith(area, area.seats);
-  return full ? count('report.seats-more-one', 'report.seats-more-many', seats - area.seats,
+  return full ? count('report.seats-more', seats - area.seats,
     { hours: hours(full), gain: seatHours(full * (seats - area.seats)) }) : say('report.seats-never-full');
 }

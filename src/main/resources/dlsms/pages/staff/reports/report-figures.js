@@ -143,4 +143,4 @@ export const hours = (minutes) => number(inHours(minutes));
 
 /** @param {Figure} minutes */
 export const seatHours = (minutes) =>
-  count('report.seat-hours-one', 'report.seat-hours-many', inHours(minutes), { hours: hours(minutes) });
+  count('report.seat-hours', inHours(minutes), { hours: hours(minutes) });

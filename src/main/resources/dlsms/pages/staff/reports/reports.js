@@ -124,7 +124,7 @@ export const reports = {
 /** @param {Report} report @param {Loaded} loaded */
 const answers = (report, { before, branches = [], library = {} }) => html`
   ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
-  ${report.nameless_reservations ? html`<p class="card nameless">${count('report.nameless-one', 'report.nameless-many',
+  ${report.nameless_reservations ? html`<p class="card nameless">${count('report.nameless',
     report.nameless_reservations, { number: number(report.nameless_reservations) })}</p>` : nothing}
   ${hasHistory(report) ? html`
     ${howFull(report, before)}${when(report)}${where(report, branches)}${stayedAway(report)}${changes(report)}
@@ -191,7 +191,7 @@ function area(each) {
     : say('staff.not-used');
   return html`
     <section class="card chart"><h3>${areaName(each.area)}</h3><p class="small">${said}
-      ${each.waiters_told ? count('staff.waited-one', 'staff.waited-many', each.waiters_told,
+      ${each.waiters_told ? count('staff.waited', each.waiters_told,
         { minutes: Math.max(Number(each.median_wait_minutes ?? 0), 1) }) : nothing}</p>
       ${isUsed ? html`<details><summary>${say('staff.by-hour')}</summary>
         ${heatMap(`${areaName(each.area)}: ${say('staff.by-hour')}`, hours)}</details>` : nothing}</section>`;

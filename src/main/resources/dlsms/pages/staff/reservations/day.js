@@ -156,7 +156,7 @@ function heading(area, day, reservations) {
   return html`
     <h2><button aria-expanded=${!isFolded(area)} @click=${fold}><span>${areaName(area)}</span>
       <small>${!openOn(day, area).length ? say('staff.closed') : day.date === date(libraryNow())
-        ? say('staff.in-use', { used, all }) : count('staff.seat-one', 'staff.seat-many', all)}</small></button></h2>`;
+        ? say('staff.in-use', { used, all }) : count('staff.seat-count', all)}</small></button></h2>`;
 }
 
 /**

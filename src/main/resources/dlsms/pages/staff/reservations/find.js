@@ -123,7 +123,7 @@ export function finder() {
         ${all.map((each, at) => html`
           <li id="found-${each.key}" role="option" aria-selected=${at === state.at} @click=${each.go}>
             <b>${each.name}</b> <small>${each.more}</small></li>`)}</ul>
-      <p class="unseen" role="status">${all.length ? count('today.found-one', 'today.found-many', all.length)
+      <p class="unseen" role="status">${all.length ? count('today.found', all.length)
         : state.searched.length > 1 ? say('today.found-none') : ''}</p>
     </div>`;
 }

@@ -51,14 +51,14 @@ export async function decide(each, approve, message, wholeSeries = false) {
 export function people(each) {
   const { people: all = 0, guests = [], confirmations_needed: needed = 0, confirm_deadline: by } = each.party ?? {};
   return html`
-    ${all ? html`<p>${count('staff.party-one', 'staff.party-many', all)}</p>` : nothing}
+    ${all ? html`<p>${count('staff.party', all)}</p>` : nothing}
     ${guests.length ? html`<ul class="guests" aria-label=${say('staff.guests')}>${guests.map((guest) => html`
       <li>${guest.name ? `${guest.name} (${guest.invited_as})` : guest.invited_as}
         <span class="small">${say(guest.answer === 'CONFIRMED' ? 'staff.guest-confirmed'
           : guest.answer === 'DECLINED' ? 'staff.guest-declined' : 'staff.guest-invited')}</span></li>`)}</ul>`
       : nothing}
     ${by && isOpen(each) ? html`<p class="small">
-      ${count('staff.confirm-one', 'staff.confirm-many', needed, { time: dayAndTime(by) })}</p>` : nothing}`;
+      ${count('staff.confirm', needed, { time: dayAndTime(by) })}</p>` : nothing}`;
 }
 
 /** The API names of the proof-of-presence methods. */

@@ -153,8 +153,8 @@ function summary() {
   return !usable || !state.day || !(used || next || state.day.open_periods?.length) ? '' : [
     say('staff.in-use', { used, all: usable }),
     lent ? say('staff.lent-count', { count: lent }) : '',
-    next ? count('staff.due-one', 'staff.due-many', next) : '',
-    missed ? count('staff.missed-one', 'staff.missed-many', missed) : '',
+    next ? count('staff.due-count', next) : '',
+    missed ? count('staff.missed', missed) : '',
   ].filter(Boolean).join(' · ');
 }
 

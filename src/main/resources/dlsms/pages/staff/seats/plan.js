@@ -145,7 +145,7 @@ export function planEditor() {
       ${tool('staff.redo', () => draft.redo(), !draft.after.length)}
       <button class="main" ?disabled=${!draft.isChanged} @click=${save}>${say('staff.save')}</button></div>
     ${draft.addedCount ? html`
-      <p class="lead">${count('staff.unplaced-one', 'staff.unplaced-many', draft.addedCount)}</p>` : nothing}
+      <p class="lead">${count('staff.unplaced', draft.addedCount)}</p>` : nothing}
     <div class="tools" role="group" aria-label=${say('staff.tools')}>
       <button @click=${addSeats}>${say('staff.add-seats')}</button>
       ${tool('staff.add-room', () => add('WALL'))}${tool('staff.add-table', () => add('TABLE'))}

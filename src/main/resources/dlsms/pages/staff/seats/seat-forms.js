@@ -78,7 +78,7 @@ export const addSeats = (area, isNewBranch = false) => open(() => form(
         ...Object.fromEntries(features.filter((each) => values[each]).map((each) => [each, true])),
         ...(Number(values.people) > 1 ? { people: Number(values.people) } : {}),
       }));
-      desk.said = count('staff.said-added-one', 'staff.said-added-many', wanted);
+      desk.said = count('staff.said-added', wanted);
       await refreshBranches();
       if (isNewBranch) {
         await choose(seat.branch ?? '');
@@ -138,7 +138,7 @@ export function editSeats(those, done) {
 
 /** @param {Seat[]} those */
 const titleOf = (those) => (those.length === 1 ? say('staff.seat-named', { seat: seatName(those[0]) })
-  : count('staff.seat-one', 'staff.seat-many', those.length));
+  : count('staff.seat-count', those.length));
 
 /**
  * Keeps the preview of a change of seats, and the staff's choice of whether reservations may move.
@@ -165,7 +165,7 @@ function previewed(those, body) {
     <label class="box"><input type="radio" name="fate" value=${value ? 'move' : 'cancel'} .checked=${moves === value}
       @change=${() => { moves = value; return look(refresh); }}> ${text}</label>`;
   const view = () => (affected() ? html`
-    <fieldset><legend>${count('staff.hits-one', 'staff.hits-many', affected())}</legend>
+    <fieldset><legend>${count('staff.hits', affected())}</legend>
       ${effects(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
     </fieldset>` : html`<p class="small">${say('staff.hits-nobody')}</p>${effects(previews)}`);
   return { affected, fate, refresh, view };

@@ -76,7 +76,7 @@ function section({ id: area = '', floor = '', seat_count: size = 0 }) {
   return html`
     <section class="card area-card" aria-label=${areaName(area)}>
       <div class="row"><h2 class="grow">${areaName(area)}
-        <small>${count('staff.seat-one', 'staff.seat-many', all.length || size)}
+        <small>${count('staff.seat-count', all.length || size)}
           ${floor && `· ${floorName(floor)}`}</small></h2>
         <button class="quiet" @click=${() => {
           all.forEach((seat) => chosen[isAll ? 'delete' : 'add'](seat.id ?? 0));
@@ -116,7 +116,7 @@ function actions() {
   };
   return html`
     <section class="actions row" aria-label=${say('staff.chosen')}>
-      <b class="grow">${count('staff.seat-one', 'staff.seat-many', those.length)}:
+      <b class="grow">${count('staff.seat-count', those.length)}:
         ${those.slice(0, 5).map(seatName).join(', ')}${those.length > 5 ? ' …' : ''}</b>
       ${those.length === 1 ? html`<button @click=${() => whoSatHere(those[0])}>${say('sat.ask')}</button>` : nothing}
       <button @click=${() => editSeats(those, done)}>${say('staff.edit')}</button>

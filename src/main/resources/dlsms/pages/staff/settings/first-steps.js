@@ -158,8 +158,8 @@ function standing(step) {
     return say(`steps.${step}-how`);
   }
   return step !== 'seats' ? say(`steps.${step}-done`) : [
-    count('staff.seat-one', 'staff.seat-many', desk.live?.seats.size ?? 0),
-    count('steps.area-one', 'steps.area-many', desk.areas.length)].join(' · ');
+    count('staff.seat-count', desk.live?.seats.size ?? 0),
+    count('steps.area', desk.areas.length)].join(' · ');
 }
 
 /** @param {Step} step */

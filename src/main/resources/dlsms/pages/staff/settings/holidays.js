@@ -56,7 +56,7 @@ export function importHolidays(place, done) {
       <input type="file" id="ics" accept=".ics,text/calendar" required @change=${chosen}></label>
     ${days.length ? html`
       <ul class="holidays" tabindex="0" aria-label=${say('staff.holidays')}>${days.map(row)}</ul>` : nothing}
-    ${days.length && leftOut ? html`<p class="small">${count('staff.left-out-one', 'staff.left-out-many', leftOut)}</p>`
+    ${days.length && leftOut ? html`<p class="small">${count('staff.left-out', leftOut)}</p>`
       : nothing}
     ${cancelBox()}`, ticked.size && days.length ? {
     text: say('staff.import'),

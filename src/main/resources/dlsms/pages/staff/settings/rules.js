@@ -275,9 +275,9 @@ function effect() {
   const hours = Math.round(Number(trial.freed_minutes ?? 0) / 60);
   return html`
     ${draft.scope.first_day ? html`<p class="small">${say('staff.effect-all-days')}</p>` : nothing}
-    <p>${trial.refused_count ? count('staff.effect-one', 'staff.effect-many', trial.refused_count, { all })
+    <p>${trial.refused_count ? count('staff.effect-count', trial.refused_count, { all })
       : say('staff.effect-none', { all })}</p>
-    ${trial.refused_count ? html`<p>${count('staff.freed-one', 'staff.freed-many', hours)}</p>
+    ${trial.refused_count ? html`<p>${count('staff.freed', hours)}</p>
       <ul>${trial.reasons?.map((each) => html`<li>
         ${say(reasons[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`)}</ul>` : nothing}
     ${trial.untried_rules?.length ? html`<details><summary class="small">${say('staff.effect-untried')}</summary>

@@ -53,7 +53,7 @@ function setPassword(event) {
  * @param {Event} event
  */
 async function choose(event) {
-  const next = /** @type {keyof typeof languages} */ (/** @type {HTMLSelectElement} */ (event.target).value);
+  const next = /** @type {HTMLSelectElement} */ (event.target).value;
   await writeIn(next).catch(() => {});
   speak(next);
 }
@@ -119,7 +119,7 @@ export function meTab() {
         ${user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()).map((each) => html`
           <p class="alert">
             ${say('me.paused-here', { place: each.area || (each.branch ?? ''), day: day(time(each.end_time)) })}</p>`)}
-        ${misses ? html`<p>${count('me.one-missed', 'me.many-missed', misses)}</p>` : nothing}
+        ${misses ? html`<p>${count('me.missed', misses)}</p>` : nothing}
       </section>
       <section class="card">
         <h2>${say('me.rules')}</h2>

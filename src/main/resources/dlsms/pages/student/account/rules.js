@@ -31,8 +31,8 @@ const proofs = /** @type {const} */ ({
 /** @param {import('../../words.js').Text} text @param {number | undefined} minutes */
 const lasting = (text, minutes) => minutes && say(text, { span: span(minutes) });
 
-/** @param {import('../../words.js').Text} one @param {import('../../words.js').Text} many @param {number} [number] */
-const counted = (one, many, number) => number && count(one, many, number);
+/** @param {import('../../words.js').Text} text @param {number} [number] */
+const counted = (text, number) => number && count(text, number);
 
 /** @param {string} day such as `2026-12-24` @param {'numeric'} [year] */
 const written = (day, year) =>
@@ -50,7 +50,7 @@ const ofPeople = (rules, group) => ({
   groups_only: rules.groups_only && say('rule.groups-only', { groups: rules.groups_only }),
   groups_excluded: items(rules.groups_excluded).includes(group) && say('rule.group-excluded', { group }),
   people_min: rules.people_min && say('rule.people', { count: rules.people_min }),
-  confirmations_min: counted('rule.one-confirms', 'rule.many-confirm', rules.confirmations_min),
+  confirmations_min: counted('rule.confirm', rules.confirmations_min),
   confirm_minutes: rules.confirmations_min && lasting('rule.confirm-within', rules.confirm_minutes),
   approval_hours: lasting('rule.approval', (rules.approval_hours ?? 0) * 60),
 });
@@ -64,7 +64,7 @@ const ofLength = (rules) => ({
   length_step_minutes: lasting('rule.length-step', rules.length_step_minutes),
   extend_within_minutes: lasting('rule.extend-within', rules.extend_within_minutes),
   extensions_max: rules.extensions_max === 0 ? say('rule.no-extension')
-    : counted('rule.one-extension', 'rule.many-extensions', rules.extensions_max),
+    : counted('rule.extensions', rules.extensions_max),
   reservation_needed: rules.reservation_needed && say('rule.reservation-needed'),
 });
 
@@ -73,11 +73,11 @@ const ofStart = ({ ahead_days_max: days, ...rules }) => (rules.only_for_now
   ? { only_for_now: say('rule.only-for-now') } : {
     start_step_minutes: rules.start_step_minutes && say('rule.step', { minutes: rules.start_step_minutes }),
     ahead_days_max: days === 0 ? say('rule.same-day')
-      : days && count('rule.day-ahead', 'rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
+      : days && count('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
     daily_draw: rules.daily_draw && days !== undefined && say('rule.daily-draw', { time: rules.ahead_from ?? '00:00' }),
     ahead_hours_max: lasting('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
     reserve_before_minutes: lasting('rule.reserve-before', rules.reserve_before_minutes),
-    reserve_before_days: counted('rule.day-before', 'rule.days-before', rules.reserve_before_days),
+    reserve_before_days: counted('rule.days-before', rules.reserve_before_days),
     cancel_before_minutes: lasting('rule.cancel-before', rules.cancel_before_minutes),
   });
 
@@ -85,20 +85,20 @@ const ofStart = ({ ahead_days_max: days, ...rules }) => (rules.only_for_now
 function ofLimits(rules) {
   const ofPeriods = {
     day_minutes_max: lasting('rule.day-minutes', rules.day_minutes_max),
-    day_reservations_max: counted('rule.day-one', 'rule.day-many', rules.day_reservations_max),
+    day_reservations_max: counted('rule.day', rules.day_reservations_max),
     week_minutes_max: lasting('rule.week-minutes', rules.week_minutes_max),
-    week_reservations_max: counted('rule.week-one', 'rule.week-many', rules.week_reservations_max),
+    week_reservations_max: counted('rule.week', rules.week_reservations_max),
     month_minutes_max: lasting('rule.month-minutes', rules.month_minutes_max),
-    month_reservations_max: counted('rule.month-one', 'rule.month-many', rules.month_reservations_max),
+    month_reservations_max: counted('rule.month', rules.month_reservations_max),
     term_minutes_max: lasting('rule.term-minutes', rules.term_minutes_max),
-    term_reservations_max: counted('rule.term-one', 'rule.term-many', rules.term_reservations_max),
+    term_reservations_max: counted('rule.term', rules.term_reservations_max),
   };
   const hasQuota = Object.values(ofPeriods).some(Boolean);
   // a leap year, to allow 02-29
   const terms = items(rules.term_starts || '01-01').map((each) => written(`2000-${each}`));
   return {
-    seats_at_a_time_max: counted('rule.one-at-a-time', 'rule.many-at-a-time', rules.seats_at_a_time_max),
-    open_reservations_max: counted('rule.one-open', 'rule.many-open', rules.open_reservations_max),
+    seats_at_a_time_max: counted('rule.at-a-time', rules.seats_at_a_time_max),
+    open_reservations_max: counted('rule.open', rules.open_reservations_max),
     gap_minutes: lasting('rule.gap', rules.gap_minutes),
     ...ofPeriods,
     week_start: (rules.week_minutes_max || rules.week_reservations_max) && rules.week_start

@@ -73,7 +73,7 @@ export function signIn(notice) {
     ${welcome()?.freeByArea()}
     <p class="languages">${Object.entries(languages).map(([key, name]) => html`
       <button class="quiet" type="button" lang=${key} aria-pressed=${key === language}
-        @click=${() => speak(/** @type {'en'} */ (key))}>${name}</button>`)}</p>
+        @click=${() => speak(key)}>${name}</button>`)}</p>
     ${links()}
   </main>`;
 }

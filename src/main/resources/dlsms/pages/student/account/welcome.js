@@ -43,7 +43,7 @@ export function freeInAll() {
   keepFree();
   const free = known.branches.reduce((sum, each) => sum + each.free, 0);
   return !known.branches.length ? ''
-    : known.branches.some((each) => each.open) ? count('welcome.one-free', 'welcome.many-free', free)
+    : known.branches.some((each) => each.open) ? count('welcome.free', free)
       : say('welcome.closed');
 }
 

@@ -104,7 +104,7 @@ export function drawPage(wish, area, drawTime) {
         ${isShared ? peopleForm({ seat: undefined, rules, known }, button, send)
     : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`}
         <p class="small entries">${page.asOf ? say('offline.waits')
-    : draw ? count('daily.one-entry', 'daily.many-entries', draw.entries, { seats: draw.seats }) : nothing}</p>
+    : draw ? count('daily.entries', draw.entries, { seats: draw.seats }) : nothing}</p>
       </div>
     </main>`;
 }

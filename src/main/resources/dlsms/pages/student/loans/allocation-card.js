@@ -75,7 +75,7 @@ function standing(allocation, own) {
 }
 
 /** @param {number} count */
-const ahead = (count) => tell(count > 1 ? 'ahead-many' : count ? 'ahead-one' : 'ahead-none', { count: figure(count) });
+const ahead = (count) => tell(count ? 'ahead' : 'ahead-none', { count: figure(count) });
 
 /** @param {number} number */
 const figure = (number) => number.toLocaleString(locale);

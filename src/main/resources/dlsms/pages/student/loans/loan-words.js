@@ -1,20 +1,16 @@
 /** Loads the UI strings and stylesheet for loans and allocations, and formats places, dates and times. */
 
 import { calendarDay, zoneNow } from '../../times.js';
-import { fillIn, language, locale } from '../../words.js';
+import { loadTexts, locale } from '../../words.js';
 
-/** @typedef {keyof typeof import('../../texts/en-student-loans.js').texts} Text */
+/** @typedef {import('../../words.js').TextOf<'loans'>} Text */
 
 const style = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: '/student/loans/loans.css' });
 const styled = new Promise((resolve) => { style.onload = style.onerror = resolve; });
 document.head.append(style);
 
-/** @type {{texts: Record<Text, string>}} */
-const { texts } = await import(`../../texts/${language}-student-loans.js`);
+export const tell = await loadTexts('loans');
 await styled;
-
-/** @param {Text} text @param {import('../../words.js').Values} [values] */
-export const tell = (text, values) => fillIn(texts[text], values);
 
 /**
  * Returns a place's name, such as “Locker 12”.

@@ -5,19 +5,15 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
 import { personalData, saveData } from '../../personal-file.js';
 import { clock, ending, span, time, zoneNow } from '../../times.js';
-import { fillIn, language, languages, locale, say } from '../../words.js';
+import { languages, loadTexts, locale, say } from '../../words.js';
 import { page, seatName, show } from '../page.js';
 
 /** @typedef {import('../../personal-file.js').PersonalData} PersonalData */
 /** @typedef {import('../page.js').Reservation} Reservation */
-/** @typedef {keyof typeof import('../../texts/en-data.js').texts} Text */
+/** @typedef {import('../../words.js').TextOf<'data'>} Text */
 /** @typedef {[string, string]} Row a heading, and a line in small type below it */
 
-/** @type {{texts: Record<Text, string>}} */
-const { texts } = await import(`../../texts/${language}-data.js`);
-
-/** @param {Text} text @param {import('../../words.js').Values} [values] */
-const tell = (text, values = {}) => fillIn(texts[text], values);
+const tell = await loadTexts('data');
 
 /** The maximum number of entries shown per list. The rest are only in the downloaded file. */
 const shownMax = 20;
@@ -114,7 +110,7 @@ const facts = ({ account, ...data }) => [
   [say('me.group'), account.group],
   [say('messages.email'), account.email],
   [tell('bounced'), at(account.email_bounce_time)],
-  [say('me.language'), languages[/** @type {'en'} */ (account.language)] ?? account.language],
+  [say('me.language'), languages[account.language] ?? account.language],
   [tell('role'), joined(tell(`role-${/** @type {'STUDENT'} */ (account.staff_role ?? account.role)}`),
     ...(account.staff_branches ?? []).map((id) => tell('staff-of', { branch: branchName(id) })))],
   [tell('created'), dated(account.create_time)],

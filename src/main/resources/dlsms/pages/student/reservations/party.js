@@ -71,7 +71,7 @@ export function peopleForm({ seat, rules, known }, button, send) {
       <label>${say('party.guests')}
         <textarea name="guests" rows="2" autocapitalize="off" spellcheck="false" ?required=${needed > 0}
           .defaultValue=${known?.guests.join('\n') ?? ''}></textarea></label>
-      <p class="small">${needed ? count('rule.one-confirms', 'rule.many-confirm', needed)
+      <p class="small">${needed ? count('rule.confirm', needed)
     : say('party.guests-optional')}</p>
       <button class="main wide">${button}</button>
     </form>`;
@@ -102,7 +102,7 @@ function waitsFor({ party }) {
   const missing = (party?.confirmations_needed ?? 0) - confirmed;
   return [
     party?.confirm_deadline
-      && count('party.waits-one', 'party.waits-many', missing, { time: when(time(party.confirm_deadline)) }),
+      && count('party.waits', missing, { time: when(time(party.confirm_deadline)) }),
     party?.approval_deadline && say('party.waits-approval', { time: when(time(party.approval_deadline)) }),
     party?.approved && say('party.approved'),
   ].filter(Boolean);

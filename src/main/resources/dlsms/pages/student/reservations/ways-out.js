@@ -88,7 +88,7 @@ function inAnotherArea(wish) {
   }
   const [area, number] = [...free].sort((one, other) => other[1] - one[1])[0] ?? [];
   return area && number ? html`<button @click=${() => watchArea(area)}>
-    ${count('seats.one-there', 'seats.many-there', number, { area: areaName(area) })}</button>` : nothing;
+    ${count('seats.there', number, { area: areaName(area) })}</button>` : nothing;
 }
 
 /**

@@ -217,7 +217,7 @@ function legend({ from, until, closing }, free, seats) {
   const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed', 'yours']);
   const there = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
   const isOpen = closing >= until;
-  const text = isOpen ? count('seats.one-free', 'seats.many-free', free) : closedUntil(from, closing);
+  const text = isOpen ? count('seats.free-count', free) : closedUntil(from, closing);
   const choice = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
   const isNews = announced.choice && (choice !== announced.choice || text === announced.text);
   Object.assign(announced, { choice, text: isNews ? text : '' });

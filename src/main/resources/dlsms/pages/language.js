@@ -1,0 +1,34 @@
+/**
+ * Requests the texts in the user's language. The students' page runs this module first, so that the texts load in
+ * parallel with its scripts.
+ */
+
+/**
+ * A section of a language file. The server chooses the language and fills gaps with English.
+ * @typedef {object} Section
+ * @property {string} language the language's tag, such as `de` or `pt-BR`
+ * @property {string} direction `ltr` or `rtl`
+ * @property {string} formats the locale for dates and numbers if the language is not used in the browser's region
+ * @property {Record<string, string>} languages the native names of all languages, by tag
+ * @property {Record<string, string>} texts
+ */
+
+const storageKey = 'dlsms.language';
+const preferencesMax = 10;
+
+/** The language that the user has chosen on this device, followed by the browser's languages. */
+export const preferred = [localStorage.getItem(storageKey) ?? '', ...navigator.languages, 'en']
+  .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,2}$/i.test(tag)).slice(0, preferencesMax);
+
+/** @param {string} name @returns {Promise<Section>} */
+export const loadSection = async (name) => (await import(`/texts/${preferred}/${name}.js`)).default;
+
+/** The sections that every page needs, and those that the page names in `data-texts`. */
+export const pageSections = Promise.all(
+  ['student', 'refusals', ...document.documentElement.dataset.texts?.split(' ') ?? []].map(loadSection));
+
+/** @param {string} tag */
+export function speak(tag) {
+  localStorage.setItem(storageKey, tag);
+  location.reload();
+}
