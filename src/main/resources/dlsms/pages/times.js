@@ -185,3 +185,10 @@ export function left(moment) {
   const days = Math.round(minutes / 1440);
   return minutes < 1440 ? span(minutes) : count('span.days', days);
 }
+
+/**
+ * Returns the time to display for a deadline. Midnight becomes 23:59, because "10 Jan, 00:00" suggests that
+ * 10 January is still in time.
+ * @param {Date} moment
+ */
+export const deadline = (moment) => (timeOfDay(moment) === '00:00' ? new Date(moment.getTime() - minute) : moment);
