@@ -24,6 +24,7 @@ final class CommandList {
         ALL.put("seat", SeatsCommand.class);
         ALL.put("branch", BranchCommand.class);
         ALL.put("library", LibraryCommand.class);
+        ALL.put("terms", TermsCommand.class);
         ALL.put("reservation", ReservationCommand.class);
         ALL.put("waitlist", WaitlistCommand.class);
         ALL.put("user", UserCommand.class);

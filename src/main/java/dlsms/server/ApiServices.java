@@ -3,6 +3,9 @@ package dlsms.server;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.AccountApi;
 import dlsms.feature.account.AccountEndApi;
+import dlsms.feature.account.PasswordResets;
+import dlsms.feature.account.Terms;
+import dlsms.feature.account.TermsApi;
 import dlsms.feature.audit.AuditApi;
 import dlsms.feature.audit.AuditLog;
 import dlsms.feature.audit.SeatStays;
@@ -72,7 +75,11 @@ public record ApiServices(
     private List<BindableService> v1(Gateway gateway, Gate gate, ServerConfig config) {
         var imports = new ImportQueue(gateway, gate.permits());
         return List.of(
-                new AccountApi(access),
+                new AccountApi(
+                        access,
+                        new PasswordResets(
+                                gateway, access, useCases.messageSettings().resetCodeSender())),
+                new TermsApi(new Terms(gateway)),
                 new AccountEndApi(gateway, new MissingPeople(imports)),
                 new LibraryApi(useCases.places()),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),

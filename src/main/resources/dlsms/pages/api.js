@@ -94,7 +94,7 @@ const bytesOfMilli = 10;
 
 /**
  * Sends a request and retries if there is no response. A retried write keeps its idempotency key, so the API executes
- * it only once.
+ * it only once. If the terms of use prevent a write, the user is asked to accept them, and it is sent again.
  * @param {string} path
  * @param {object} [what]
  * @param {string} [what.verb]
@@ -136,7 +136,13 @@ export function ask(path, what = {}) {
         unanswered = { action, request: sent, until: Date.now() + unansweredMillisMax };
       }
       throw error;
-    }));
+    })).catch(async (error) => {
+    const terms = error.reason === 'TERMS_NOT_ACCEPTED' && await import('./terms.js').catch(() => {});
+    if (terms && await terms.askToAccept(token)) {
+      return ask(path, what);
+    }
+    throw error;
+  });
 }
 
 /**

@@ -93,7 +93,8 @@ function shown({ action, state, reason, text, details, ...seat }) {
       <a class="main" href="/#mine">${say('mine.title')}</a>` : html`
       <p class="state" role="status">${action === 'TAKE_SEAT' && tooLate.includes(reason ?? '') ? say('link.offer-over')
     : sentence({ reason, detail: text, details })}</p>
-      <a class="main" href="/">${say('mine.find')}</a>`}`;
+      ${reason === 'TERMS_NOT_ACCEPTED' ? html`<a class="main" href="/#mine">${say('link.terms')}</a>`
+    : html`<a class="main" href="/">${say('mine.find')}</a>`}`}`;
 }
 
 run();

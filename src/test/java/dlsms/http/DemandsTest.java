@@ -54,6 +54,7 @@ class DemandsTest {
         SAMPLES.put("end_time", until);
         SAMPLES.put("preferences", "[{\"seat_id\":6}]");
         SAMPLES.put("user_ids", "[9]");
+        SAMPLES.put("AcceptTerms.version", "1");
         SAMPLES.put("ReportSeatProblem.kind", "\"BROKEN\"");
         Stream.of("place_id", "loan_id", "allocation_id").forEach(field -> SAMPLES.put(field, "1"));
         SAMPLES.putAll(Map.of("place_ids", "[1]", "out_of_order", "true", "AddLoanPlaces.kind", "\"SEAT\""));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
+import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
@@ -37,6 +38,7 @@ import dlsms.feature.cluster.Upkeep;
 import dlsms.feature.imports.HoursImports;
 import dlsms.feature.imports.ImportQueue;
 import dlsms.feature.imports.Imports;
+import dlsms.feature.messages.EmailCodeSender;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.SentNotifications;
 import dlsms.feature.notices.NoticeFeed;
@@ -94,6 +96,9 @@ public final class OneNode implements AutoCloseable {
     /** The last confirmation code that was sent to each email address. */
     public final Map<String, String> emailCodes = new ConcurrentHashMap<>();
 
+    /** The code in the last email to each account's own address, or the key of its text if it has no code. */
+    public final Map<String, String> ownerMails = new ConcurrentHashMap<>();
+
     public final SentNotifications notifications = new SentNotifications();
 
     private final RocksDatabase database;
@@ -144,7 +149,7 @@ public final class OneNode implements AutoCloseable {
         cache.start();
         notices = new NoticeFeed(gateway, new PersonalNotices(new Outbox(database)));
         projection = place.postgres().map(this::projection);
-        useCases = UseCases.of(gateway, cache, notices, Optional.of(this::sendCode), Optional.of(notifications));
+        useCases = UseCases.of(gateway, cache, notices, Optional.of(new Mails()), Optional.of(notifications));
         upkeep = Upkeep.of(gateway, new LogTail(log), projection);
         audit = new AuditLog(gateway, upkeep.projections(), new OutboxSearch(new Outbox(database)));
         messageQueues = new MessageQueues(gateway, personalNotices(), Optional.empty());
@@ -161,9 +166,18 @@ public final class OneNode implements AutoCloseable {
         projection.ifPresent(Projection::start);
     }
 
-    private CompletableFuture<Result<Inputs.Success>> sendCode(User reader, String email, String code) {
-        emailCodes.put(email, code);
-        return CompletableFuture.completedFuture(Result.ok(new Inputs.Success()));
+    private final class Mails implements EmailCodeSender {
+
+        @Override
+        public void sendToOwner(User owner, String text, Map<String, String> values) {
+            ownerMails.put(owner.standing().profile().get(ProfileField.EMAIL), values.getOrDefault("code", text));
+        }
+
+        @Override
+        public CompletableFuture<Result<Inputs.Success>> send(User reader, String email, String code) {
+            emailCodes.put(email, code);
+            return CompletableFuture.completedFuture(Result.ok(new Inputs.Success()));
+        }
     }
 
     private Projection projection(PostgresUrl url) {

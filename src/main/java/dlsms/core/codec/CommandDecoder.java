@@ -149,6 +149,8 @@ final class CommandDecoder {
                     command -> new PrivacyCommand.RenewCalendar(
                             AccountEndCodec.users(command.getRenewCalendar()).getFirst())),
             body(BodyCase.END_SESSION, command -> UserCodec.decode(command.getEndSession())),
+            body(BodyCase.SET_TERMS, command -> UserCodec.decode(command.getSetTerms())),
+            body(BodyCase.ACCEPT_TERMS, command -> new PrivacyCommand.AcceptTerms(command.getAcceptTerms())),
             body(
                     BodyCase.NOTE_EXPORT,
                     command -> new PrivacyCommand.NoteExport(AccountEndCodec.users(command.getNoteExport()).stream()

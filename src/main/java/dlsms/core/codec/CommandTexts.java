@@ -119,6 +119,8 @@ final class CommandTexts {
             case MessagingCommand messages -> describe(messages);
             case ImportReservations list -> "import " + list.rows().size() + " past reservations";
             case PrivacyCommand.RenewCalendar(UserId user) -> "renew the calendar address of user " + user;
+            case PrivacyCommand.SetTerms set -> set.correction() ? "correct the terms of use" : "set the terms of use";
+            case PrivacyCommand.AcceptTerms(int version) -> "accept version " + version + " of the terms of use";
             case PrivacyCommand.EndSession end -> "end a session of user " + end.user();
             case PrivacyCommand.NoteExport(Optional<UserId> user) ->
                 user.map(id -> "export the data of user " + id).orElse("export all accounts");

@@ -4,6 +4,7 @@ import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.EndedSessions;
 import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -29,6 +30,7 @@ import dlsms.wire.command.LinkPerson;
 import dlsms.wire.command.MarkAddress;
 import dlsms.wire.command.Register;
 import dlsms.wire.command.SetCode;
+import dlsms.wire.command.SetTerms;
 import dlsms.wire.command.UserRecord;
 import java.time.Instant;
 import java.util.List;
@@ -74,6 +76,10 @@ public final class UserCodec {
                 .setIdChanges(standing.access().idChanges())
                 .setEmailChanges(standing.access().emailChanges());
         standing.access().endedSessions().signIns().forEach(signIn -> record.addEndedSessions(Micros.of(signIn)));
+        standing.access()
+                .terms()
+                .ifPresent(accepted ->
+                        record.setTermsVersion(accepted.version()).setTermsAccepted(Micros.of(accepted.time())));
         Assignment assignment = standing.access().assignment();
         if (assignment.since() == Level.THREE) {
             record.setAssignment(encode(assignment));
@@ -115,7 +121,9 @@ public final class UserCodec {
                         standing.getEmailChanges(),
                         new EndedSessions(standing.getEndedSessionsList().stream()
                                 .map(Micros::toInstant)
-                                .toList())),
+                                .toList()),
+                        ValueCodec.optional(standing.getTermsVersion() > 0, standing.getTermsAccepted())
+                                .map(time -> new TermsOfUse.Acceptance(standing.getTermsVersion(), time))),
                 HistoryCodec.read(standing),
                 standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
                 standing.getSubscriptionsList().stream()
@@ -268,12 +276,20 @@ public final class UserCodec {
                 command.getCodeDays());
     }
 
+    static SeatCommand decode(SetTerms command) {
+        return new PrivacyCommand.SetTerms(command.getText(), command.getUrl(), command.getCorrection());
+    }
+
     static SeatCommand decode(EndSession command) {
         return new PrivacyCommand.EndSession(new UserId(command.getUserId()), Micros.toInstant(command.getSignIn()));
     }
 
     static Command.Builder put(Command.Builder target, PrivacyCommand command) {
         return switch (command) {
+            case PrivacyCommand.SetTerms(String text, String url, boolean correction) ->
+                target.setSetTerms(
+                        SetTerms.newBuilder().setText(text).setUrl(url).setCorrection(correction));
+            case PrivacyCommand.AcceptTerms(int version) -> target.setAcceptTerms(version);
             case PrivacyCommand.RenewCalendar(UserId user) ->
                 target.setRenewCalendar(AccountList.newBuilder().addUserIds(user.value()));
             case PrivacyCommand.EndSession(UserId user, Instant signIn) ->

@@ -1,7 +1,11 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.TermsOfUse;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.UserId;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
@@ -27,6 +31,22 @@ final class Eligibility {
     }
 
     private Eligibility() {}
+
+    /**
+     * Refuses a command for which the user must first accept the terms of use. This is not a {@link Requirement},
+     * because those are checked again for offers, draws and guests, when the user can't be asked.
+     */
+    static Optional<Outcome.Rejected> refusedByTerms(RuleContext context, SeatCommand command) {
+        TermsOfUse terms = context.state().terms();
+        UserId actor = context.actor().user();
+        if (!terms.isRequired() || context.actor().staff() || !TermsRules.areNeededFor(command, actor)) {
+            return Optional.empty();
+        }
+        return context.state()
+                .user(actor)
+                .filter(user -> !terms.isAcceptedBy(user))
+                .map(user -> Refusal.TERMS_NOT_ACCEPTED.rejected());
+    }
 
     /** Returns the refusal for the first requirement that the request doesn't meet. */
     static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request) {

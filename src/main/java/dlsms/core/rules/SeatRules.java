@@ -99,7 +99,9 @@ public final class SeatRules {
         if (isForOthers) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        Decision decision = decide(aboutItsReservation(context, command), command);
+        Decision decision = Eligibility.refusedByTerms(context, command)
+                .map(Decision::of)
+                .orElseGet(() -> decide(aboutItsReservation(context, command), command));
         return DrawEntryRules.withConsequences(
                 context, ChargeRules.recorded(context, PeriodRules.counted(context, decision)));
     }

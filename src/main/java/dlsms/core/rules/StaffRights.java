@@ -97,6 +97,7 @@ final class StaffRights {
                 ? state.user(one.user()).stream().allMatch(StaffRights::isOrdinary)
                 : command instanceof AccountCommand
                         || command instanceof ImportReservations
+                        || command instanceof PrivacyCommand.SetTerms
                         || command instanceof PrivacyCommand.NoteExport;
     }
 

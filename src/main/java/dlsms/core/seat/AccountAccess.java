@@ -5,6 +5,7 @@ import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.StableHash;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The access that an account gives beyond its {@code Role}.
@@ -14,6 +15,7 @@ import java.time.Instant;
  * @param idChanges how often the student ID was replaced since level 3; see {@link Guest#revision}
  * @param emailChanges how often an email address was replaced or removed since level 3
  * @param endedSessions empty below level 3
+ * @param terms empty if the user has never accepted terms of use, and below level 3
  */
 public record AccountAccess(
         Assignment assignment,
@@ -21,18 +23,20 @@ public record AccountAccess(
         int calendarRenewals,
         int idChanges,
         int emailChanges,
-        EndedSessions endedSessions) {
+        EndedSessions endedSessions,
+        Optional<TermsOfUse.Acceptance> terms) {
 
-    public static final AccountAccess NONE = new AccountAccess(Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE);
+    public static final AccountAccess NONE =
+            new AccountAccess(Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE, Optional.empty());
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
     public AccountAccess with(Assignment next) {
-        return new AccountAccess(next, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions);
+        return new AccountAccess(next, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions, terms);
     }
 
     public AccountAccess withRightsBlocked(boolean next) {
-        return new AccountAccess(assignment, next, calendarRenewals, idChanges, emailChanges, endedSessions);
+        return new AccountAccess(assignment, next, calendarRenewals, idChanges, emailChanges, endedSessions, terms);
     }
 
     /** Uses the time instead of a count, so that a restored cluster doesn't repeat a value that it has lost. */
@@ -42,7 +46,7 @@ public record AccountAccess(
     }
 
     public AccountAccess withCalendarRenewals(int next) {
-        return new AccountAccess(assignment, rightsBlocked, next, idChanges, emailChanges, endedSessions);
+        return new AccountAccess(assignment, rightsBlocked, next, idChanges, emailChanges, endedSessions, terms);
     }
 
     public AccountAccess withChangesCounted(boolean ofId, boolean ofEmail) {
@@ -52,12 +56,24 @@ public record AccountAccess(
                 calendarRenewals,
                 idChanges + (ofId ? 1 : 0),
                 emailChanges + (ofEmail ? 1 : 0),
-                endedSessions);
+                endedSessions,
+                terms);
     }
 
     public AccountAccess withEndedSession(Instant signIn, Instant now) {
         return new AccountAccess(
-                assignment, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions.with(signIn, now));
+                assignment,
+                rightsBlocked,
+                calendarRenewals,
+                idChanges,
+                emailChanges,
+                endedSessions.with(signIn, now),
+                terms);
+    }
+
+    public AccountAccess with(TermsOfUse.Acceptance next) {
+        return new AccountAccess(
+                assignment, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions, Optional.of(next));
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -76,5 +92,6 @@ public record AccountAccess(
             hash.add("identifiers").add(idChanges).add(emailChanges);
         }
         endedSessions.signIns().forEach(signIn -> hash.add("ended session").add(Micros.of(signIn)));
+        terms.ifPresent(accepted -> hash.add("terms").add(accepted.version()).add(Micros.of(accepted.time())));
     }
 }

@@ -219,7 +219,11 @@ public enum Cause {
     /** The user's number of lost draws changed. */
     DRAW_LOSSES_COUNTED,
     /** The totals of a daily draw were updated or deleted. */
-    DRAW_COUNTED;
+    DRAW_COUNTED,
+    /** Staff published, corrected or removed the terms of use. */
+    TERMS_SET,
+    /** The user accepted the terms of use. */
+    TERMS_ACCEPTED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String label() {

@@ -18,7 +18,11 @@ public enum LibraryDetail implements NamedField {
      * This constant and the next store {@code UnusedAccounts}. They are set by a separate command and are not shown.
      */
     UNUSED_MONTHS(3, "[0-9]+", "a number of months"),
-    USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970");
+    USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970"),
+    /** This constant and the next two store {@link TermsOfUse}, which have their own command too. */
+    TERMS_VERSION(9, "[0-9]+", "a number"),
+    TERMS_TEXT(20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
+    TERMS_URL(500, LibraryDetail.LINK, "an address such as https://library.example.org/terms");
 
     /**
      * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
@@ -50,6 +54,7 @@ public enum LibraryDetail implements NamedField {
     public static LibraryDetail[] shown() {
         return Stream.of(values())
                 .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE)
+                .filter(each -> each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL)
                 .toArray(LibraryDetail[]::new);
     }
 

@@ -136,6 +136,10 @@ public enum Refusal {
     EXTENDED_ENOUGH(Kind.PRECONDITION, "A reservation can be extended at most %s times", "extensions_max"),
     /** The user is suspended in this branch or area. Reports when the suspension ends. */
     PAUSED_HERE(Kind.PRECONDITION, "Too many reservations were not used: no new ones here for a while"),
+    /** The user has not accepted the current terms of use. */
+    TERMS_NOT_ACCEPTED(Kind.PRECONDITION, "Accept the library's terms of use first"),
+    /** The version that the user wants to accept is not the current one. */
+    TERMS_CHANGED(Kind.PRECONDITION, "The terms of use have changed"),
     /** A guest who has confirmed is suspended or would exceed a quota. */
     GUEST_OVER_LIMIT(Kind.PRECONDITION, "A guest's limits don't allow this"),
     /** Moving there before the check-in would avoid the penalty for a late cancellation. */

@@ -4,6 +4,7 @@ import dlsms.core.seat.EndedSessions;
 import dlsms.core.seat.MessageChoices;
 import dlsms.core.seat.SeatEvent.Changed;
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
@@ -35,6 +36,8 @@ public final class UserRoles {
 
     private volatile Set<Integer> hearOfOwn = Set.of();
 
+    private volatile Set<Integer> staff = Set.of();
+
     UserRoles() {}
 
     void load(Collection<User> users) {
@@ -53,6 +56,11 @@ public final class UserRoles {
         endedSessions = ended;
         withPassword = numbers(users, User::isStaffWithPassword);
         hearOfOwn = numbers(users, UserRoles::hearsOfOwn);
+        staff = numbers(users, UserRoles::isStaffPerson);
+    }
+
+    private static boolean isStaffPerson(User user) {
+        return user.isPrivileged() && !OwnIds.isProgram(user.studentId());
     }
 
     private static Set<Integer> numbers(Collection<User> users, Predicate<User> which) {
@@ -80,6 +88,7 @@ public final class UserRoles {
             boolean isThere = change.after().isPresent();
             withPassword = changed(withPassword, user, isThere && user.isStaffWithPassword());
             hearOfOwn = changed(hearOfOwn, user, isThere && hearsOfOwn(user));
+            staff = changed(staff, user, isThere && isStaffPerson(user));
             endedSessions.compute(user.number(), (_, _) -> isThere ? endedOrNull(user) : null);
             if (isThere) {
                 user.standing().signedOut().ifPresent(moment -> signedOut.put(user.number(), moment));
@@ -122,5 +131,10 @@ public final class UserRoles {
     /** Returns when the user last signed out on all devices, or empty if this node has no record of that. */
     public Optional<Instant> signedOut(UserId user) {
         return Optional.ofNullable(signedOut.get(user.value()));
+    }
+
+    /** Returns whether any person has a role other than student. Programs don't count. */
+    public boolean hasStaff() {
+        return !staff.isEmpty();
     }
 }

@@ -34,6 +34,7 @@ import dlsms.wire.v1.ListUsersResponse;
 import dlsms.wire.v1.OneTimeCode;
 import dlsms.wire.v1.RedeemCodeRequest;
 import dlsms.wire.v1.RegisterRequest;
+import dlsms.wire.v1.RequestPasswordResetRequest;
 import dlsms.wire.v1.Session;
 import dlsms.wire.v1.SetPasswordRequest;
 import dlsms.wire.v1.SignInWays;
@@ -56,8 +57,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     private final Sessions sessions;
     private final Accounts accounts;
     private final ApiKeys keys;
+    private final PasswordResets resets;
 
-    public AccountApi(Access access) {
+    public AccountApi(Access access, PasswordResets resets) {
+        this.resets = resets;
         this.keys = new ApiKeys(access);
         this.logIns = access.logIns();
         this.sessions = access.guard().sessions();
@@ -94,6 +97,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .setPasswords(passwords != PasswordUse.NOBODY)
                 .setRegistration(passwords == PasswordUse.EVERYBODY)
                 .setStaySignedInDays(sessions.stayDays())
+                .setPasswordReset(resets.unavailable().isEmpty())
+                .setNeedsFirstAccount(accounts.lacksStaff())
                 .build());
         to.onCompleted();
     }
@@ -263,6 +268,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     }
 
     @Override
+    public void requestPasswordReset(RequestPasswordResetRequest request, StreamObserver<Empty> to) {
+        Replies.send(
+                to,
+                incoming -> resets.request(incoming.read(), incoming.origin(), request.getStudentId()),
+                done -> Empty.getDefaultInstance());
+    }
+
+    @Override
     public void redeemCode(RedeemCodeRequest request, StreamObserver<Session> to) {
         Replies.send(
                 to,
@@ -324,6 +337,11 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         NamedFieldCodec.write(user.standing(), message);
         user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
         user.life().ends().map(Convert::timestamp).ifPresent(message::setEndTime);
+        user.standing()
+                .access()
+                .terms()
+                .ifPresent(accepted -> message.setTermsVersion(accepted.version())
+                        .setTermsAcceptTime(Convert.timestamp(accepted.time())));
         user.standing().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
         for (Penalties local : user.standing().history().localPenalties()) {
             local.pausedUntil()

@@ -19,6 +19,7 @@ import dlsms.engine.node.Clock;
 import dlsms.engine.node.Deadline;
 import dlsms.integration.auth.OneTimeCodes;
 import dlsms.integration.auth.Passwords;
+import dlsms.integration.auth.ResetCodes;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -83,6 +84,12 @@ public final class Accounts {
                                         name -> Result.of(state.places().namedBranch(name), Refusal.BRANCH_UNKNOWN))
                                 .map(known -> typed.renamed(state.places()::branch))))
                 .thenApply(result -> result.flatMap(found -> found));
+    }
+
+    /** Returns whether no person has a staff account, and none is being created. */
+    boolean lacksStaff() {
+        return !gateway.readiness().makesAccounts()
+                && !gateway.machine().roles().hasStaff();
     }
 
     /** Returns whether the university may assign staff roles. */
@@ -336,6 +343,10 @@ public final class Accounts {
                         .map(OneTimeCodes::new)
                         .anyMatch(codes -> codes.matches(code, user.studentId(), known.hash())))
                 .isPresent();
+    }
+
+    boolean isResetCode(User user, String code) {
+        return new ResetCodes(gateway.clusterSecret()).isCode(user, code, gateway.now());
     }
 
     private OneTimeCodes codes() {

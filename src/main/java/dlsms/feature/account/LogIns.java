@@ -1,5 +1,7 @@
 package dlsms.feature.account;
 
+import dlsms.core.seat.Profile;
+import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Permission;
@@ -214,27 +216,53 @@ public final class LogIns {
         });
     }
 
-    /** Sets a password with a code from staff and signs the user in. Attempts are throttled like sign-ins. */
+    /** Returns whether the account is one of the library's own, with a usable password and email address. */
+    boolean mayResetByEmail(User user) {
+        Profile profile = user.standing().profile();
+        return !user.passwordHash().isEmpty()
+                && user.standing().identities().isEmpty()
+                && !OwnIds.isProgram(user.studentId())
+                && !OwnIds.isScreen(user.studentId())
+                && !profile.get(ProfileField.EMAIL).isEmpty()
+                && profile.bounced().isEmpty()
+                && mayUsePassword(user) instanceof Result.Ok<User>;
+    }
+
+    /** Sets a password with a code from staff or from an email, and signs the user in. */
     public CompletableFuture<Result<LoggedIn>> redeem(
             Call call, CallOrigin from, String studentId, String code, String password) {
-        return Inputs.check(Inputs.required(TextRule.PASSWORD, password)).then(fine -> switch (attempts.logIn(
-                studentId, from.address())) {
+        return Inputs.check(Inputs.required(TextRule.PASSWORD, password))
+                .then(fine -> accounts.byStudentId(call, studentId))
+                .thenCompose(result -> result.then(user -> user.filter(each -> isCode(each, code))
+                        .map(owner -> CompletableFuture.completedFuture(Result.ok(owner)))
+                        .orElseGet(() ->
+                                retriedRedemption(call, from, user, new EnteredCredentials(studentId, password)))))
+                .thenApply(result -> result.flatMap(this::mayUsePassword))
+                .thenCompose(result -> result.then(user -> accounts.setPassword(call.by(user), user.id(), password)))
+                .thenApply(result -> result.flatMap(user -> {
+                    attempts.forgive(studentId, from.address());
+                    return loggedIn(new Authenticated(user, false));
+                }));
+    }
+
+    // A valid code is never throttled. It has 60 random bits, and its owner has often just tried many passwords.
+    private boolean isCode(User user, String code) {
+        return accounts.isCode(user, code) || mayResetByEmail(user) && accounts.isResetCode(user, code);
+    }
+
+    /** Refuses an invalid code, unless this request has already redeemed it. Attempts are throttled like sign-ins. */
+    private CompletableFuture<Result<User>> retriedRedemption(
+            Call call, CallOrigin from, Optional<User> user, EnteredCredentials typed) {
+        return switch (attempts.logIn(typed.studentId(), from.address())) {
             case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refused(refused));
-            case AttemptLimiter.Try attempt ->
-                accounts.byStudentId(call, studentId)
-                        .thenCompose(result -> result.then(user -> attempt.look()
-                                        && user.filter(each -> accounts.isCode(each, code))
-                                                .isPresent()
-                                ? CompletableFuture.completedFuture(Result.ok(user.orElseThrow()))
-                                : accounts.isSetBy(call, user, password)
-                                        .thenApply(done -> done.flatMap(same -> verdict(user, same, attempt)))))
+            case AttemptLimiter.Try attempt -> {
+                attempt.look();
+                yield accounts.isSetBy(call, user, typed.password())
+                        .thenApply(done -> done.flatMap(same -> verdict(user, same, attempt)))
                         .whenComplete((result, error) -> attempt.close())
-                        .thenCompose(result -> answered(attempt, result))
-                        .thenApply(result -> result.flatMap(this::mayUsePassword))
-                        .thenCompose(
-                                result -> result.then(user -> accounts.setPassword(call.by(user), user.id(), password)))
-                        .thenApply(result -> result.flatMap(user -> loggedIn(new Authenticated(user, false))));
-        });
+                        .thenCompose(result -> answered(attempt, result));
+            }
+        };
     }
 
     /**

@@ -1,5 +1,6 @@
 package dlsms.feature.messages;
 
+import dlsms.core.seat.value.MessagePriority;
 import dlsms.feature.messages.Delivery.Later;
 import dlsms.feature.messages.Delivery.Never;
 import dlsms.feature.messages.Delivery.Sent;
@@ -150,6 +151,11 @@ public final class MailSender implements Sender, AutoCloseable {
                         id,
                         target,
                         () -> writer.say(id, target, MessageText.of(MessageWords.in(language), text, values))));
+    }
+
+    /** Counts a short email that strangers can cause against the hourly limit, and returns whether it may be sent. */
+    boolean takePermit() {
+        return limit.take(MessagePriority.USUAL).isZero();
     }
 
     private Delivery begin(Letter letter, String target) {

@@ -1,5 +1,6 @@
 package dlsms.feature.messages;
 
+import dlsms.core.seat.Profile;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import dlsms.service.Failure;
@@ -9,9 +10,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Sends the codes with which users confirm their email address. Thread-safe. */
+/** Sends the codes with which users confirm their email address or reset their password. Thread-safe. */
 public final class MailedCodes implements EmailCodeSender {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MailedCodes.class);
 
     private static final Executor THREADS =
             task -> Thread.ofVirtual().name("mail-code").start(task);
@@ -35,6 +40,19 @@ public final class MailedCodes implements EmailCodeSender {
                                 Failure.Flaw.BAD_VALUE, "email", "The mail server refuses this address"));
                 },
                 THREADS);
+    }
+
+    @Override
+    public void sendToOwner(User owner, String text, Map<String, String> values) {
+        Profile profile = owner.standing().profile();
+        THREADS.execute(() -> {
+            boolean isSent = mails.takePermit()
+                    && mails.say(profile.get(ProfileField.LANGUAGE), text, values, profile.get(ProfileField.EMAIL))
+                            instanceof Delivery.Sent;
+            if (!isSent) {
+                LOG.warn("event=account-mail-failed user={} text={}", owner.number(), text);
+            }
+        });
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dlsms.feature.messages;
 
 import dlsms.core.seat.MessageChoices;
+import dlsms.core.seat.Profile;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.User;
@@ -10,6 +11,7 @@ import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.EmailCodes;
+import dlsms.integration.auth.ResetCodes;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /** Manages a user's email address, language and message preferences. Thread-safe. */
 public final class MessageSettings {
@@ -38,6 +41,13 @@ public final class MessageSettings {
 
     public boolean sendsMail() {
         return mails.isPresent();
+    }
+
+    /** Returns the sender of codes for forgotten passwords, or empty if the library sends no emails. */
+    public Optional<BiConsumer<User, String>> resetCodeSender() {
+        String minutes = Long.toString(ResetCodes.LIFETIME.toMinutes());
+        return mails.map(sender -> (user, code) ->
+                sender.sendToOwner(user, "reset", Map.of("code", code, "id", user.studentId(), "minutes", minutes)));
     }
 
     /**
@@ -104,7 +114,25 @@ public final class MessageSettings {
                         requireOwn(call, user),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
                         address.isEmpty() ? Optional.empty() : wrong(user, address, code))
-                .then(valid -> change(call, user, new TreeMap<>(Map.of(ProfileField.EMAIL, address))));
+                .then(valid -> gateway.read(call, state -> state.user(user)))
+                .thenCompose(result ->
+                        result.then(before -> change(call, user, new TreeMap<>(Map.of(ProfileField.EMAIL, address)))
+                                .thenApply(changed -> changed.map(after -> {
+                                    before.ifPresent(owner -> warnOldAddress(owner, address));
+                                    return after;
+                                }))));
+    }
+
+    /** The new address can reset the password, and somebody else may have set it in an unattended session. */
+    private void warnOldAddress(User before, String address) {
+        Profile profile = before.standing().profile();
+        String old = profile.get(ProfileField.EMAIL);
+        if (!before.passwordHash().isEmpty()
+                && !old.isEmpty()
+                && profile.bounced().isEmpty()
+                && !TypedText.same(old, address)) {
+            mails.ifPresent(sender -> sender.sendToOwner(before, "address-changed", Map.of("id", before.studentId())));
+        }
     }
 
     private Optional<Failure> wrong(UserId user, String address, String code) {

@@ -3,6 +3,7 @@ package dlsms.feature.privacy;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.LoanLimits;
 import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.state.AccountReview;
 import dlsms.wire.v1.DataCategory;
 import java.util.ArrayList;
@@ -66,6 +67,14 @@ final class DataCategoryMessages {
         if (held.anybody(
                 user -> !user.passwordHash().isEmpty() || user.standing().code().isPresent())) {
             add("passwords", "a hash of the password or of a one-time code", "to sign in", "the person", WITH_ACCOUNT);
+        }
+        if (TermsOfUse.of(held.library()).version() > 0) {
+            add(
+                    "terms",
+                    "the accepted version of the terms of use, and the time of acceptance",
+                    "to know who has agreed to the terms",
+                    "the person",
+                    WITH_ACCOUNT);
         }
         if (!servers.signIn().isEmpty()
                 || held.anybody(user -> !user.standing().identities().isEmpty())) {

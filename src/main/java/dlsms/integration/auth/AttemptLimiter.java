@@ -5,6 +5,7 @@ import dlsms.net.gate.CallerAddress;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -33,6 +34,8 @@ public final class AttemptLimiter {
     private final RateLimiter<Pair> failuresOfPair;
     private final RateLimiter<String> failuresOfAccount;
     private final RateLimiter<CallerAddress> registrations;
+    private final RateLimiter<CallerAddress> resetsOfAddress;
+    private final RateLimiter<String> resetsOfAccount;
     private final RateLimiter.RecentKeys<Pair, Boolean> used = new RateLimiter.RecentKeys<>(KEYS_MAX);
     private final Map<Object, Integer> underWay = new ConcurrentHashMap<>();
     private final Map<Limit, LongAdder> refused = new EnumMap<>(Limit.class);
@@ -47,6 +50,10 @@ public final class AttemptLimiter {
         LOGIN_FAILURES_PER_ACCOUNT("loginFailuresPerAccountMax", 100, Duration.ofSeconds(10)),
         /** New accounts from one address. */
         REGISTRATIONS_PER_ADDRESS("registrationsPerAddressMax", 200, Duration.ofSeconds(30)),
+        /** Requests for a reset code for one student ID. A code outlives the interval, so its owner always has one. */
+        RESETS("passwordResetsMax", 3, Duration.ofMinutes(20)),
+        /** Requests for reset codes from one address. */
+        RESETS_PER_ADDRESS("passwordResetsPerAddressMax", 30, Duration.ofMinutes(1)),
         /**
          * Concurrent password checks from one address. An account that has been used from that address is counted
          * separately.
@@ -91,6 +98,8 @@ public final class AttemptLimiter {
         failuresOfPair = budget(nanoClock, Limit.LOGIN_FAILURES);
         failuresOfAccount = budget(nanoClock, Limit.LOGIN_FAILURES_PER_ACCOUNT);
         registrations = budget(nanoClock, Limit.REGISTRATIONS_PER_ADDRESS);
+        resetsOfAddress = budget(nanoClock, Limit.RESETS_PER_ADDRESS);
+        resetsOfAccount = budget(nanoClock, Limit.RESETS);
         for (Limit limit : Limit.values()) {
             refused.put(limit, new LongAdder());
         }
@@ -221,6 +230,30 @@ public final class AttemptLimiter {
             registrations.spend(from);
         }
         return begun;
+    }
+
+    /** Counts a request for a reset code, or refuses it. Unknown student IDs count like known ones. */
+    public synchronized Optional<Refused> requestReset(String studentId, CallerAddress from) {
+        String account = Pair.of(studentId, from).studentId();
+        long ofAddress = resetsOfAddress.waitMillis(from);
+        long ofAccount = resetsOfAccount.waitMillis(account);
+        if (ofAddress > 0) {
+            return Optional.of(refuse(Limit.RESETS_PER_ADDRESS, ofAddress));
+        }
+        if (ofAccount > 0) {
+            return Optional.of(refuse(Limit.RESETS, ofAccount));
+        }
+        resetsOfAddress.spend(from);
+        resetsOfAccount.spend(account);
+        return Optional.empty();
+    }
+
+    /** Forgets an account's wrong passwords, after its owner has set a new one from this address. */
+    public void forgive(String studentId, CallerAddress from) {
+        var pair = Pair.of(studentId, from);
+        failuresOfPair.forget(pair);
+        failuresOfAccount.forget(pair.studentId());
+        uses(studentId, from);
     }
 
     private Refused refuse(Limit limit, long retryMillis) {

@@ -47,6 +47,10 @@ public final class RateLimiter<K> {
         spentUntil.computeIfPresent(key, (same, until) -> until - eachNanos);
     }
 
+    synchronized void forget(K key) {
+        spentUntil.remove(key);
+    }
+
     synchronized int keys() {
         return spentUntil.size();
     }

@@ -25,6 +25,7 @@ import dlsms.wire.v1.ReportsProto;
 import dlsms.wire.v1.Reservations;
 import dlsms.wire.v1.RoomsProto;
 import dlsms.wire.v1.Seats;
+import dlsms.wire.v1.TermsProto;
 import dlsms.wire.v1.Waitlist;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ public final class PublicApi {
         return Stream.of(
                 Accounts.getDescriptor(),
                 AccountEndsProto.getDescriptor(),
+                TermsProto.getDescriptor(),
                 Seats.getDescriptor(),
                 Reservations.getDescriptor(),
                 RoomsProto.getDescriptor(),

@@ -1,6 +1,7 @@
 /** Shows an allocation's announced terms and its history. */
 
 import { html, nothing } from '../lib/lit-html.js';
+import { copyable } from '../copy.js';
 import { locale } from '../words.js';
 import { decidingSource, isFrozenAfter } from './list.js';
 import { figure, moment, periodOf, sourceLink, tell } from './words.js';
@@ -80,7 +81,7 @@ function listSteps(allocation) {
     return cancelled ? [] : [{ at: terms.apply_until_time, what: tell('history.will-freeze'), isAhead: true }];
   }
   const late = isFrozenAfter(allocation, terms.substitute) ? 'history.frozen-too-late' : 'history.frozen-late';
-  const what = html`${tell('history.frozen', { count: figure(count) })}<code class="sha256">${hash}</code>
+  const what = html`${tell('history.frozen', { count: figure(count) })}${copyable(hash, 'sha256')}
     ${isFrozenAfter(allocation, terms.number) ? html`<p class="warning">${tell(late)}</p>` : nothing}`;
   return [{ at, what }];
 }
@@ -94,7 +95,7 @@ function numberSteps(allocation) {
     what: html`${tell('history.substituted')} ${sourceLink(terms.number)}`,
   }] : [];
   if (drawn) {
-    const what = html`${tell('history.drawn')} ${sourceLink(source)}<code class="number">${allocation.number}</code>`;
+    const what = html`${tell('history.drawn')} ${sourceLink(source)}${copyable(allocation.number, 'number')}`;
     return [...missed, { at: drawn, what }];
   }
   if (!['OPEN', 'FROZEN', 'AWAITS_NUMBER'].includes(allocation.stage) || isFrozenAfter(allocation, source)) {

@@ -1,6 +1,7 @@
 /** The page section in which visitors verify an allocation themselves. */
 
 import { html, nothing } from '../lib/lit-html.js';
+import { copyable } from '../copy.js';
 import { saveFile } from '../save-file.js';
 import { canonical, decidingSource } from './list.js';
 import { verify } from './verify.js';
@@ -119,7 +120,7 @@ export class Check {
           @click=${() => saveFile(record, new Blob([JSON.stringify(draw)], { type: 'application/json' }))}>
           ${tell('files.record')}</button>
       </p>
-      <p>${tell('files.hash')}<code>sha256sum ${list}</code></p>
-      ${isDrawn ? html`<p>${tell('files.python')}<code>python3 check-draw.py ${record}</code></p>` : nothing}`;
+      <p>${tell('files.hash')}${copyable(`sha256sum ${list}`)}</p>
+      ${isDrawn ? html`<p>${tell('files.python')}${copyable(`python3 check-draw.py ${record}`)}</p>` : nothing}`;
   }
 }

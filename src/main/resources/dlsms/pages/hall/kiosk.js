@@ -13,6 +13,12 @@ import { Visit } from './visit.js';
 
 const idleSecondsMax = 15;
 const warnSeconds = 5;
+
+/** The idle time that is allowed while the user reads the terms of use. */
+const readingSecondsMax = 60;
+
+const termsDialog = () => document.querySelector('dialog.terms');
+
 const renewMillis = 600_000;
 
 /** Storage key for the kiosk's default language, which is restored after each user. */
@@ -44,7 +50,7 @@ export class Kiosk {
 
   async begin() {
     sessionStorage.setItem(defaultLanguageKey, sessionStorage.getItem(defaultLanguageKey) ?? language);
-    for (const each of ['pointerdown', 'keydown', 'input']) {
+    for (const each of ['pointerdown', 'keydown', 'input', 'wheel']) {
       addEventListener(each, () => { this.touchedAt = Date.now(); }, true);
     }
     setInterval(() => this.tick(), 1000);
@@ -82,12 +88,13 @@ export class Kiosk {
     }
   }
 
-  idleSeconds() {
-    return Math.floor((Date.now() - this.touchedAt) / 1000);
+  secondsLeft() {
+    const max = this.visit && termsDialog() ? readingSecondsMax : idleSecondsMax;
+    return max - Math.floor((Date.now() - this.touchedAt) / 1000);
   }
 
   tick() {
-    if (this.idleSeconds() >= idleSecondsMax) {
+    if (this.secondsLeft() <= 0) {
       this.startAgain();
       if (Date.now() - this.renewedAt > renewMillis) {
         this.renewedAt = Date.now();
@@ -102,6 +109,7 @@ export class Kiosk {
   startAgain() {
     this.touchedAt = Date.now();
     this.visit = undefined;
+    termsDialog()?.dispatchEvent(new Event('cancel'));
     if (this.hasCookie) {
       this.signOut();
     }
@@ -158,7 +166,7 @@ export class Kiosk {
 
   /** @param {Visit} visit */
   choices(visit) {
-    const left = idleSecondsMax - this.idleSeconds();
+    const left = this.secondsLeft();
     return html`
       <main>
         <h1>${say('kiosk-title')}</h1>

@@ -2,10 +2,9 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../api.js';
-import { brand, links, loadLibrary } from '../library.js';
-import {
-  comeBack, leaveUniversity, linkForm, mayHaveSession, needsLink, signInWays, signInWith, universityLinks,
-} from '../session.js';
+import { loadLibrary } from '../library.js';
+import { comeBack, leaveUniversity, mayHaveSession } from '../session.js';
+import { signIn } from './account/sign-in.js';
 import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
 import { attention, refreshAttention } from './attention.js';
@@ -15,7 +14,7 @@ import {
 } from './desk.js';
 import { openDialog } from './dialog.js';
 import { firstSteps, refreshSteps, stepList, stepsLink } from './settings/first-steps.js';
-import { fields, problem, value } from './parts.js';
+import { problem, value } from './parts.js';
 import { today } from './reservations/today.js';
 
 /** @typedef {import('./desk.js').Page} Page */
@@ -60,6 +59,7 @@ const pages = {
     needs: ['reports'], isOfLibrary: true },
   library: { title: 'staff.library', page: async () => (await import('./settings/library.js')).library,
     needs: ['administer'] },
+  terms: { title: 'staff.terms', page: async () => (await import('./settings/terms.js')).terms, needs: ['administer'] },
   messages: { title: 'staff.messages', page: async () => (await import('./messages/messages.js')).messages,
     needs: ['operate'] },
   log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, needs: ['administer', 'operate'] },
@@ -102,8 +102,8 @@ async function turn() {
 }
 
 drawWith(() => {
-  render(mayEnter() ? work() : desk.user ? forStaffOnly() : desk.isKnown ? signIn() : desk.isSlow ? waits() : nothing,
-    root);
+  render(mayEnter() ? work() : desk.user ? forStaffOnly() : desk.isKnown ? signIn(begin)
+    : desk.isSlow ? waits() : nothing, root);
   openDialog(root.querySelector('dialog'));
   desk.page?.drawn?.();
 });
@@ -118,33 +118,11 @@ const signOut = () => attempt(async () => {
   leaveUniversity();
 });
 
-/** @param {SubmitEvent} event */
-function submit(event) {
-  return signInWith('/v1/sessions', fields(event), attempt, async (user) => {
-    await enter(user);
-    await turn(); // this user may have a different start page
-  });
+/** @param {import('./desk.js').User} user */
+async function begin(user) {
+  await enter(user);
+  await turn(); // this user may have a different start page
 }
-
-function signIn() {
-  const here = signInWays(show);
-  return html`
-  <main class="sign-in">
-    ${brand()}
-    <h1>${say('staff.desk')}</h1>
-    ${problem()}
-    ${here?.university ? universityLinks(here) : nothing}
-    ${needsLink() ? linkForm(submit) : here?.passwords ? withPassword() : nothing}
-    ${links()}</main>`;
-}
-
-const withPassword = () => html`
-  <form @submit=${submit}>
-    <label class="field">${say('staff.id')} <input name="student_id" autocomplete="username" required autofocus></label>
-    <label class="field">${say('staff.password')}
-      <input name="password" type="password" autocomplete="current-password" required></label>
-    <button class="main">${say('staff.sign-in')}</button>
-  </form>`;
 
 const forStaffOnly = () => html`
   <main class="sign-in">

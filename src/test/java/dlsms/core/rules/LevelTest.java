@@ -92,6 +92,8 @@ class LevelTest {
                 Step.Kind.ASSIGN_ROLE,
                 Step.Kind.REVOKE_ACCESS,
                 Step.Kind.NOTE_EXPORT,
+                Step.Kind.SET_TERMS,
+                Step.Kind.ACCEPT_TERMS,
                 Step.Kind.SET_LATEST_RULES);
         assertThat(commands(kind -> kind.weight == 0 && !others.contains(kind)))
                 .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));

@@ -7,6 +7,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.PushSubscription;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -218,6 +219,7 @@ final class NaiveAccounts {
             case PrivacyCommand.RenewCalendar renew -> Optional.of(renew.user());
             case PrivacyCommand.EndSession end -> Optional.of(end.user());
             case PrivacyCommand.NoteExport export -> export.user();
+            case PrivacyCommand.AcceptTerms _, PrivacyCommand.SetTerms _ -> Optional.of(actor.user());
         };
         boolean isExport = command instanceof PrivacyCommand.NoteExport;
         if (!actor.staff() && (isExport || !id.equals(Optional.of(actor.user())))) {
@@ -235,7 +237,11 @@ final class NaiveAccounts {
         return switch (command) {
             case PrivacyCommand.RenewCalendar _ -> before.withRenewedCalendar(now);
             case PrivacyCommand.EndSession end -> before.withEndedSession(end.signIn(), now);
-            case PrivacyCommand.NoteExport _ -> before;
+            case PrivacyCommand.AcceptTerms(int version) ->
+                before.with(before.terms()
+                        .filter(old -> old.version() == version)
+                        .orElse(new TermsOfUse.Acceptance(version, now)));
+            case PrivacyCommand.NoteExport _, PrivacyCommand.SetTerms _ -> before;
         };
     }
 

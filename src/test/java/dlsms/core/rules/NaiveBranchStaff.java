@@ -58,7 +58,7 @@ final class NaiveBranchStaff {
                         .allMatch(row -> library.byStudentId(row.studentId()).stream()
                                 .allMatch(user -> user.role() == Role.STUDENT
                                         || row.change().of(user).equals(user)));
-            case AccountCommand _, ImportReservations _, PrivacyCommand.NoteExport _ -> true;
+            case AccountCommand _, ImportReservations _, PrivacyCommand.NoteExport _, PrivacyCommand.SetTerms _ -> true;
             default -> false;
         };
     }

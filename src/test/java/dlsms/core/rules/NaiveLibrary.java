@@ -73,6 +73,7 @@ final class NaiveLibrary {
     private final NaiveHistory history = new NaiveHistory(this);
     final NaiveNames names = new NaiveNames(this);
     final NaivePlaces places = new NaivePlaces(this);
+    private final NaiveTerms terms = new NaiveTerms(this);
     private final NaiveBranchStaff branchStaff = new NaiveBranchStaff(this);
     Level level = Level.ZERO;
 
@@ -98,6 +99,9 @@ final class NaiveLibrary {
     }
 
     private Outcome decide(Actor actor, Instant now, SeatCommand command) {
+        if (terms.refuses(actor, command)) {
+            return Refusal.TERMS_NOT_ACCEPTED.rejected();
+        }
         return switch (command) {
             case SeatCommand.InitializeCluster found -> new Outcome.Done();
             case SeatCommand.Register register -> accounts.register(actor, now, register);
@@ -155,6 +159,8 @@ final class NaiveLibrary {
             case PresenceCommand presence -> arrivals.decide(actor, now, presence);
             case PartyCommand party -> parties.decide(actor, now, party);
             case ImportReservations list -> history.take(actor, now, list);
+            case PrivacyCommand.SetTerms set -> terms.set(actor, set);
+            case PrivacyCommand.AcceptTerms accept -> terms.accept(actor, now, accept);
             case PrivacyCommand privacy -> new NaiveAccounts(this).privacy(actor, now, privacy);
             case AccountCommand ends -> new NaiveAccountEnds(this, now).decide(actor, ends);
             case LendingCommand lending -> throw new IllegalArgumentException("LendingProperties checks " + lending);

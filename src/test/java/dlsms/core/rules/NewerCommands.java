@@ -83,6 +83,12 @@ final class NewerCommands {
                         ? new PrivacyCommand.RenewCalendar(user)
                         : new PrivacyCommand.EndSession(user, now.minus(Duration.ofHours(step.length() % 30)));
             case NOTE_EXPORT -> new PrivacyCommand.NoteExport(Optional.of(user).filter(any -> step.length() % 3 > 0));
+            case SET_TERMS ->
+                new PrivacyCommand.SetTerms(
+                        step.length() == 0 ? "" : "Terms " + step.length(),
+                        step.length() > 12 ? "https://library.example/terms" : "",
+                        step.from() == 1);
+            case ACCEPT_TERMS -> new PrivacyCommand.AcceptTerms(step.length());
             case END_ACCOUNTS -> new AccountCommand.EndAccounts(List.of(user), 1 + Math.floorMod(step.length(), 3));
             case REVIEW_ACCOUNTS ->
                 new AccountCommand.ReviewAccounts(IntStream.rangeClosed(0, step.length() == 0 ? 200 : 8)

@@ -64,6 +64,7 @@ final class NewerSteps {
     /** Returns step lists that first raise the level, open three rooms and make user 3 a doctoral student. */
     static Arbitrary<List<Step>> lists(int max) {
         List<Tuple.Tuple2<Integer, Kind>> weighted = Stream.of(Kind.values())
+                .filter(kind -> kind != Kind.SET_TERMS && kind != Kind.ACCEPT_TERMS)
                 .map(kind -> Tuple.of(kind.weight == 0 ? 3 : kind.weight, kind))
                 .toList();
         Arbitrary<List<Step>> single = steps(Arbitraries.frequency(weighted)).map(List::of);
@@ -80,9 +81,22 @@ final class NewerSteps {
                     List.of(1, 2, 3).forEach(seat -> all.add(new Step(Kind.MAKE_ROOM, 0, 0, 1, seat, 0, seat)));
                     all.add(new Step(Kind.CHANGE_USER, 0, 0, 3, 1, 7, 2));
                     drawn.forEach(part -> part.forEach(step -> all.add(withActor(step))));
+                    all.addAll(underTerms(drawn.getFirst(), drawn.getLast()));
                     last.forEach(step -> all.add(withActor(step)));
                     return all;
                 });
+    }
+
+    /** Repeats some steps under terms of use that one user accepts, and others after a correction or a new version. */
+    private static List<Step> underTerms(List<Step> some, List<Step> others) {
+        Step random = some.getLast();
+        var accept = new Step(Kind.ACCEPT_TERMS, 0, random.user(), random.user(), 1, 0, 1);
+        var all = new ArrayList<>(List.of(new Step(Kind.SET_TERMS, 0, 0, 1, 1, 0, 1), accept));
+        some.forEach(step -> all.add(withActor(step)));
+        all.add(withActor(new Step(Kind.SET_TERMS, 0, random.actor(), 1, 1, random.from(), random.length())));
+        all.add(accept);
+        others.forEach(step -> all.add(withActor(step)));
+        return all;
     }
 
     /** Returns steps for the end of a list that advance time by several months, so that accounts expire. */

@@ -132,7 +132,9 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         REVIEW_ACCOUNTS(0),
         ASSIGN_ROLE(0),
         REVOKE_ACCESS(0),
-        NOTE_EXPORT(0);
+        NOTE_EXPORT(0),
+        SET_TERMS(0),
+        ACCEPT_TERMS(0);
 
         final int weight;
 

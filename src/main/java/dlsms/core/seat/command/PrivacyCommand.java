@@ -5,7 +5,7 @@ import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A command about who can see a user's data. */
+/** A command about who can see a user's data, or about the terms to which users agree. */
 public sealed interface PrivacyCommand extends SeatCommand.SinceTwo {
 
     @Override
@@ -25,4 +25,14 @@ public sealed interface PrivacyCommand extends SeatCommand.SinceTwo {
      * @param user the user whose data is exported, or empty for the list of all accounts
      */
     record NoteExport(Optional<UserId> user) implements PrivacyCommand, SeatCommand.ForStaff {}
+
+    /**
+     * Replaces the terms of use, or removes them if both the text and the URL are empty.
+     *
+     * @param correction whether existing terms keep their version, so that nobody has to accept them again
+     */
+    record SetTerms(String text, String url, boolean correction) implements PrivacyCommand, SeatCommand.ForStaff {}
+
+    /** Records that the actor accepts this version of the terms of use. */
+    record AcceptTerms(int version) implements PrivacyCommand {}
 }

@@ -13,9 +13,11 @@ import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.UpgradeHold;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
@@ -213,6 +215,10 @@ public final class SeatState {
     /** Returns whether no other staff account exists that could restore this user's rights. Programs don't count. */
     public boolean isLastAdministrator(User user) {
         return users.isLastAdministrator(user);
+    }
+
+    public TermsOfUse terms() {
+        return places().details().get(Scope.ALL).map(TermsOfUse::of).orElse(TermsOfUse.NONE);
     }
 
     public UserTable accounts() {

@@ -1,6 +1,7 @@
 /** The dialog for one user: their reservations, their loans and the actions available to staff. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { copyable } from '../../copy.js';
 import { ask } from '../../api.js';
 import { personalData, saveData } from '../../personal-file.js';
 import { day, libraryNow, time } from '../../times.js';
@@ -155,7 +156,7 @@ const code = (user) => attempt(async () => {
   const made = await post(user, 'createCode');
   open(() => form(say('staff.code'), html`
     <p>${say('staff.code-for', { name: user.name ?? '', day: day(time(made.expire_time)) })}</p>
-    <p class="code">${made.code}</p>`));
+    ${copyable(made.code, 'code')}`));
 });
 
 /** @param {User} user */

@@ -1,6 +1,7 @@
 /** Shows one allocation: its stage, its applicants after the draw, and the changes that staff can still make. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { copyable } from '../../copy.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { termFacts } from './allocations.js';
@@ -117,9 +118,9 @@ function standing(allocation) {
       ['lending.ticket-WAITING', drawn(allocation.waiting_count)],
     ])}</div>
     ${allocation.list_sha256 ? facts([
-      ['lending.sha', html`<code>${allocation.list_sha256}</code>`],
+      ['lending.sha', copyable(allocation.list_sha256)],
       [allocation.substituted ? 'lending.substitute' : 'lending.number',
-        allocation.number && html`<code>${allocation.number}</code>`],
+        allocation.number && copyable(allocation.number)],
       ['lending.drawn-at', allocation.draw_time ? momentName(allocation.draw_time) : ''],
     ]) : nothing}</section>`;
 }

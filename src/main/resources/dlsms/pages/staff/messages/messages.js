@@ -1,6 +1,7 @@
 /** Shows the queue of unsent messages, and the webhooks that notify the university's systems. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { copyable } from '../../copy.js';
 import { ask, Problem } from '../../api.js';
 import { clock, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
@@ -114,7 +115,7 @@ const newWebhook = (old) => form(say('staff.webhook-add'), [
     const added = await ask('/v1/webhooks', { verb: 'POST', body });
     await refresh();
     open(() => form(say('staff.webhook-key'), html`
-      <p>${say('staff.webhook-key-how')}</p><p><code>${added.secret}</code></p>`));
+      <p>${say('staff.webhook-key-how')}</p><p>${copyable(added.secret)}</p>`));
   },
 });
 

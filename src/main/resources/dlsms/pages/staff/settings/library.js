@@ -46,6 +46,7 @@ const settings = () => html`
     <div>
       <section class="card columns">
         ${field(say('staff.library-name'), 'name', state.draft.name, { max: 100 })}
+        ${field(say('staff.library-contact'), 'contact', state.draft.contact)}
         <label class="field">${say('staff.logo')}
           <input type="file" name="logo" accept=${pictures} @change=${choose}></label>
         ${state.draft.logo ? html`

@@ -2,6 +2,7 @@
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { copyable } from '../../copy.js';
 import { brand, links, loadLibrary } from '../../library.js';
 import { leaveUniversity, staysSignedIn } from '../../session.js';
 import { clock, day, libraryNow, time } from '../../times.js';
@@ -11,6 +12,7 @@ import { attempt, page, show, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
 import { laterRules } from './later-rules.js';
 import { ruleLists } from './rules.js';
+import { termsCard } from './terms-card.js';
 
 const signOut = () => attempt(async () => {
   await leavePhone().catch(() => {}); // sign out even if this fails
@@ -71,10 +73,13 @@ const renewCalendar = () => attempt(async () => {
   page.said = say('me.calendar-renewed');
 });
 
+/** @type {{user?: number, address: string} | undefined} */
+let calendar;
+
 /** @param {{path: string}} address */
 function showAddress({ path }) {
-  /** @type {HTMLInputElement} */ (document.querySelector('input[name=calendar]')).value
-    = `${location.origin}${path}?language=${language}`;
+  calendar = { user: page.user?.id, address: `${location.origin}${path}?language=${language}` };
+  show();
 }
 
 /** @type {typeof import('../privacy/my-data.js') | undefined} */
@@ -148,9 +153,11 @@ export function meTab() {
       </details>
       <details class="card" @toggle=${showCalendar}>
         <summary>${say('me.calendar')}</summary>
-        <label>${say('me.calendar-how')} <input name="calendar" type="url" readonly></label>
+        <p>${say('me.calendar-how')}</p>
+        ${calendar && calendar.user === user.id ? copyable(calendar.address, 'calendar') : nothing}
         <p><button @click=${renewCalendar}>${say('me.calendar-renew')}</button></p>
       </details>
+      ${termsCard()}
       <details class="card my-data" @toggle=${showData}>
         <summary>${say('me.data')}</summary>
         ${stored?.myData()}

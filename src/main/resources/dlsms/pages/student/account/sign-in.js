@@ -1,6 +1,7 @@
 /** The sign-in page. Users sign in with a password or a library-issued code, or register. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { Problem } from '../../api.js';
 import { brand, links } from '../../library.js';
 import { comeBackTo, linkForm, needsLink, signInWays, signInWith, universityLinks } from '../../session.js';
 import { language, languages, say, speak } from '../../words.js';
@@ -19,6 +20,9 @@ let isOther = false;
 
 /** Whether the user wants to stay signed in. It is never preselected, because the computer may be shared. */
 let stays = false;
+
+/** @type {(() => unknown) | undefined} renders the forms for a forgotten password while they are open */
+let reset;
 
 const ways = /** @type {const} */ ({
   password: { path: '/v1/sessions', button: 'enter.sign-in' },
@@ -40,6 +44,14 @@ function submit(event) {
 /** @param {Way} other @param {string} text */
 const change = (other, text) => html`
   <button class="quiet" type="button" @click=${() => { way = other; page.notice = ''; show(); }}>${text}</button>`;
+
+/** @param {import('../../session.js').SignInWays} here */
+const forgot = (here) => attempt(async () => {
+  const { passwordReset } = await import('../../password-reset.js').catch(() => { throw new Problem(0, {}); });
+  reset = await passwordReset({
+    ways: here, idLabel: say('me.student-id'), attempt, enter: () => enter(), leave: () => { reset = undefined; },
+  });
+});
 
 /** @param {Event} event */
 function chooseToStay(event) {
@@ -69,7 +81,7 @@ export function signIn(notice) {
       ${here.passwords && !isOther ? html`
         <button class="quiet" @click=${() => { isOther = true; show(); }}>${say('enter.back')}</button>` : nothing}`
       : nothing}
-    ${here?.passwords && (isOther || !here.university) ? withPassword(here) : nothing}
+    ${here?.passwords && (isOther || !here.university) ? reset?.() ?? withPassword(here) : nothing}
     ${welcome()?.freeByArea()}
     <p class="languages">${Object.entries(languages).map(([key, name]) => html`
       <button class="quiet" type="button" lang=${key} aria-pressed=${key === language}
@@ -94,5 +106,6 @@ const withPassword = (here) => html`
       <button class="main wide">${say(ways[way].button)}</button>
     </form>
     ${way === 'password' ? html`
+      <button class="quiet forgot" @click=${() => forgot(here)}>${say('enter.forgot')}</button>
       ${here.registration ? change('new', say('enter.is-new')) : nothing}
       ${change('code', say('enter.has-code'))}` : change('password', say('enter.back'))}`;

@@ -1,6 +1,7 @@
 /** An allocation's card: its terms, the user's ticket status and the available actions. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { copyable } from '../../copy.js';
 import { libraryNow } from '../../times.js';
 import { locale } from '../../words.js';
 import { confirmed, send } from './loan-actions.js';
@@ -155,16 +156,16 @@ const facts = (all) => html`
 
 /** @param {Allocation} allocation @param {Application} own @returns {Fact[]} */
 const ticketFacts = (allocation, own) => [
-  ['ticket', html`<code>${own.ticket}</code>`],
+  ['ticket', copyable(own.ticket)],
   ['weight', own.status === 'APPLIED' && allocation.terms.weights.length
     ? tell('weight-now', { weight: own.weight }) : own.weight],
   ['rank', own.rank && tell('rank-of', { rank: figure(own.rank), count: figure(allocation.ticket_count) })],
   ['wishes', html`
     <ol>${own.wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
       ${own.any_other ? html`<li>${tell(own.wishes.length ? 'any-other' : 'any')}</li>` : nothing}</ol>`],
-  ['sha256', allocation.list_sha256 && html`<code>${allocation.list_sha256}</code>`],
+  ['sha256', allocation.list_sha256 && copyable(allocation.list_sha256)],
   [allocation.substituted ? 'drawn-substitute' : 'drawn-number',
-    allocation.number && html`<code>${allocation.number}</code>`],
+    allocation.number && copyable(allocation.number)],
 ];
 
 /** @param {Allocation} allocation @returns {Fact[]} */

@@ -116,6 +116,8 @@ const facts = ({ account, ...data }) => [
   [tell('created'), dated(account.create_time)],
   [tell('used'), dated(data.use_time)],
   [tell('ends'), dated(account.end_time)],
+  [tell('terms'), account.terms_version
+    ? tell('terms-accepted', { version: account.terms_version, time: at(account.terms_accept_time) }) : ''],
   [tell('blocked'), account.blocked && tell('yes')],
   [tell('paused'), at(account.paused_until_time)],
   [tell('password'), tell(data.has_password ? 'password-hash' : 'password-none')],

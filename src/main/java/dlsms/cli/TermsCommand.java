@@ -1,0 +1,77 @@
+package dlsms.cli;
+
+import dlsms.client.LibraryClient;
+import dlsms.server.ExitCode;
+import dlsms.server.FatalCondition;
+import dlsms.wire.v1.GetTermsRequest;
+import dlsms.wire.v1.SetTermsRequest;
+import dlsms.wire.v1.TermsOfUse;
+import dlsms.wire.v1.TermsServiceGrpc;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code terms} command: shows, sets and removes the terms of use. */
+@Command(
+        description = "Shows and changes the terms of use that people must accept.",
+        synopsisSubcommandLabel = "COMMAND")
+final class TermsCommand {
+
+    @Command(name = "show", description = "Shows the current terms of use.")
+    int show(@Mixin ClusterOptions cluster, @Mixin Output output) {
+        try (LibraryClient client = cluster.open()) {
+            return print(
+                    output, client.call(TermsServiceGrpc.getGetTermsMethod(), GetTermsRequest.getDefaultInstance()));
+        }
+    }
+
+    @Command(name = "set", description = "Publishes a new version, which everybody must accept.")
+    int set(
+            @Mixin ClusterOptions cluster,
+            @Mixin Output output,
+            @Option(names = "--text-file", paramLabel = "FILE", description = "the terms as plain text in UTF-8")
+                    Path file,
+            @Option(names = "--url", paramLabel = "URL", description = "URL of the full terms") String url,
+            @Option(names = "--correction", description = "keep the version, so that nobody is asked again")
+                    boolean correction) {
+        SetTermsRequest request = SetTermsRequest.newBuilder()
+                .setText(file == null ? "" : read(file))
+                .setUrl(url == null ? "" : url)
+                .setCorrection(correction)
+                .build();
+        if (request.getText().isBlank() && request.getUrl().isBlank()) {
+            throw new FatalCondition(ExitCode.USAGE, "the terms are empty: give --text-file, --url or both");
+        }
+        return send(cluster, output, request);
+    }
+
+    @Command(name = "remove", description = "Removes the terms of use.")
+    int remove(@Mixin ClusterOptions cluster, @Mixin Output output) {
+        return send(cluster, output, SetTermsRequest.getDefaultInstance());
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new FatalCondition(ExitCode.USAGE, "--text-file: can't read " + file + " as UTF-8");
+        }
+    }
+
+    private static int send(ClusterOptions cluster, Output output, SetTermsRequest request) {
+        try (LibraryClient client = cluster.open()) {
+            return print(output, client.call(TermsServiceGrpc.getSetTermsMethod(), request));
+        }
+    }
+
+    private static int print(Output output, TermsOfUse terms) {
+        String content = (terms.getUrl() + "\n" + terms.getText()).strip();
+        output.print(
+                () -> terms.getVersion() == 0 ? "no terms of use" : "version " + terms.getVersion() + "\n" + content,
+                () -> Json.of(terms));
+        return ExitCode.OK.number();
+    }
+}

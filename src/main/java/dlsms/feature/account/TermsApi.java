@@ -1,0 +1,46 @@
+package dlsms.feature.account;
+
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.AcceptTermsRequest;
+import dlsms.wire.v1.GetTermsRequest;
+import dlsms.wire.v1.SetTermsRequest;
+import dlsms.wire.v1.TermsOfUse;
+import dlsms.wire.v1.TermsServiceGrpc;
+import dlsms.wire.v1.User;
+import io.grpc.stub.StreamObserver;
+
+/** Implements the gRPC service dlsms.v1.TermsService. */
+public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
+
+    private final Terms terms;
+
+    public TermsApi(Terms terms) {
+        this.terms = terms;
+    }
+
+    @Override
+    public void getTerms(GetTermsRequest request, StreamObserver<TermsOfUse> to) {
+        Replies.send(to, incoming -> terms.get(incoming.read()), TermsApi::message);
+    }
+
+    @Override
+    public void setTerms(SetTermsRequest request, StreamObserver<TermsOfUse> to) {
+        Replies.send(
+                to,
+                incoming -> terms.set(incoming.call(""), request.getText(), request.getUrl(), request.getCorrection()),
+                TermsApi::message);
+    }
+
+    @Override
+    public void acceptTerms(AcceptTermsRequest request, StreamObserver<User> to) {
+        Replies.send(to, incoming -> terms.accept(incoming.call(""), request.getVersion()), AccountApi::user);
+    }
+
+    private static TermsOfUse message(dlsms.core.seat.TermsOfUse terms) {
+        return TermsOfUse.newBuilder()
+                .setVersion(terms.isRequired() ? terms.version() : 0)
+                .setText(terms.text())
+                .setUrl(terms.url())
+                .build();
+    }
+}

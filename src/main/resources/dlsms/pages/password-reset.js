@@ -1,0 +1,94 @@
+/** The forms for a forgotten password, which both sign-in pages use. */
+
+import { ask } from './api.js';
+import { html, nothing } from './lib/lit-html.js';
+import { signInWith } from './session.js';
+import { loadTexts, say } from './words.js';
+
+const tell = await loadTexts('account');
+
+/**
+ * The sign-in page that shows the forms.
+ * @typedef {object} Host
+ * @property {import('./session.js').SignInWays} ways
+ * @property {string} idLabel
+ * @property {(work: () => Promise<void>) => Promise<void>} attempt runs work, renders the page and shows any refusal
+ * @property {(user: import('dlsms/api').components['schemas']['User']) => Promise<void>} enter
+ * @property {() => void} leave is called when the forms are no longer needed
+ */
+
+/** @param {SubmitEvent} event */
+function fields(event) {
+  event.preventDefault();
+  return Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)));
+}
+
+const typedId = () => /** @type {HTMLInputElement | null} */ (document.querySelector('[name=student_id]'))?.value ?? '';
+
+/** Focuses the first empty field, or else the button, because the control that had the focus is gone. */
+function focusEmpty() {
+  [...document.querySelectorAll('.sign-in form :is(input, button)')]
+    .map((each) => /** @type {HTMLInputElement} */ (each)).find((each) => !each.value)?.focus();
+}
+
+/** Moves the focus after the next frame, in which the page renders. */
+const focusNext = () => requestAnimationFrame(() => setTimeout(focusEmpty));
+
+/** @param {import('./api.js').Problem} error @returns {never} */
+function explain(error) {
+  if (error.reason === 'CREDENTIALS_WRONG') {
+    error.message = tell('reset.wrong');
+  } else if (error.details?.limit?.startsWith('passwordResets')) {
+    error.message = tell('reset.too-often');
+  }
+  throw error;
+}
+
+/**
+ * Starts a reset, and returns the function that renders its current step.
+ * @param {Host} host
+ */
+export async function passwordReset({ ways, idLabel, attempt, enter, leave }) {
+  const { contact } = await ask('/v1/library', { token: '' });
+  let id = typedId();
+  /** @type {'request' | 'sent' | 'has-code' | 'no-email'} */
+  let step = ways.password_reset ? 'request' : 'no-email';
+
+  const goTo = async (/** @type {typeof step} */ next) => {
+    id = typedId();
+    step = next;
+    focusNext();
+  };
+  const request = (/** @type {SubmitEvent} */ event) => {
+    const body = fields(event);
+    return attempt(() => ask('/v1/users:requestPasswordReset', { verb: 'POST', body })
+      .then(() => goTo('sent'), explain));
+  };
+  const redeem = (/** @type {SubmitEvent} */ event) => signInWith('/v1/sessions:redeem', fields(event),
+    (work) => attempt(() => work().catch(explain)), (user) => enter(user).finally(leave));
+  const back = () => attempt(async () => {
+    leave();
+    focusNext();
+  });
+
+  focusNext();
+  return () => html`
+    <form class="reset" aria-labelledby="reset-title" @submit=${step === 'request' ? request : redeem}>
+      <h2 id="reset-title">${tell('reset.title')}</h2>
+      <p role="status">${tell(`reset.${step}`)}</p>
+      <label class="field">${idLabel}
+        <input name="student_id" autocomplete="username" autocapitalize="none" required .value=${id}></label>
+      ${step === 'request' ? nothing : html`
+        <label class="field">${tell('reset.code')}
+          <input name="code" dir="ltr" autocomplete="one-time-code" spellcheck="false" required></label>
+        <label class="field">${say('me.new-password')}
+          <input name="password" type="password" autocomplete="new-password" minlength="8" required></label>`}
+      <button class="main wide">${step === 'request' ? tell('reset.send') : say('enter.with-code')}</button>
+      ${step === 'sent' ? html`<p class="small">${tell('reset.missing')}</p>` : nothing}
+      ${ways.university || ways.directory ? html`<p class="small">${tell('reset.university')}</p>` : nothing}
+      ${contact ? html`<p class="small">${tell('reset.contact', { contact })}</p>` : nothing}
+    </form>
+    ${step === 'request' ? html`
+      <button class="quiet" @click=${() => attempt(() => goTo('has-code'))}>${tell('reset.skip')}</button>` : nothing}
+    <button class="quiet" @click=${back}>${tell('reset.back')}</button>`;
+}

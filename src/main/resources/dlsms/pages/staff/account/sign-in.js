@@ -1,0 +1,82 @@
+/** The staff's sign-in page. On a new installation it also explains how to create the first account. */
+
+import { ask } from '../../api.js';
+import { copyable } from '../../copy.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { brand, links } from '../../library.js';
+import { passwordReset } from '../../password-reset.js';
+import { linkForm, needsLink, signInWays, signInWith, universityLinks } from '../../session.js';
+import { say } from '../../words.js';
+import { attempt, show } from '../desk.js';
+import { fields, problem } from '../parts.js';
+
+/** @typedef {import('../../session.js').SignInWays} SignInWays */
+/** @typedef {import('../../password-reset.js').Host['enter']} Enter */
+
+const pollMillis = 3_000;
+
+/** How each kind of installation starts the command line tool. */
+const tools = /** @type {const} */ ([
+  ['first.package', 'sudo dlsms'],
+  ['first.compose', 'docker compose -f compose/compose.yaml exec n1 dlsms'],
+  ['first.checkout', 'bin/dlsms'],
+]);
+
+/** @type {(() => unknown) | undefined} renders the forms for a forgotten password while they are open */
+let reset;
+
+let isPolling = false;
+
+/** @param {Enter} enter */
+export function signIn(enter) {
+  const ways = signInWays(show);
+  const submit = (/** @type {SubmitEvent} */ event) => signInWith('/v1/sessions', fields(event), attempt, enter);
+  return html`
+    <main class="sign-in">
+      ${brand()}
+      <h1>${say('staff.desk')}</h1>
+      ${ways?.needs_first_account && ways.passwords ? firstAccount(ways) : nothing}
+      ${problem()}
+      ${ways?.university ? universityLinks(ways) : nothing}
+      ${needsLink() ? linkForm(submit) : ways?.passwords ? reset?.() ?? withPassword(ways, submit, enter) : nothing}
+      ${links()}</main>`;
+}
+
+/** @param {SignInWays} ways @param {(event: SubmitEvent) => unknown} submit @param {Enter} enter */
+const withPassword = (ways, submit, enter) => html`
+  <form @submit=${submit}>
+    <label class="field">${say('staff.id')}
+      <input name="student_id" autocomplete="username" required ?autofocus=${!ways.needs_first_account}></label>
+    <label class="field">${say('staff.password')}
+      <input name="password" type="password" autocomplete="current-password" required></label>
+    <button class="main">${say('staff.sign-in')}</button>
+  </form>
+  <button class="quiet forgot" @click=${() => forgot(ways, enter)}>${say('enter.forgot')}</button>`;
+
+/** @param {SignInWays} ways @param {Enter} enter */
+const forgot = (ways, enter) => attempt(async () => {
+  reset = await passwordReset({ ways, idLabel: say('staff.id'), attempt, enter, leave: () => { reset = undefined; } });
+});
+
+/** @param {SignInWays} ways */
+function firstAccount(ways) {
+  if (!isPolling) {
+    isPolling = true;
+    awaitFirstAccount(ways);
+  }
+  return html`
+    <section class="card first-account">
+      <h2>${say('first.title')}</h2>
+      <p>${say('first.how', { id: 'librarian' })}</p>
+      ${tools.map(([kind, tool]) => html`<p><small>${say(kind)}</small>${copyable(`${tool} staff add librarian`)}</p>`)}
+    </section>`;
+}
+
+/** @param {SignInWays} ways */
+async function awaitFirstAccount(ways) {
+  while (ways.needs_first_account) {
+    await new Promise((resolve) => setTimeout(resolve, pollMillis));
+    ways.needs_first_account = (await ask('/v1/sessions:ways').catch(() => ways)).needs_first_account;
+  }
+  show();
+}

@@ -1,0 +1,75 @@
+/** Lets staff publish, correct and remove the terms of use. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { say } from '../../words.js';
+import { attempt, close, look, open, show } from '../desk.js';
+import { field, form, value } from '../parts.js';
+
+const textCharactersMax = 20_000;
+
+const state = {
+  /** @type {import('../../terms.js').Terms | undefined} */
+  saved: undefined,
+  draft: { text: '', url: '' },
+};
+
+/** @param {import('../../terms.js').Terms} saved */
+function use(saved) {
+  Object.assign(state, { saved, draft: { text: saved.text, url: saved.url } });
+}
+
+/** @type {import('../desk.js').Page} */
+export const terms = {
+  enter: () => {
+    state.saved = undefined; // hide the form, as the response would overwrite any input
+    look(async () => use(await ask('/v1/terms')));
+  },
+  view: () => html`
+    <div class="title"><h1>${say('staff.terms')}</h1></div>
+    <p class="lead">${say('staff.terms-how')}</p>
+    ${state.saved ? editor(state.saved) : nothing}`,
+};
+
+/** @param {import('../../terms.js').Terms} saved */
+function editor({ version, ...saved }) {
+  const { text, url } = state.draft;
+  const isEmpty = !(text + url).trim();
+  const isEdited = text !== saved.text || url !== saved.url;
+  return html`
+    <section class="card terms-editor" @input=${typed}>
+      <h2>${version ? say('staff.terms-version', { version }) : say('staff.terms-none')}</h2>
+      <label class="field">${say('staff.terms-text')}
+        <textarea name="text" rows="12" dir="auto" maxlength=${textCharactersMax} .value=${text}></textarea></label>
+      ${field(say('staff.terms-url'), 'url', url, { type: 'url', max: 500, hint: 'https://' })}
+      <div class="row">
+        <button class="main" ?disabled=${isEmpty || !isEdited} @click=${publish}>
+          ${say(version ? 'staff.terms-publish-new' : 'staff.terms-publish')}</button>
+        ${version ? html`
+          <button ?disabled=${isEmpty || !isEdited} @click=${correct}>${say('staff.terms-correct')}</button>
+          <button class="quiet" @click=${remove}>${say('staff.terms-remove')}</button>` : nothing}
+      </div>
+      ${version ? html`<p class="small">${say('staff.terms-choice')}</p>` : nothing}
+    </section>`;
+}
+
+/** @param {Event} event */
+function typed(event) {
+  state.draft = { ...state.draft, [/** @type {HTMLInputElement} */ (event.target).name]: value(event) };
+  show();
+}
+
+/** @param {object} body */
+const save = (body) => ask('/v1/terms:set', { verb: 'POST', body }).then(use, (error) => {
+  throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;
+});
+
+const publish = () => attempt(() => save(state.draft), say('staff.terms-published'));
+
+const correct = () => attempt(() => save({ ...state.draft, correction: true }), say('staff.terms-corrected'));
+
+const remove = () => open(() => form(say('staff.terms-remove'), html`<p>${say('staff.terms-remove-what')}</p>`, {
+  text: say('staff.terms-remove'),
+  said: say('staff.terms-removed'),
+  send: () => save({}).then(close),
+}));

@@ -1,0 +1,74 @@
+/** The dialog in which users read and accept the library's terms of use. */
+
+import { ask, Problem } from './api.js';
+import { html, nothing, render } from './lib/lit-html.js';
+import { closeDialog, openDialog } from './staff/dialog.js';
+import { loadStyle } from './style.js';
+import { loadTexts } from './words.js';
+
+/** @typedef {import('dlsms/api').components['schemas']['TermsOfUse']} Terms */
+
+const [tell] = await Promise.all([loadTexts('account'), loadStyle('/terms.css')]);
+
+export const title = tell('terms.title');
+
+/**
+ * Renders the terms. A kiosk shows the address as text, so that nobody can leave its page.
+ * @param {Terms} terms
+ */
+export const termsText = ({ text, url }) => html`
+  ${text ? html`<p class="terms-text" dir="auto">${text}</p>` : nothing}
+  ${url ? html`<p>${document.querySelector('.kiosk') ? tell('terms.address', { url })
+    : html`<a href=${url} target="_blank" rel="noopener">${tell('terms.link')}</a>`}</p>` : nothing}`;
+
+/**
+ * Shows the terms, and returns whether the user accepts them.
+ * @param {Terms} terms
+ * @param {boolean} haveChanged
+ * @returns {Promise<boolean>}
+ */
+const showDialog = (terms, haveChanged) => new Promise((resolve) => {
+  const dialog = Object.assign(document.createElement('dialog'), { className: 'terms' });
+  const answer = (/** @type {boolean} */ accepts) => () => {
+    closeDialog(dialog);
+    dialog.remove();
+    resolve(accepts);
+  };
+  dialog.setAttribute('aria-labelledby', 'terms-title');
+  dialog.addEventListener('cancel', answer(false));
+  dialog.addEventListener('close', answer(false));
+  dialog.addEventListener('keydown', (event) => event.stopPropagation()); // the page has its own use for Escape
+  render(html`
+    <h2 id="terms-title" tabindex="-1">${title}</h2>
+    <p>${tell(haveChanged ? 'terms.changed' : 'terms.first')}</p>
+    ${termsText(terms)}
+    <button class="main wide" @click=${answer(true)}>${tell('terms.accept')}</button>
+    <button class="quiet wide" @click=${answer(false)}>${tell('terms.decline')}</button>`, dialog);
+  document.body.append(dialog);
+  openDialog(dialog);
+  dialog.querySelector('h2')?.focus();
+});
+
+/**
+ * Asks the user to accept the current terms, and returns whether the refused request should be sent again.
+ * @param {string} [token] as for {@link ask}
+ */
+export async function askToAccept(token) {
+  for (let isRepeated = false; ; isRepeated = true) {
+    const [terms, user] = await Promise.all([ask('/v1/terms', { token }), ask('/v1/users/me', { token })]);
+    if (!terms.version || terms.version === user.terms_version) {
+      return true;
+    }
+    if (!await showDialog(terms, isRepeated || Boolean(user.terms_version))) {
+      return false;
+    }
+    try {
+      await ask('/v1/terms:accept', { verb: 'POST', body: { version: terms.version }, token, isPersistent: true });
+      return true;
+    } catch (error) {
+      if (!(error instanceof Problem && error.reason === 'TERMS_CHANGED')) {
+        throw error;
+      }
+    }
+  }
+}

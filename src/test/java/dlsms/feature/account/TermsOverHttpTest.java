@@ -1,0 +1,43 @@
+package dlsms.feature.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.http.JsonCalls;
+import dlsms.http.OnOneNode;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TermsOverHttpTest extends OnOneNode {
+
+    private static final String SET = "POST /v1/terms:set";
+
+    @Test
+    void bothApisRefuseUntilTheUserAccepts() {
+        JsonCalls staff = JsonCalls.staff(node);
+        JsonCalls ann = JsonCalls.student(node, "ann");
+        staff.ok(SET, "{'text':'Be quiet.'}");
+        Instant now = node.one.clock.now();
+        String wanted = "{'seat_id':1,'start_time':'%s','end_time':'%s'}".formatted(now, now.plusSeconds(3_600));
+        assertThat(ann.outcome("POST /v1/reservations", wanted)).isEqualTo("TERMS_NOT_ACCEPTED");
+        assertThat(ann.send("POST /reservations", wanted).body()).contains("terms of use first");
+
+        ann.ok("POST /v1/terms:accept", "{'version':1}");
+        staff.ok("PATCH /v1/users/student:ann", "{'email':'ann@uni.example'}");
+        staff.ok("PATCH /v1/library", "{'name':'Library'}");
+        assertThat(ann.get("/v1/terms").get("version").getAsInt()).isOne();
+        assertThat(ann.send("POST /reservations", wanted).statusCode()).isEqualTo(201);
+    }
+
+    @Test
+    void onlyAdministratorsSetTermsAndBadInputIsRefused() {
+        JsonCalls manager = JsonCalls.account(node, "m", "{'staff_of':{'all_branches':true,'role':'MANAGER'}}");
+        JsonCalls administrator = JsonCalls.account(node, "a", "{'staff_of':{'role':'ADMINISTRATOR'}}");
+        String longest = "条".repeat(20_000);
+        assertThat(manager.outcome(SET, "{'text':'Be quiet.'}")).isEqualTo("NOT_ALLOWED");
+        administrator.ok(SET, "{'text':'" + longest + "'}");
+        for (String bad : List.of("{'text':'x" + longest + "'}", "{'text':'a\\bc'}", "{'url':'javascript:go()'}")) {
+            assertThat(administrator.outcome(SET, bad)).isEqualTo("BAD_VALUE");
+        }
+    }
+}
