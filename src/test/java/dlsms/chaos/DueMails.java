@@ -24,13 +24,13 @@ final class DueMails {
     enum Topic {
         RESERVED("is reserved for you"),
         CANCELLED("is cancelled"),
-        MOVED("You have another seat now"),
-        TAKEN_OFF_WAITLIST("has taken you off the waitlist"),
-        SEAT_FREE("is free for you"),
-        LENT("is lent to you"),
-        KEY_GIVEN("You have received the key"),
-        EXTENDED("Your loan is extended"),
-        KEY_RETURNED("You have returned the key");
+        MOVED("You have been moved to seat"),
+        TAKEN_OFF_WAITLIST("has removed you from the waitlist"),
+        SEAT_FREE("is available"),
+        LENT("is yours until"),
+        KEY_GIVEN("Key collected"),
+        EXTENDED("Loan extended"),
+        KEY_RETURNED("Key returned");
 
         private final String inSubject;
 

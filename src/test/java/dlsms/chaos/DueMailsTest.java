@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the email checker accepts duplicates and detects each kind of wrong delivery. */
 class DueMailsTest {
-    private static final Mail MOVED = new Mail("ann@uni.example", "You have another seat now: 7", "<1>");
-    private static final Mail OFFER = new Mail("bob@uni.example", "Seat 5 is free for you", "<2>");
+    private static final Mail MOVED = new Mail("ann@uni.example", "You have been moved to seat 7", "<1>");
+    private static final Mail OFFER = new Mail("bob@uni.example", "Seat 5 is available", "<2>");
 
     private final DueMails due = new DueMails();
 

@@ -50,10 +50,10 @@ class MailOutageTest {
             signIn(browser, node.page("/#me"), "S2021002");
             browser.fill(".messages [name=email]", "ann@uni.example");
             browser.press(".messages .main");
-            browser.await("body", "The mail server is not accepting the email");
+            browser.await("body", "The email can’t be sent right now");
             browser.picture(Path.of("target/pictures/mail-outage.png"));
             for (int attempt = 0; attempt < 6; attempt++) { // more than emailCodesMax
-                assertThat(browser.run(SEND_CODE)).asString().startsWith("The mail server");
+                assertThat(browser.run(SEND_CODE)).asString().startsWith("The email can’t be sent");
             }
         }
     }

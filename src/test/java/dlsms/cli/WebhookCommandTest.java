@@ -149,13 +149,13 @@ class WebhookCommandTest {
             reserveUntilAMessageFails();
             browser.open(node.page("/staff?anew#messages"));
             browser.await(".table", "503");
-            browser.await(".webhooks", "what people do themselves");
+            browser.await(".webhooks", "users’ own actions");
             assertThat(authorization).isEqualTo("Bearer of-this-test");
             browser.await(".totals", "Sent so far: 0.");
             browser.picture(Path.of("target/pictures/staff-messages.png"));
 
             status = 204;
-            browser.pressText("Send again now");
+            browser.pressText("Retry now");
             await().atMost(TIMEOUT).until(() -> !acceptedIds.isEmpty());
         }
     }

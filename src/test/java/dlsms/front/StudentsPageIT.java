@@ -168,11 +168,11 @@ class StudentsPageIT {
         reserveForAnotherUser(SEAT);
         browser.find("li[data-seat='" + SEAT + "'] .taken");
         browser.press(".options");
-        browser.pressText("Leave for 30 min");
+        browser.pressText("Take a 30 min break");
         browser.await(".mine", "Be back by");
-        browser.pressText("I am back");
+        browser.pressText("I’m back");
         browser.await(".mine", "Checked in");
-        browser.pressText("Leave for good");
+        browser.pressText("Check out");
         browser.awaitNo(".mine");
         assertThat(browser.ask("return errors")).as("errors on the page").isEqualTo(List.of());
     }

@@ -120,7 +120,7 @@ class FirstPageTest {
                 .header("Content-Type", "application/json")
                 .method("PATCH", java.net.http.HttpRequest.BodyPublishers.ofString(closed)));
         browser.open(node.uri("/"));
-        browser.await(".told", "The library has cancelled your seat " + seat);
+        browser.await(".told", "The library has cancelled your reservation for seat " + seat);
         browser.picture(PICTURES.resolve("news.png"));
         browser.press(".told button");
         browser.awaitNo(".told");
@@ -160,11 +160,11 @@ class FirstPageTest {
         browser.find("input[name=password]").sendKeys("password123");
         browser.press("button.main");
         browser.press(".wait");
-        browser.await(".waits", "You are number 1 in line");
+        browser.await(".waits", "You are number 1 on the waitlist");
         browser.picture(PICTURES.resolve("waiting.png"));
 
         node.send(post(node.byStaff("/v1/reservations/39:cancel"), "{}"));
-        browser.await(".offer", "is free for you");
+        browser.await(".offer", "is available");
         browser.picture(PICTURES.resolve("offered.png"));
         browser.press(".offer button.main");
         browser.await(".mine", "Check in by");

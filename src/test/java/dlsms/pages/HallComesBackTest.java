@@ -47,7 +47,7 @@ class HallComesBackTest {
 
             cable.pull();
             browser.run(TIME_PASSES);
-            browser.await("footer", "No connection since");
+            browser.await("footer", "Offline");
             browser.await(".stale h1", "Free seats at");
             assertThat(browser.barriers()).isEmpty();
             browser.picture(Path.of("target/pictures/hall-no-connection.png"));

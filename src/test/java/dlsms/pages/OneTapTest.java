@@ -112,7 +112,7 @@ class OneTapTest {
         browser.press(".asks .tomorrow");
         browser.await(".any .main", "Reserve 2 seats together,");
         browser.press(".any .main");
-        browser.await(".mine", "Begins in");
+        browser.await(".mine", "Starts in");
         assertThat(alice.reservations()).hasSize(2);
         assertThat(calls("path")).containsExactly(OVERVIEW, ANY);
         alice.check("any-tomorrow");
@@ -138,7 +138,7 @@ class OneTapTest {
         othersTakeUpTo(LAST_IN_BRANCH);
         browser.run("release()");
         browser.await(".outcome", "All suitable seats are taken.");
-        browser.await(".waits", "You are number 1 in line");
+        browser.await(".waits", "You are number 1 on the waitlist");
         assertThat(calls("path")).containsExactly(OVERVIEW, ANY);
         alice.check("any-full");
     }

@@ -111,16 +111,16 @@ class StaffFirstDayTest {
         browser.fill("dialog [name=name]", LONG_NAME);
         browser.fill("dialog [name=student_id]", "M0");
         browser.pressText("Add");
-        browser.await("[role=alert]", "it leads to this computer only");
-        browser.await(".codes li", "Trial only");
+        browser.await("[role=alert]", "it only works on this computer");
+        browser.await(".codes li", "Test only");
         checkLayout("slips-local");
         browser.fill("[name=address]", "seats\n");
-        browser.await("[role=alert]", "no address of a website");
+        browser.await("[role=alert]", "invalid or too long");
         browser.find(".title button.main:disabled");
         browser.fill("[name=address]", "http://192.168.1.20:8080\n");
-        browser.await("[role=alert]", "only inside your network");
+        browser.await("[role=alert]", "only works inside your network");
         browser.fill("[name=address]", "https://seats.example.org/staff\n");
-        browser.await(".codes li", "Open seats.example.org and");
+        browser.await(".codes li", "Go to seats.example.org and");
         browser.awaitNo("[role=alert], .trial");
     }
 
@@ -160,11 +160,11 @@ class StaffFirstDayTest {
         browser.open(node.uri("/staff"));
         browser.await(".grid h2 [aria-expanded=false]", "Lesesaal");
         assertThat(browser.texts(".grid li")).hasSize(14);
-        browser.press(".days button[aria-label='The next day']");
+        browser.press(".days button[aria-label='Next day']");
         browser.await(".closed-day", "Stocktaking");
-        browser.await(".closed-day", "Opens again");
+        browser.await(".closed-day", "Reopens");
         assertThat(browser.texts(".grid h2 small")).containsExactly("Closed", "Closed", "8 seats");
-        browser.await(".closed-day", "Open all the same: Zeitschriften");
+        browser.await(".closed-day", "Still open: Zeitschriften");
         checkLayout("today-closed");
         browser.pressText("Now");
         browser.awaitNo(".closed-day");
@@ -180,21 +180,21 @@ class StaffFirstDayTest {
     void staffCanCheckInAUserWithAScreenReader() {
         browser.find("#find").sendKeys("Maximil");
         browser.awaitThat("return document.querySelector('.finder [role=status]').textContent !== ''");
-        assertThat(announced("status")).contains("1 result. Enter opens it.");
+        assertThat(announced("status")).contains("1 result. Press Enter to open it.");
         assertThat(announced("option")).contains(LONG_NAME + " M0");
         browser.enter();
         browser.find("dialog .seats-of button:focus");
         assertThat(announced("dialog")).singleElement().asString().startsWith(LONG_NAME);
-        assertThat(announced("button")).anyMatch(each -> each.matches("Check in Seat G1 .* to be here by .*"));
+        assertThat(announced("button")).anyMatch(each -> each.matches("Check in Seat G1 .* due by .*"));
         browser.enter();
         browser.awaitNo("dialog");
-        browser.await(".said", "is at seat");
-        assertThat(announced("status")).contains(LONG_NAME + " is at seat G1.");
+        browser.await(".said", "is checked in at seat");
+        assertThat(announced("status")).contains(LONG_NAME + " is checked in at seat G1.");
         browser.find("#find:focus");
 
         browser.find(".block.in");
         assertThat(announced("heading")).contains("Today", "Due now 2");
-        assertThat(announced("button")).anyMatch(each -> each.matches("Check in: Ada Okafor Seat G2 to be here by .*"));
+        assertThat(announced("button")).anyMatch(each -> each.matches("Check in: Ada Okafor Seat G2 due by .*"));
         browser.find(".todo li:last-child > button:last-child").sendKeys("");
         browser.enter();
         browser.find("#find:focus");
@@ -234,7 +234,7 @@ class StaffFirstDayTest {
         browser.set(".menu footer select", "zh");
         browser.await("[data-step=people].done", "已有读者账户");
         browser.set(".menu footer select", "en");
-        browser.await("h1", "First steps");
+        browser.await("h1", "Getting started");
     }
 
     @Test

@@ -59,8 +59,8 @@ class StaffListsTest {
         browser.await("tbody tr", "Bob Smith");
         assertThat(browser.barriers()).isEmpty();
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-waits.png"));
-        browser.pressText("Take off the list");
-        browser.await(".said", "Bob Smith no longer waits.");
+        browser.pressText("Remove from waitlist");
+        browser.await(".said", "Bob Smith was removed from the waitlist.");
         browser.awaitNo("tbody tr");
     }
 
@@ -96,7 +96,7 @@ class StaffListsTest {
         browser.await(".happened li:only-child", "Lena Librarian");
         browser.ask("window.saved = []; const make = URL.createObjectURL;"
                 + "URL.createObjectURL = blob => { blob.text().then(text => saved.push(text)); return make(blob); }");
-        browser.pressText("Save as a file");
+        browser.pressText("Download");
         browser.awaitThat("return saved.length === 1");
         assertThat(browser.ask("return saved[0]").toString().lines())
                 .hasSize(2)
@@ -110,7 +110,7 @@ class StaffListsTest {
     @Test
     void clusterPageDescribesTheStatusInSentences() {
         browser.open(node.uri("/staff#cluster"));
-        browser.await(".states li", "The only server answers.");
+        browser.await(".states li", "The server is online.");
     }
 
     /** A seat that is already free is offered immediately. */
@@ -121,7 +121,7 @@ class StaffListsTest {
         var told = StaffPagesTest.ask(
                 node, post(node.byStaff("/v1/waitlist"), wish.formatted(start, start.plusSeconds(3_600))));
         browser.open(node.uri("/staff#reports"));
-        browser.await(".chart p", "1 person waited, for 1 min.");
+        browser.await(".chart p", "1 person waited for 1 min.");
         node.send(node.byStaff("/v1/waitlist/" + WebNode.json(told).get("id")).DELETE());
     }
 

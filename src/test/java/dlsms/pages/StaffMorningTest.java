@@ -137,14 +137,14 @@ class StaffMorningTest {
 
     private void sixtySeatsOnAPlan() {
         browser.press(".area-card:last-of-type a.button");
-        browser.await(".lead", "20 seats had no place yet");
+        browser.await(".lead", "20 unplaced seats");
         browser.pressText("Add seats");
         browser.fill("dialog [name=rows]", "4");
         browser.fill("dialog [name=columns]", "10");
         browser.pressText("Add");
         browser.awaitNo("dialog");
         browser.pressText("Save");
-        browser.await(".said", "The plan is saved.");
+        browser.await(".said", "Plan saved.");
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-plan.png"));
         assertThat(browser.barriers()).isEmpty();
         var seats = WebNode.json(node.send(node.byStaff("/v1/branches/New%20Library/seats?area=Reading%20Room")))
@@ -161,10 +161,10 @@ class StaffMorningTest {
         openPage("hours");
         browser.find(".calendar .day");
         browser.pressText("Change");
-        browser.press(".week-form button[aria-label='Monday: Add a time']");
+        browser.press(".week-form button[aria-label='Monday: Add hours']");
         browser.set("input[aria-label='Monday: Opens']", "09:00");
         browser.set("input[aria-label='Monday: Closes']", "20:00");
-        browser.pressText("Tuesday to Friday like Monday");
+        browser.pressText("Copy Monday to all weekdays");
         browser.fill("dialog [name=time_zone]", "Europe/Berlin");
         assertThat(browser.barriers()).isEmpty();
         browser.pressText("Save");
@@ -177,7 +177,7 @@ class StaffMorningTest {
         openPage("people");
         browser.pressText("Import");
         browser.find("#table").sendKeys(table().toString());
-        browser.await("dialog", "500 new, 0 changed, 0 as before");
+        browser.await("dialog", "500 new, 0 changed, 0 unchanged");
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-import.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.press("dialog footer .main");

@@ -88,7 +88,7 @@ class StaffOfficeTest {
         assertThat(reservations).contains("\"seat_id\"").doesNotContain("\"seat_id\":1,");
 
         browser.press(".seat-chip[aria-label^='Seat 1,']");
-        browser.pressText("Open again");
+        browser.pressText("Reopen");
         browser.awaitNo(".seat-chip.shut[aria-label^='Seat 1,']");
     }
 
@@ -127,7 +127,7 @@ class StaffOfficeTest {
         browser.await(".item.table text", "<i>Maps</i>");
         checkLayout("plan-keys");
         browser.pressText("Save");
-        browser.await(".said", "The plan is saved.");
+        browser.await(".said", "Plan saved.");
         assertThat(seat(2)).contains("\"position\":{\"x\":1200,\"y\":600}");
         assertThat(node.send(node.byStaff("/v1/branches/Main%20Library/areas")).body())
                 .contains("\"kind\":\"WALL\"", "\"kind\":\"TABLE\"", "Maps");
@@ -172,7 +172,7 @@ class StaffOfficeTest {
         browser.await(".effect", "would have been refused");
         checkLayout("rules-tried");
         browser.pressText("Save");
-        browser.await(".said", "The rules are set.");
+        browser.await(".said", "Rules saved.");
         assertThat(node.send(node.byStaff("/v1/branches/Main%20Library/bookingRules"))
                         .body())
                 .contains("\"minutes_max\":60");
@@ -183,28 +183,28 @@ class StaffOfficeTest {
         open("library");
         browser.fill("[name=name]", "Bibliothek <b>Mitte</b>");
         choose("huge.png", new byte[74_901]);
-        browser.await(".alert", "This picture has 75 kB.");
+        browser.await(".alert", "This image is 75 kB.");
         choose("notes.png", "no picture".getBytes(UTF_8));
-        browser.await(".alert", "This file is not a picture");
+        browser.await(".alert", "This file isn’t a supported image");
         choose("logo.svg", LOGO.getBytes(UTF_8));
         browser.find(".effect .brand img");
-        refused("colour", "red", "Write the colour as #");
+        refused("colour", "red", "Enter a six-digit hex colour");
         refused("colour", "#ffd100", "This colour is hard to see");
         browser.fill("[name=colour]", "#1d4f91");
-        refused("imprint_url", "javascript:alert(1)", "Check the link “Legal notice”");
+        refused("imprint_url", "javascript:alert(1)", "Enter the full address for “Legal notice”");
         browser.fill("[name=imprint_url]", "https://library.example.org/imprint");
         browser.resize(390, 844);
-        refused("privacy_url", "http://library.example.org", "Check the link “Privacy”");
+        refused("privacy_url", "http://library.example.org", "Enter the full address for “Privacy”");
         checkLayout("library-refused");
         browser.resize(768, 1024);
         browser.fill("[name=privacy_url]", "https://library.example.org/privacy");
         browser.pressText("Save");
-        browser.await(".said", "All pages show this now.");
+        browser.await(".said", "Branding saved.");
         checkLayout("library");
         assertThat(node.send(node.request("/v1/library")).body())
                 .contains("Mitte", "data:image/svg+xml;base64,", "#1d4f91", "/imprint", "/privacy");
 
-        browser.pressText("Remove the logo");
+        browser.pressText("Remove logo");
         browser.awaitNo(".effect .brand img");
         browser.run("""
                 const send = window.fetch;
@@ -217,7 +217,7 @@ class StaffOfficeTest {
                 };""");
         browser.pressText("Save");
         browser.awaitThat("return window.shownWhileSaving === ''");
-        browser.await(".said", "All pages show this now.");
+        browser.await(".said", "Branding saved.");
         assertThat(node.send(node.request("/v1/library")).body()).doesNotContain("data:image");
     }
 
@@ -248,17 +248,17 @@ class StaffOfficeTest {
         browser.press("dialog [name=blocked]");
         checkLayout("edit-person");
         browser.pressText("Save");
-        browser.await("td", "may not reserve");
+        browser.await("td", "blocked");
         browser.pressText("Zoë \"Z\" <i>Zander</i>");
-        browser.pressText("Make a code");
+        browser.pressText("Create sign-in code");
         browser.find("dialog .code");
         checkLayout("code");
         browser.press("dialog .close");
         browser.pressText("Zoë \"Z\" <i>Zander</i>");
         browser.pressText("Edit");
         browser.pressText("Erase");
-        browser.pressText("Erase for ever");
-        browser.await(".said", "The person's data is erased.");
+        browser.pressText("Erase permanently");
+        browser.await(".said", "Personal data erased.");
         assertThat(node.send(node.byStaff("/v1/users?query=Zander")).body()).doesNotContain("0042");
     }
 }

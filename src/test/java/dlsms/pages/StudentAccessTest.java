@@ -150,7 +150,7 @@ class StudentAccessTest {
                 .anyMatch(line -> line.startsWith("Seat 38 is yours until"));
         String id = alice.reservations().getFirst().get("id").getAsString();
         alice.staff("/v1/reservations/" + id + ":cancel", "{\"reason\":\"The lamp is broken\"}");
-        browser.awaitThat("return /cancelled your seat 38.*The lamp is broken/"
+        browser.awaitThat("return /cancelled your reservation for seat 38.*The lamp is broken/"
                 + ".test(document.querySelector('[aria-live=assertive]').textContent)");
         hear(all);
         Files.createDirectories(Path.of("target/pictures"));

@@ -27,7 +27,7 @@ class StudentComesBackTest {
             // browsers fire this event for any network, even a useless one
             browser.ask("dispatchEvent(new Event('online'))");
             browser.find(".mine .next:disabled");
-            browser.await(".mine", "This works again as soon as the connection is back.");
+            browser.await(".mine", "Available when you are back online.");
             alice.check("buttons-wait");
             cable.plug();
             browser.find(".mine .next:enabled");
@@ -49,7 +49,7 @@ class StudentComesBackTest {
             browser.awaitThat("return navigator.serviceWorker.controller !== null");
 
             cable.pull();
-            browser.await(".legend [role=status]", "There is no connection. This is how it was");
+            browser.await(".legend [role=status]", "You are offline. Last updated");
             browser.find(".sheet .main:disabled");
             alice.check("seats-old");
             cable.plug();
@@ -69,7 +69,7 @@ class StudentComesBackTest {
             cable.pull();
             alice.browser.ask("dispatchEvent(new Event('offline'))");
             alice.browser.find(".desk .main:disabled");
-            alice.browser.await(".desk [role=status]", "There is no connection.");
+            alice.browser.await(".desk [role=status]", "You are offline.");
             alice.check("desk-waits");
         }
     }
@@ -109,9 +109,9 @@ class StudentComesBackTest {
 
             cable.deafen();
             browser.open(cable.uri("/"));
-            browser.await(".reads [role=status]", "There is no connection.");
+            browser.await(".reads [role=status]", "You are offline.");
             browser.press(".to-seats");
-            browser.await(".reads [role=status]", "nobody can say which seats are free");
+            browser.await(".reads [role=status]", "Free seats will appear once the connection is back");
             assertThat(browser.text()).doesNotContain("0 free");
             alice.check("seats-unknown");
             cable.plug();

@@ -52,11 +52,11 @@ class StudentPagesTest {
         browser.press(".sheet .main");
         browser.awaitNo(".sheet .main:focus");
         browser.press(".to-mine");
-        browser.await(".mine", "Begins in");
+        browser.await(".mine", "Starts in");
         alice.check("to-come");
         browser.press(".mine .options");
         browser.pressText("Cancel");
-        browser.await(".plain", "given back");
+        browser.await(".plain", "cancelled");
         browser.awaitNo(".mine");
         assertThat(browser.complaints()).isEmpty();
     }
@@ -144,10 +144,10 @@ class StudentPagesTest {
     private void checkBounceWarningAndRetry(String email) {
         alice.node.bounce(ALICE, email);
         browser.run("location.reload()");
-        browser.await(".messages .alert", "does not know " + email);
+        browser.await(".messages .alert", email + " was not recognised");
         alice.check("mail-bounced");
         browser.pressText("Try this address again");
-        browser.await(".messages", "You get mails at " + email);
+        browser.await(".messages", "Emails go to " + email);
     }
 
     @Test
@@ -159,7 +159,7 @@ class StudentPagesTest {
                 .get("create_time")
                 .getAsString();
         alice.open(alice.node.link(ALICE, ActionLink.Action.TAKE_SEAT, 40, Instant.parse(since)));
-        browser.await(".state", "This offer is over");
+        browser.await(".state", "This offer has expired");
         browser.await("a.main", "Find a seat");
         alice.check("link-late");
     }
@@ -171,7 +171,7 @@ class StudentPagesTest {
         alice.signIn("/");
         browser.press(".seat.taken");
         browser.press(".sheet .wait");
-        browser.await(".waits", "You are number 1 in line");
+        browser.await(".waits", "You are number 1 on the waitlist");
         browser.press(".waits button");
         browser.awaitNo(".waits");
         assertThat(browser.complaints()).isEmpty();
@@ -187,7 +187,7 @@ class StudentPagesTest {
         browser.await(".mine", "Checked in");
         alice.check("desk-mine");
         browser.press(".options");
-        browser.await(".choices", "Stay 30 min longer");
+        browser.await(".choices", "Extend by 30 min");
         String end = alice.reservations().getFirst().get("end_time").getAsString();
         browser.press(".choices button");
         Awaitility.await()
@@ -279,8 +279,8 @@ class StudentPagesTest {
     void accountPageExplainsTheBookingRules() {
         alice.staff("/v1/bookingRules:set", "{\"minutes_max\":90,\"away_minutes\":20,\"ahead_days_max\":1}");
         alice.signIn("/#me");
-        browser.await(".me", "You can have a seat for up to 1 h 30 min at a time.");
-        browser.await(".me", "You can leave for 20 min and keep your seat.");
+        browser.await(".me", "You can reserve up to 1 h 30 min at a time.");
+        browser.await(".me", "You can take a break of up to 20 min and keep your seat.");
         browser.await(".me", "S2021001");
         alice.check("me");
     }
@@ -300,7 +300,7 @@ class StudentPagesTest {
         widest.put("start_step_minutes", BookingRule.START_STEP_MINUTES.min());
         alice.staff("/v1/bookingRules:set", new Gson().toJson(widest));
         alice.signIn("/#me");
-        browser.await(".me", "You can leave for 4 h and keep your seat.");
+        browser.await(".me", "You can take a break of up to 4 h and keep your seat.");
         assertThat(browser.ask("return document.querySelectorAll('.me .card li').length"))
                 .isEqualTo(1L);
     }
@@ -333,7 +333,7 @@ class StudentPagesTest {
         browser.fill("input[name=password]", "another word");
         browser.awaitResponses();
         browser.press("details .main");
-        browser.await("[role=status]", "Your password is changed.");
+        browser.await("[role=status]", "Password changed.");
         alice.signOut();
         alice.signIn("S2021001", "another word");
         browser.press(".to-me");
@@ -354,7 +354,7 @@ class StudentPagesTest {
         browser.press("summary");
         browser.fill("input[name=password]", "another word");
         browser.fill("input[name=old_password]", "password124" + Keys.ENTER);
-        browser.await("[role=alert]", "The present password is not right.");
+        browser.await("[role=alert]", "Your current password is incorrect.");
         browser.await(".me", "S2021001");
     }
 
@@ -378,7 +378,7 @@ class StudentPagesTest {
         browser.await(".mine", "Checked in");
         alice.tabTo(".to-me");
         browser.enter();
-        browser.await("h1", "Me");
+        browser.await("h1", "Account");
     }
 
     @Test
@@ -395,7 +395,7 @@ class StudentPagesTest {
         browser.awaitThat("return window.kept");
         alice.closeLibrary();
         browser.open(alice.node.uri("/"));
-        browser.await("[role=status]", "There is no connection.");
+        browser.await("[role=status]", "You are offline.");
         browser.await(".mine", "Seat 38");
         browser.await(".code", "Show this number at the desk");
         alice.check("offline");

@@ -74,7 +74,7 @@ class MailedOfferTest {
             ask("POST", "/v1/reservations/" + freed + ":cancel", "{}");
 
             MimeMessage mail = mails.mailOfBen();
-            assertThat(mail.getSubject()).startsWith("Seat A5 is free for you");
+            assertThat(mail.getSubject()).startsWith("Seat A5 is available");
             URI button = URI.create(node + find(Pattern.compile("href=\"" + SITE + "(/do/[^\"]+)\""), html(mail)));
             await().until(() -> !phone.received.isEmpty());
             JsonObject shown = phone.received.getFirst().message();
@@ -84,10 +84,10 @@ class MailedOfferTest {
 
             try (var browser = new Browser(folder.resolve("profile"), 400, 800)) {
                 browser.open(button);
-                browser.await("button.main", "Take this seat");
+                browser.await("button.main", "Accept seat");
                 assertThat(reservationsOfBen()).as("looking changes nothing").isEmpty();
                 browser.press("button.main");
-                browser.await("[role=status]", "Yours:");
+                browser.await("[role=status]", "Reserved for you:");
                 assertThat(reservationsOfBen()).hasSize(1);
                 unknownAddressesAreMarked(mails);
                 staffSeeTheBounce(browser);
@@ -120,7 +120,7 @@ class MailedOfferTest {
         browser.fill("input[name=password]", "12345678");
         browser.press("button.main");
         browser.pressText("gone");
-        browser.await("dialog .alert", "does not know gone@uni.example");
+        browser.await("dialog .alert", "doesn’t recognise gone@uni.example");
         browser.picture(Path.of("target/pictures/staff-bounced.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.pressText("Try this address again");

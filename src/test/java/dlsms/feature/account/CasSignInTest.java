@@ -302,7 +302,7 @@ class CasSignInTest {
             }
             browser.open(node.uri("/#loans")); // as from a link in an email
             browser.press("a[href^='/sign-in/cas']");
-            browser.await(".loans", "You have no long loan");
+            browser.await(".loans", "You have no loans");
             assertThat(campus.visits).hasSize(2); // the second visit gets the ticket that identifies the session
         }
     }

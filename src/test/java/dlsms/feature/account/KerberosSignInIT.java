@@ -76,7 +76,7 @@ class KerberosSignInIT {
                 browser.fill("input[name=student_id]", "s77");
                 browser.fill("input[name=password]", "guessed");
                 browser.press("button.main");
-                browser.await("[role=alert]", "Invalid credentials");
+                browser.await("[role=alert]", "Incorrect ID or password");
                 browser.picture(StaffPagesTest.PICTURES.resolve("student-sign-in-directory.png"));
                 browser.fill("input[name=password]", CampusDirectory.PASSWORD);
                 browser.press("button.main");

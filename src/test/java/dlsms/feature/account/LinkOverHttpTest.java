@@ -165,12 +165,12 @@ class LinkOverHttpTest {
             for (String page : List.of("/", "/staff")) {
                 browser.open(node.uri(page));
                 browser.press("a[href^='/sign-in']");
-                browser.await("[role=alert]", "already an account with your ID");
+                browser.await("[role=alert]", "account with your ID already exists");
                 assertThat(browser.barriers()).isEmpty();
             }
             browser.fill("form.link input", "guessed");
             browser.press("form.link button");
-            browser.await("[role=alert]", "Invalid credentials");
+            browser.await("[role=alert]", "Incorrect ID or password");
             browser.fill("form.link input", "password123");
             browser.press("form.link button");
             browser.press("nav a[href='#people']");

@@ -122,23 +122,23 @@ class StaffAccountEndsTest {
     void staffCanEndAccountsMissingFromAnUploadedList() {
         browser.open(node.uri("/staff#people"));
         browser.press("a.button[href='#accounts']");
-        browser.await(".ending", "No account is about to end.");
+        browser.await(".ending", "No accounts are due to expire.");
         browser.set("select[name=months]", "24");
         browser.pressText("Save");
-        browser.await(".said", "The setting is saved.");
+        browser.await(".said", "Setting saved.");
         checkLayout("none");
         browser.press("#compare");
         browser.find("#table").sendKeys(list.toString());
         browser.await("dialog [role=status]", "4 people are missing");
         browser.find(".groups label:last-child input").sendKeys(Keys.SPACE);
-        browser.await("dialog button.main", "End 3 accounts");
+        browser.await("dialog button.main", "Expire 3 accounts");
         checkLayout("missing");
         assertThat(figure("ending_count")).isZero();
         browser.press("dialog button.main");
-        browser.await("h2.grow", "3 accounts will end");
+        browser.await("h2.grow", "3 accounts will expire");
         checkLayout("ending");
         browser.press("tbody tr:last-child button");
-        browser.await("h2.grow", "2 accounts will end");
+        browser.await("h2.grow", "2 accounts will expire");
         assertThat(figure("unused_months")).isEqualTo(24);
         assertThat(node.send(node.request("/v1/library")).statusCode()).isEqualTo(200);
     }
@@ -158,7 +158,7 @@ class StaffAccountEndsTest {
     @Order(3)
     void pagesWarnInEachLanguageWhenTheAccountLimitIsNear() {
         fillTheCluster();
-        for (var title : List.of("de:Ende von Konten", "zh:账户注销", "en:End of accounts")) {
+        for (var title : List.of("de:Ende von Konten", "zh:账户注销", "en:Account expiry")) {
             browser.set(".menu footer select", title.substring(0, 2));
             browser.await("h1", title.substring(3));
             browser.find("tbody tr");
@@ -166,8 +166,8 @@ class StaffAccountEndsTest {
             checkLayout("full-" + title.substring(0, 2));
         }
         browser.press("nav a[href='#people']");
-        browser.await(".alert.full a", "End old accounts");
-        browser.await("tbody tr", "ends soon");
+        browser.await(".alert.full a", "Expire old accounts");
+        browser.await("tbody tr", "expires soon");
         checkLayout("people");
         assertThat(browser.complaints()).isEmpty();
         browser.open(URI.create("about:blank"));

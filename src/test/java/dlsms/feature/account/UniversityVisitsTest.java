@@ -246,7 +246,7 @@ class UniversityVisitsTest {
             browser.run("return (await fetch('/v1/sessions/current', { method: 'DELETE' })).status");
             browser.run("localStorage.clear()");
             browser.open(node.uri("/sign-in/done?code=used&state=used/"));
-            browser.await("[role=alert]", "did not confirm who you are");
+            browser.await("[role=alert]", "couldn’t verify your identity");
         }
     }
 

@@ -119,7 +119,7 @@ class AuditLogOverHttpTest {
             browser.open(node.uri("/icon.svg")); // otherwise the end of the sign-in would restart the search
             browser.open(node.uri("/staff#log"));
             // A search with several pages must not affect the next search.
-            browser.await("#log-summary", "The newest ");
+            browser.await("#log-summary", "Latest ");
             browser.pressText("Show more");
             browser.await(".happened li", "The servers were set up");
             browser.fill("#content input[name=query]", "card LOST");
@@ -129,7 +129,7 @@ class AuditLogOverHttpTest {
             browser.picture(StaffPagesTest.PICTURES.resolve("staff-log-search.png"));
             assertThat(browser.barriers()).isEmpty();
             browser.pressText("Show all");
-            browser.await("#log-summary", "The newest ");
+            browser.await("#log-summary", "Latest ");
         }
     }
 }

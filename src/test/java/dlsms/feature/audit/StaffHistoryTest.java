@@ -164,7 +164,7 @@ class StaffHistoryTest {
         assertThat(told)
                 .contains("Alice Johnson applied for “Lockers for the summer”", "Basement / L01 was offered to Alice")
                 .contains("Alice Johnson did not accept Basement / L01 in time", "Key K1")
-                .contains("took Basement / L01 out of “Lockers for the summer”: Flooded")
+                .contains("withdrew Basement / L01 from “Lockers for the summer”: Flooded")
                 .doesNotContain("{", "undefined", "null", "did.", "removed place", "“”")
                 .containsOnlyOnce("Not enrolled");
     }
@@ -199,7 +199,7 @@ class StaffHistoryTest {
         checkLayout("staff-happened-found");
         search("who", "S2021002", "2 events · Bob Smith");
         browser.set(".log-search [name=first]", "2020-01-01");
-        search("who", "", "Nothing happened · A5");
+        search("who", "", "No activity · A5");
         browser.set(
                 ".log-search [name=first]",
                 history.duringBreak.atZone(zone).toLocalDate().minusDays(1).toString());
@@ -207,15 +207,15 @@ class StaffHistoryTest {
                 ".log-search [name=last]",
                 history.duringBreak.atZone(zone).toLocalDate().toString());
         browser.enter();
-        browser.await(".happened li", "Alice Johnson left A5 for a break");
+        browser.await(".happened li", "Alice Johnson took a break from A5");
         browser.set(".log-search [name=last]", "2020-01-01");
-        search("who", "", "The last day lies before the first one.");
+        search("who", "", "The last day can’t be before the first.");
         browser.pressText("Show all");
         browser.await(".happened li", "The servers were set up");
         search("seat", "Z1", "Lane has no seat “Z1”");
-        search("who", "Charlie", "Nobody has the name, ID or card “Charlie”.");
+        search("who", "Charlie", "No one has the name, ID or card “Charlie”.");
         browser.fill(".log-search [name=seat]", "");
-        search("who", "S20210", "Several fit.");
+        search("who", "S20210", "There are several matches.");
         checkLayout("staff-happened-which");
         browser.pressText("Bob Smith (S2021002)");
         browser.await(".happened li", "Bob Smith cancelled A5");
@@ -229,7 +229,7 @@ class StaffHistoryTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            en | 1280 | Moved to A9 | Left early | Nobody was checked in
+            en | 1280 | Moved to A9 | Left early | No one was checked in
             de | 360 | Wechselte zu A9 | Ging früher | niemand eingecheckt
             zh | 768 | 换到了 A9 | 提前离开 | 无人在此签到
             """)

@@ -27,7 +27,7 @@ class OperatorPagesTest {
             browser.open(node.uri("/staff"));
             browser.fill("input[name=student_id]", "S2021001");
             browser.fill("input[name=password]", "password123" + Keys.ENTER);
-            browser.await(".states", "The only server answers");
+            browser.await(".states", "The server is online");
             assertThat(browser.ask("return [...document.querySelectorAll('nav a')].map(each => each.hash).join()"))
                     .isEqualTo("#messages,#log,#cluster");
             browser.await(".doctor .warning[open]", "No node reports a backup");
@@ -44,11 +44,11 @@ class OperatorPagesTest {
             browser.picture(StaffPagesTest.PICTURES.resolve("staff-operator.png"));
             assertThat(browser.barriers()).isEmpty();
             browser.press("nav a[href='#messages']");
-            browser.await("main", "No message waits to be sent.");
+            browser.await("main", "No messages are waiting to be sent.");
             browser.press("nav a[href='#log']");
             browser.await(".log", "S2021001");
             browser.open(node.uri("/staff#people"));
-            browser.await(".states", "The only server answers");
+            browser.await(".states", "The server is online");
             browser.pressText("Sign out");
             browser.find("input[name=password]");
             browser.open(node.uri("/staff?anew#log"));

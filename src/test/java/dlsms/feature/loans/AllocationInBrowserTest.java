@@ -27,7 +27,7 @@ class AllocationInBrowserTest {
     private static final int DIANA = 4;
 
     enum Language {
-        EN("en-GB", "Locker %s is offered to you.", "One person waits", "Nobody waits", "You have key %s."),
+        EN("en-GB", "You have been offered Locker %s.", "One person is ahead", "No one is ahead", "You have key %s."),
         DE("de-DE", "Schließfach %s wird Ihnen angeboten.", "wartet eine Person", "wartet niemand", "Schlüssel %s."),
         ZH("zh-CN", "您获得了储物柜 %s", "您前面有 1 人候补", "您前面没有人候补", "您持有钥匙 %s");
 

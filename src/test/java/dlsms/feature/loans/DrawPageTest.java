@@ -50,22 +50,22 @@ class DrawPageTest extends OnOneNode {
     private record Forgery(String script, String said, String... steps) {}
 
     private static final List<Forgery> FORGERIES = List.of(
-            new Forgery("draw.list = draw.list.replace('summer', 'winter')", "Only the list has", "list", "terms"),
+            new Forgery("draw.list = draw.list.replace('summer', 'winter')", "Only in the list", "list", "terms"),
             new Forgery(
                     "draw.allocation.terms.weights = []; draw.allocation.places[0].label = 'X'",
-                    "Only the list has: weight 3 PhD",
+                    "Only in the list: weight 3 PhD",
                     "terms",
                     "places",
                     "tickets"),
             new Forgery("draw.tickets.push({ ...draw.tickets[0], code: 'FAKE', place_id: 0 })", "FAKE", "tickets"),
-            new Forgery("draw.allocation.substituted = false", "did not count", "number"),
+            new Forgery("draw.allocation.substituted = false", "wasn’t valid", "number"),
             new Forgery("draw.allocation.freeze_time = draw.allocation.draw_time", "before the list was", "number"),
-            new Forgery("draw.tickets.reverse()", "Rank 1: your browser computed", "order"),
+            new Forgery("draw.tickets.reverse()", "Rank 1: your browser calculated", "order"),
             new Forgery(
                     "draw.rounds = 0; draw.tickets.forEach((each) => { each.place_id = 0; each.offered = false; })",
-                    "and this page shows none",
+                    "but this page shows none",
                     "rounds"),
-            new Forgery("draw.changes.pop()", "and this page shows L", "rounds"));
+            new Forgery("draw.changes.pop()", "but this page shows L", "rounds"));
 
     private final Map<String, Integer> owners = new HashMap<>();
     private TermLibrary term;
@@ -114,7 +114,7 @@ class DrawPageTest extends OnOneNode {
         browser.open(node.uri("/draw/9"));
         browser.await(".alert", "no allocation with this number");
         browser.press(".back");
-        browser.await(".allocations", "People can apply");
+        browser.await(".allocations", "Applications are open");
         browser.press(".allocations a");
         assertThat(new AtDrawPage(browser).stage()).isEqualTo("OPEN");
         assertThat(browser.text()).contains("Keys <b>at</b> the desk", "PhD: 3", "Round 1000 (beacon.example.org)");
@@ -127,8 +127,8 @@ class DrawPageTest extends OnOneNode {
         assertThat(page.tickets()).hasSize(20).isSorted();
         assertThat(page.differences()).isEmpty();
         assertThat(browser.text())
-                .contains("The number is due", "than a colleague: 1", "no order to check", "Weight 3")
-                .contains("Staff have changed nothing");
+                .contains("The number is due", "that didn’t match: 1", "can be checked after the draw", "Weight 3")
+                .contains("Staff have made no changes");
     }
 
     private void drawWithTheSubstitute() {
@@ -165,7 +165,7 @@ class DrawPageTest extends OnOneNode {
         List<String> order =
                 objects(draw, "tickets").stream().map(DrawPageTest::code).toList();
         AtDrawPage page = open("#" + order.getLast());
-        assertThat(page.fateOf(order.getLast())).isEqualTo("In line for a place");
+        assertThat(page.fateOf(order.getLast())).isEqualTo("On the waitlist");
         assertThat(page.tickets()).isEqualTo(order.subList(20, APPLICANTS));
         browser.pressText("Tickets");
         assertThat(browser.ask("return document.activeElement.id")).isEqualTo("tickets");
@@ -177,7 +177,7 @@ class DrawPageTest extends OnOneNode {
         browser.fill("#tickets input", "l0" + holders().getFirst().get("place_id"));
         assertThat(page.tickets()).contains(code(holders().getFirst()));
         assertThat(String.join("\n", page.changes()))
-                .containsSubsequence("out of order", "Flooded", "Removed by staff", "twice", "put back", "Dry again");
+                .containsSubsequence("out of order", "Flooded", "Removed by staff", "twice", "reinstated", "Dry again");
 
         assertThat(page.differences()).isEmpty();
         assertThat(page.number()).isEqualTo(LOTTO);
@@ -186,7 +186,7 @@ class DrawPageTest extends OnOneNode {
         assertThat(page.agreesWithSha256(TermLibrary.NUMBER)).isFalse();
         assertThat(page.agreesWithSha256(Sha256.hex(saved(".save-list")))).isTrue();
         assertThat(DrawProgram.run(folder, saved(".save-record"))).contains(page.sha256(), "24 tickets agree");
-        assertThat(browser.text()).contains("only the substitute counts").doesNotContain("Tina", "Desk", "{");
+        assertThat(browser.text()).contains("only the fallback number counts").doesNotContain("Tina", "Desk", "{");
         checkLayout("drawn");
     }
 
@@ -197,7 +197,7 @@ class DrawPageTest extends OnOneNode {
             browser.ask("sessionStorage.forge = " + FORGERIES.indexOf(forgery));
             assertThat(open("").differences()).as(forgery.script()).containsExactly(forgery.steps());
             assertThat(browser.find("#check").getText())
-                    .contains("Something differs", "without encryption", forgery.said());
+                    .contains("Something doesn’t match", "without encryption", forgery.said());
         }
         Object wrongLengths = browser.run(
                 """

@@ -100,43 +100,43 @@ class LentSeatsTest {
             browser.find(".seat.free");
             lendSeats(alice.node);
             browser.press("li[data-seat='" + SEAT + "'] .seat.lent");
-            browser.await(".sheet", "on long loan until");
-            browser.await(".sheet .main", "39 beside it is free");
+            browser.await(".sheet", "on loan until");
+            browser.await(".sheet .main", "Reserve 39 next to it");
             assertThat(browser.texts(".sheet .wait, .seat.closed")).isEmpty();
-            browser.await(".legend", "on long loan");
+            browser.await(".legend", "on loan");
             alice.check("lent-seat");
             alice.open("/s/" + SEAT);
-            browser.await(".desk .state", "long loan until");
+            browser.await(".desk .state", "on loan until");
 
             browser.tell("Network.clearBrowserCookies", Map.of());
             StaffPagesTest.signIn(alice.node, browser);
             staffSeeLoans(alice);
 
             alice.open("/hall?branch=" + StudentAtPage.BRANCH);
-            browser.pressText("Show the free seats");
-            browser.await(".area", "1 on long loan");
+            browser.pressText("Show free seats");
+            browser.await(".area", "1 on loan");
         }
     }
 
     private void staffSeeLoans(StudentAtPage at) {
         Browser browser = at.browser;
         browser.set(".menu select.branch", "Engineering Library");
-        browser.await(".line[data-seat='" + SEAT + "'] .block.lent", "On long loan until");
-        browser.await("main", "1 on long loan");
+        browser.await(".line[data-seat='" + SEAT + "'] .block.lent", "On loan until");
+        browser.await("main", "1 on loan");
         assertThat(browser.texts(".block.blocked")).hasSize(1);
         browser.ask("document.querySelector('.block.lent').scrollIntoView({ block: 'center' })");
         at.check("lent-today");
         at.open("/staff#seats");
-        browser.find(".seat-chip[title*='On long loan from']");
+        browser.find(".seat-chip[title*='On loan from']");
         browser.press(".seat-chip.lent");
         assertThat(browser.texts(".seat-chip.shut")).isEmpty();
         browser.pressText("Who sat here?");
         browser.set(".sat-when [name=day]", today.plusDays(1).toString());
-        browser.await(".sat .then", "on long loan then");
+        browser.await(".sat .then", "on loan or set aside");
         browser.keys(Keys.ESCAPE);
         at.open("/staff#reports");
-        browser.await("[data-question=lent]", "Places on long loan today: 1 of 5. Overdue keys: 0.");
-        browser.await("[data-question=lent]", "Lent seats in this period");
+        browser.await("[data-question=lent]", "Places on loan today: 1 of 5. Overdue keys: 0.");
+        browser.await("[data-question=lent]", "Seats on loan in this period");
         browser.ask("document.querySelector('[data-question=lent]').scrollIntoView()");
         at.check("lent-report");
     }

@@ -71,7 +71,7 @@ class StaffLoansTest {
         browser.press("[data-does=remove-free]");
         browser.await("dialog", "10 free places, from Locker L890 to Locker L899");
         staff.confirm();
-        browser.await("[role=status]", "No place was found.");
+        browser.await("[role=status]", "No places found.");
         browser.find(".search input").sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE);
         browser.press("[data-place=L010]");
         browser.press("dialog [data-does=break]");
@@ -111,9 +111,9 @@ class StaffLoansTest {
 
     private int announce() {
         staff.fillAnnouncement("Lockers <b>for</b> the summer");
-        browser.await(".group-choice", "889 of 889 chosen · not free in this period: 1");
+        browser.await(".group-choice", "889 of 889 selected · unavailable in this period: 1");
         browser.set("[name=accounts]", "confirmed");
-        browser.await(".no-applicants", "Nobody could apply");
+        browser.await(".no-applicants", "No one would be able to apply");
         browser.press("#add-weight");
         browser.keys("doctoral");
         Object proposed = browser.ask("return document.querySelector('[name=number-time]').value");
@@ -124,7 +124,7 @@ class StaffLoansTest {
         browser.fill("[name=number-url]", "https://lotto.example.org/");
         browser.press("[data-group^=Basement]");
         browser.press("#review");
-        browser.await("[role=alert]", "Choose at least one place.");
+        browser.await("[role=alert]", "Select at least one place.");
         checkLayout("announce");
         browser.set("[name=accounts]", "all");
         browser.press("[data-group^=Basement]");
@@ -165,7 +165,7 @@ class StaffLoansTest {
         browser.find(".needs-staff a[href='#loans/allocations/" + allocation + "']");
         checkLayout("today");
         staff.enterNumber(clerk, allocation, "7 5 4 3 2 1");
-        browser.await(".differ", "The entries differ");
+        browser.await(".differ", "The entries don’t match");
         assertThat(browser.find(".entries").getText())
                 .contains("Dana Desk", "1-2-3-4-5-7")
                 .doesNotContain("1-2-3-4-5-6");
@@ -177,13 +177,13 @@ class StaffLoansTest {
         staff.leave();
         library.later(Duration.ofDays(4));
         staff.enterNumber(library.desk(1), allocation, number);
-        browser.await(".substituted", "its substitute decides");
+        browser.await(".substituted", "The fallback number now applies");
         browser.fill("[name=number]", "{\"round\":7,\"randomness\":\"" + number + "\"}");
         browser.press(".number-entry button.main");
-        browser.await("[role=alert]", "another round");
+        browser.await("[role=alert]", "isn’t the announced round");
         String round = browser.find(".number-entry a").getText().replace("drand #", "");
         staff.enterNumber(clerk, allocation, "{\"round\":%s,\"randomness\":\"%s\"}".formatted(round, number));
-        browser.await(row(THIRD), "In line");
+        browser.await(row(THIRD), "On the waitlist");
     }
 
     private void changeTheAllocation(int allocation) {
@@ -194,7 +194,7 @@ class StaffLoansTest {
         browser.press("#take-out");
         browser.set("dialog [name=place]", "2");
         giveAPublicReason("It is needed for a repair");
-        browser.await(row(BOB), "In line");
+        browser.await(row(BOB), "On the waitlist");
         checkLayout("drawn");
         browser.press("[data-does=put-back]");
         giveAPublicReason("The repair is done");
@@ -223,10 +223,10 @@ class StaffLoansTest {
         checkLayout("loan");
         browser.press("dialog [data-does=lost]");
         staff.confirm();
-        browser.await(row(ALICE), "Key is lost");
+        browser.await(row(ALICE), "Key lost");
         staff.takePlaceBack(ALICE);
         staff.endLoan(THIRD, "Food was kept in it");
-        browser.await(row(THIRD), "Code must be changed");
+        browser.await(row(THIRD), "Code needs changing");
     }
 
     private void openPerson(String studentId) {
@@ -245,15 +245,15 @@ class StaffLoansTest {
         staff.visit(clerk, "today");
         browser.await(".needs-staff", "2 keys or codes are overdue.");
         browser.press(".needs-staff a");
-        browser.await(row(FOURTH), "Key is overdue (K-4)");
+        browser.await(row(FOURTH), "Key overdue (K-4)");
         checkLayout("overdue");
         browser.press(row(FOURTH) + " button.name");
         browser.press("dialog [data-does=remind]");
-        browser.await(".said", "is reminded of the key");
+        browser.await(".said", "Reminder sent to");
         browser.press(row(FOURTH) + " [data-does=take-back]");
         browser.awaitNo(row(FOURTH));
         browser.press("[data-filter=ALL]");
-        browser.await(row(FOURTH), "Key is back");
+        browser.await(row(FOURTH), "Key returned");
     }
 
     private void cancelInOtherLanguagesOnAPhone(int allocation) {
@@ -304,7 +304,7 @@ class StaffLoansTest {
     }
 
     private void giveAPublicReason(String reason) {
-        browser.await("dialog .warning", "It must name nobody.");
+        browser.await("dialog .warning", "Don’t include names.");
         browser.fill("dialog [name=reason]", reason);
         staff.confirm();
     }

@@ -55,7 +55,7 @@ class StudentLoansTest {
         phone.signIn("/#mine");
         String loaded = "performance.getEntriesByType('resource').some(each => each.name.endsWith('%s'))";
         browser.awaitThat("return " + loaded.formatted("/v1/users/me/loans"));
-        assertThat(browser.text()).doesNotContain("Long loans");
+        assertThat(browser.text()).doesNotContain("Lockers");
         assertThat(browser.ask("return " + loaded.formatted("loans.js"))).isEqualTo(false);
     }
 
@@ -86,7 +86,7 @@ class StudentLoansTest {
         browser.press("[name=area] option[value=Basement]");
         assertThat(browser.find(place("3")).isEnabled()).isFalse();
         browser.ask("[...document.querySelectorAll('[data-place]')].slice(10, 35).forEach(each => each.click())");
-        browser.await(".next-step", "You have chosen 20 places.");
+        browser.await(".next-step", "You have selected the maximum of 20 places.");
         alice.check("choose");
         browser.ask("document.querySelectorAll('[data-number]').forEach(each => each.click())");
         browser.press(".page-after");
@@ -96,7 +96,7 @@ class StudentLoansTest {
         browser.press(place("777"));
         browser.back();
         browser.press(".apply");
-        browser.await(".next-step", "3 of 20 chosen");
+        browser.await(".next-step", "3 of 20 selected");
         checkWithLargeText("choose");
         browser.press(".next-step .main");
     }
@@ -115,18 +115,18 @@ class StudentLoansTest {
         assertThat(alice.fact("wishes")).containsSubsequence("Locker 777", "Locker A7", "Locker 51");
         assertThat(alice.fact("ticket"))
                 .isEqualTo(library.application(ALICE).get("ticket").getAsString());
-        browser.await(".no-mail", "No mail can reach you");
+        browser.await(".no-mail", "We can’t email you");
         alice.check("applied");
         browser.press(".change");
         browser.press(".order li:first-child .remove");
         browser.press(".send");
-        browser.await(".done", "Your wishes are saved.");
+        browser.await(".done", "Preferences saved.");
         assertThat(alice.fact("wishes")).doesNotContain("777");
     }
 
     private void sheWithdrawsAndTakesAnyPlace() {
         alice.confirms(".allocation");
-        browser.await(".done", "Your application is withdrawn.");
+        browser.await(".done", "Application withdrawn.");
         browser.press(".apply");
         browser.press(".next-step .main");
         assertThat(browser.find(".send").isEnabled()).isFalse();
@@ -140,9 +140,9 @@ class StudentLoansTest {
     private void sheExtendsAndGivesBack() {
         LocalDate today = LocalDate.ofInstant(phone.node.one.clock.now(), ZoneOffset.UTC);
         library.staff("/v1/loans", LOAN.formatted(lockers.get(900), today, today.plusDays(10), 30));
-        browser.await(".loan .key", "fetch it at the desk");
+        browser.await(".loan .key", "collect it from the desk");
         DoubleTaps.tap(browser, ".extend", 150);
-        browser.await(".loan", "This loan has had its one extension.");
+        browser.await(".loan", "This loan has already been extended.");
         assertThat(browser.texts(".notice, .question")).isEmpty();
         assertThat(library.loan(ALICE).get("last_day").getAsString())
                 .isEqualTo(today.plusDays(40).toString());
@@ -152,7 +152,7 @@ class StudentLoansTest {
         checkWithLargeText("give-back");
         browser.keys(Keys.TAB);
         browser.enter();
-        browser.await("[data-past-loan]", "It ended early");
+        browser.await("[data-past-loan]", "Ended early");
         var second = library.staff("/v1/loans", LOAN.formatted(lockers.get(901), today, today.plusDays(1), 0));
         library.staff("/v1/loans/" + second.get("id") + ":handOver", "{'key':'K7'}");
         browser.ask("document.dispatchEvent(new Event('visibilitychange'))");
@@ -168,17 +168,17 @@ class StudentLoansTest {
         browser.await(".loan .alert", "you still have key K7");
         library.later(Duration.ofDays(1));
         alice.comes(ALICE);
-        browser.await(".standing", "so the substitute of");
+        browser.await(".standing", "so the fallback number from");
         alice.check("late");
         browser.press(".to-seats");
-        browser.await(".loan-hint", "Locker 802: the key is overdue.");
+        browser.await(".loan-hint", "Locker 802: your key is overdue.");
     }
 
     private void herLoanOutlastsTheAllocation() {
         String number = "{'number':'3 11 19 27 35 43','substitute':true}";
         library.byDesk(1, allocation + ":enterNumber", number);
         library.byDesk(2, allocation + ":enterNumber", number);
-        browser.await(".loan-hint", "is offered to you");
+        browser.await(".loan-hint", "You have been offered");
         browser.press(".loan-hint a");
         alice.awaits("OFFERED");
         assertThat(alice.fact("drawn-substitute")).contains("43");

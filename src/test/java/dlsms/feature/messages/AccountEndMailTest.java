@@ -28,7 +28,7 @@ class AccountEndMailTest extends WithCourier {
         assertThat(mail.letters).singleElement().satisfies(letter -> {
             assertThat(letter.reader().id()).isEqualTo(ANN);
             assertThat(letter.notice().until()).contains(letter.notice().time().plus(Duration.ofDays(30)));
-            assertThat(MessageText.of(letter).subject()).matches("Your account .* ends on \\w+ \\d+ \\w+");
+            assertThat(MessageText.of(letter).subject()).matches("Your library seat account expires on \\w+ \\d+ \\w+");
         });
     }
 }

@@ -168,25 +168,25 @@ class LoanMailsTest {
         bobMovesUp();
         List<String> charlie = assertSubjects(
                 CHARLIE,
-                "You have applied",
+                "Application received",
                 "Your ticket is on the list",
-                "No place for you so far",
-                "Locker L02 is offered",
+                "You are on the waitlist",
+                "You have been offered Locker L02",
                 "The library has removed your ticket");
-        assertThat(charlie.get(2)).contains("Your rank: 3 of 4", "ahead of you: 0", "The public number: ");
-        assertThat(charlie.get(4)).contains("The reason: Not enrolled");
+        assertThat(charlie.get(2)).contains("Your rank: 3 of 4", "ahead of you: 0", "Public number: ");
+        assertThat(charlie.get(4)).contains("Reason: Not enrolled");
         List<String> diana = assertSubjects(
                 DIANA,
-                "You have applied",
+                "Application received",
                 "Your ticket is on the list",
-                "You have withdrawn",
-                "Locker L03 is lent to you",
-                "You have received the key",
+                "Application withdrawn",
+                "Locker L03 is yours until",
+                "Key collected",
                 "Your loan ends on",
-                "Your loan is extended",
-                "Please bring the key back",
-                "Your key is noted as lost");
-        assertThat(diana.get(5)).contains("You can extend the loan once", "bring the key back");
+                "Loan extended",
+                "Please return your key",
+                "Key marked as lost");
+        assertThat(diana.get(5)).contains("You can extend the loan once", "return the key");
         assertThat(webhookBodies)
                 .anySatisfy(
                         body -> assertThat(body).contains("notice.place_accepted", "\"place\":\"L02\"", "first_day"))
@@ -217,15 +217,15 @@ class LoanMailsTest {
                 story.term.anybodyReads("/v1/allocations/1/draw").get("list").getAsString();
         List<String> mails = assertSubjects(
                 ALICE,
-                "You have applied: Lockers for the summer",
-                "You have changed your wishes",
+                "Application received: Lockers for the summer",
+                "Preferences updated",
                 "Your ticket is on the list",
-                "Locker L01 is offered to you until",
-                "The offer is over: Locker L01");
+                "You have been offered Locker L01: reply by",
+                "Your offer has expired: Locker L01");
         assertThat(mails.get(0)).contains(ticket + ", weight 1", "Basement / L01; Basement / L02");
-        assertThat(mails.get(1)).contains("Basement / L01; any free place");
+        assertThat(mails.get(1)).contains("Basement / L01; any available place");
         assertThat(mails.get(2))
-                .contains(Sha256.hex(list), "decides: Round 1000 (", "decides: Lotto (")
+                .contains(Sha256.hex(list), "for the draw: Round 1000 (", "by then: Lotto (")
                 .contains("https://seats.uni.example/#loans", "https://seats.uni.example/draw/1#" + ticket)
                 .doesNotContain("/#me");
         assertThat(mails.get(3)).contains("Your rank: 1 of 4", "Locker L01 · Basement · Main Library");
@@ -234,19 +234,19 @@ class LoanMailsTest {
     private void bobMovesUp() throws Exception {
         List<String> mails = assertSubjects(
                 BOB,
-                "You have applied",
+                "Application received",
                 "Your ticket is on the list",
-                "Locker L02 is offered",
-                "You have accepted: Locker L02",
-                "You have got a better wish: Locker L01",
-                "You have received the key",
+                "You have been offered Locker L02",
+                "Offer accepted: Locker L02",
+                "You have moved up to a higher preference: Locker L01",
+                "Key collected",
                 "Locker L01 is no longer available",
-                "Locker L02 is offered",
-                "You have returned the key",
-                "You have accepted: Locker L02",
-                "You have given back: Locker L02");
+                "You have been offered Locker L02",
+                "Key returned",
+                "Offer accepted: Locker L02",
+                "You have ended your loan: Locker L02");
         assertThat(mails.get(3)).contains("may still move");
-        assertThat(mails.get(6)).contains("bring the key", "The reason: Flooded");
+        assertThat(mails.get(6)).contains("Please return", "Reason: Flooded");
         assertThat(mails.get(7)).doesNotContain("Not enrolled");
         assertThat(mails.get(9)).doesNotContain("may still move");
     }
@@ -274,13 +274,15 @@ class LoanMailsTest {
         sendAll();
 
         assertThat(mails(inOrder.getFirst()))
-                .anyMatch(text -> text.startsWith("Locker L01 is offered") || text.startsWith("You have got a better"))
-                .noneMatch(text -> text.startsWith("Locker L02 is offered") || text.startsWith("Your ticket is on"));
+                .anyMatch(text ->
+                        text.startsWith("You have been offered Locker L01") || text.startsWith("You have moved up"))
+                .noneMatch(text ->
+                        text.startsWith("You have been offered Locker L02") || text.startsWith("Your ticket is on"));
         assertSubjects(inOrder.get(1), "You have left the allocation");
         assertThat(mails(inOrder.getLast()))
-                .anyMatch(text -> text.contains("its substitute decided: 1-2-3-4-5-6"))
+                .anyMatch(text -> text.contains("the fallback number was used: 1-2-3-4-5-6"))
                 .last()
                 .asString()
-                .contains("The allocation is cancelled", "The reason: Building work");
+                .contains("Allocation cancelled", "Reason: Building work");
     }
 }

@@ -117,7 +117,7 @@ class MailWriterTest {
         PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 1, "{subject} $1 </p><img src=x>");
         MimeMessage mail = arrived(SampleLetters.of(notice, "en", place));
 
-        assertThat(mail.getSubject()).startsWith("Your seat A5 Bcc: all@uni.example is cancelled");
+        assertThat(mail.getSubject()).startsWith("Your reservation for seat A5 Bcc: all@uni.example is cancelled");
         assertThat(mail.getHeader("Bcc")).isNull();
         assertThat(mail.getAllRecipients()).hasSize(1);
         assertThat(parts(mail).get(1).getContent().toString())

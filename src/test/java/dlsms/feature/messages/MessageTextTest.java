@@ -98,8 +98,8 @@ class MessageTextTest {
         MessageText text =
                 MessageText.of(SampleLetters.of(notice.wanted(SampleLetters.TIME), "en", SampleLetters.PLACE));
 
-        assertThat(text.subject()).isEqualTo("Seat A5 is free for you until 14:10");
-        assertThat(text.advice()).isEqualTo("Take it by 14:10. Then the next in line is asked.");
+        assertThat(text.subject()).isEqualTo("Seat A5 is available: accept by 14:10");
+        assertThat(text.advice()).isEqualTo("Accept by 14:10. After that, it goes to the next person.");
         assertThat(text.details())
                 .containsExactly(
                         "Seat A5 · Reading room · Floor 2 · Main library", "Tuesday 8 December, 15:00 – 17:00");
@@ -136,7 +136,7 @@ class MessageTextTest {
 
         assertThat(MessageText.of(SampleLetters.of(other, "en", SampleLetters.PLACE))
                         .subject())
-                .isEqualTo("Your time at seat A5 ends at Wednesday 9 December, 17:00");
+                .isEqualTo("Your reservation for seat A5 ends at Wednesday 9 December, 17:00");
     }
 
     /** Without isolation, a Hebrew name would move the adjacent number to its other side. */
@@ -146,6 +146,6 @@ class MessageTextTest {
         PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "A seat has become available");
 
         assertThat(MessageText.of(SampleLetters.of(notice, "en", place)).subject())
-                .isEqualTo("Seat \u2068אולם 5\u2069 is free for you until 14:10");
+                .isEqualTo("Seat \u2068אולם 5\u2069 is available: accept by 14:10");
     }
 }

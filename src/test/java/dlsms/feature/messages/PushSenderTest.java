@@ -114,7 +114,7 @@ class PushSenderTest {
                 ann(),
                 Optional.of(new Letter.SeatLocation("A5", "Silent", "1", "Main")),
                 new Letter.Library("", "https://seats.uni.example", ZoneOffset.UTC),
-                List.of(new Letter.Link("Take it", URI.create("https://seats.uni.example/do/t4-7-1"))),
+                List.of(new Letter.Link("Accept seat", URI.create("https://seats.uni.example/do/t4-7-1"))),
                 Optional.empty());
         return sender.send(letter, browsers().getFirst().id());
     }
@@ -130,7 +130,7 @@ class PushSenderTest {
         assertThat(send()).isEqualTo(new Delivery.Sent());
         PushService.Received received = service.received.getFirst();
         assertThat(received.path()).isEqualTo("/ann");
-        assertThat(received.message().get("title").getAsString()).contains("A5", "free");
+        assertThat(received.message().get("title").getAsString()).contains("A5", "available");
         assertThat(received.message().get("page").getAsString()).isEqualTo("/do/t4-7-1");
         assertThat(received.message().get("tag").getAsString())
                 .isEqualTo(topic(received))

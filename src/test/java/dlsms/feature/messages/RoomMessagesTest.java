@@ -158,6 +158,6 @@ class RoomMessagesTest extends WithCourier {
         request();
 
         assertThat(MessageText.of(letter(LIBRARIAN, Kind.APPROVAL_REQUESTED)).subject())
-                .contains("awaits your approval");
+                .contains("needs your approval");
     }
 }

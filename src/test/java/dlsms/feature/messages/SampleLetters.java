@@ -54,7 +54,7 @@ public final class SampleLetters {
                 Optional.of(place).filter(any -> isAboutSeat),
                 LIBRARY,
                 List.of(new Letter.Link(
-                        language.equals("de") ? "Annehmen" : language.equals("zh") ? "接受" : "Take it",
+                        language.equals("de") ? "Annehmen" : language.equals("zh") ? "接受" : "Accept seat",
                         URI.create("https://seats.uni.example/do#x=1&y=2"))),
                 Optional.empty());
     }

@@ -49,7 +49,7 @@ class StudentNotificationsTest {
         assertThat(browser.ask("return options.applicationServerKey.length")).isEqualTo(65L);
         browser.press(".to-me");
         alice.check("notifications");
-        browser.pressText("Show one now");
+        browser.pressText("Send a test");
         browser.await(".done", "on its way");
         assertThat(alice.node.one.notifications.endpoints).containsExactly(SentNotifications.PUSH_SERVICE + "alice");
 

@@ -61,7 +61,7 @@ class HallCodesTest {
         browser.open(node.uri("/hall/codes.html?branch=Main%20Library&area=Silent%20Study%20Zone"));
         var code = browser.find(".codes li[data-seat='3'] img");
         browser.await("[role=alert]", "Phones can’t open this address");
-        browser.await(".codes li", "Trial only");
+        browser.await(".codes li", "Test only");
         checkLayout("codes");
         String read = QrScanner.read(code.picture());
         assertThat(URI.create(read)).isEqualTo(node.uri("/s/3"));

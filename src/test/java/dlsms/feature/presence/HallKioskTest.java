@@ -88,7 +88,7 @@ class HallKioskTest {
                 .containsPattern("\"end_time\":\\s*\"[^\"]*:(00|15|30|45):00Z");
         assertThat(browser.text()).doesNotContain("Alice", "S2021001");
         browser.press("[data-action=END]");
-        browser.await("[role=status]", "is free again");
+        browser.await("[role=status]", "You have checked out");
         browser.goDark();
         checkLayout("kiosk-dark");
         browser.press("button.done");
@@ -126,7 +126,7 @@ class HallKioskTest {
         Awaitility.await().until(() -> browser.run(STATUS).equals(401L));
 
         signInAsAlice("wrong-password");
-        browser.await("[role=alert]", "check the ID and the password");
+        browser.await("[role=alert]", "Incorrect ID or password");
         checkLayout("kiosk-wrong");
         browser.fill("input[name=password]", "");
         browser.find("input[name=password]").sendKeys("password123");

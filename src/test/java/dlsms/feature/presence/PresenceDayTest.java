@@ -76,7 +76,7 @@ class PresenceDayTest {
 
         browser.resize(390, 780);
         browser.open(scanned);
-        browser.await(".sign-in", "The code is scanned");
+        browser.await(".sign-in", "Code scanned");
         alice.check("presence-sign-in");
         node.one.clock.forward(Duration.ofMinutes(4));
         alice.open("/"); // as after the redirect from the university's sign-in service
@@ -97,10 +97,10 @@ class PresenceDayTest {
         browser.find("input[inputmode=numeric]:focus");
         browser.await("main", "Staff at the desk");
         type("00000x");
-        awaitRefusal("CODE_WRONG", "This is not the code");
+        awaitRefusal("CODE_WRONG", "This code isn’t valid");
         alice.check("presence-wrong");
         type(old);
-        awaitRefusal("CODE_TOO_OLD", "This code is too old");
+        awaitRefusal("CODE_TOO_OLD", "This code has expired");
         type(shown("digits"));
         browser.await(".mine", "Checked in");
         assertThat(reservation(id).get("proof").getAsString()).isEqualTo("code");
@@ -113,7 +113,7 @@ class PresenceDayTest {
         String sent = shown("scan_code");
         node.one.clock.forward(CODE_ACCEPTED);
         alice.open("/#here/" + sent);
-        awaitRefusal("CODE_TOO_OLD", "This code is too old");
+        awaitRefusal("CODE_TOO_OLD", "This code has expired");
         browser.await("main", "Staff at the desk");
         alice.check("presence-too-old");
         assertThat(reservation(id).get("status").getAsString()).isEqualTo("CONFIRMED");
@@ -123,7 +123,7 @@ class PresenceDayTest {
         browser.resize(1280, 820);
         browser.set(".menu select.branch", BRANCH);
         browser.press(".todo button[aria-label='Check in: Alice Johnson']");
-        browser.await(".said", "Alice Johnson is at seat 38.");
+        browser.await(".said", "Alice Johnson is checked in at seat 38.");
         assertThat(reservation(id).get("proof").getAsString()).isEqualTo("desk");
     }
 
@@ -131,12 +131,12 @@ class PresenceDayTest {
     void scannedCodeIsValidInAnotherBrowserTab() {
         alice.signIn("/");
         alice.open("/#here/" + shown("scan_code"));
-        browser.await("h1", "You have no reservation here now");
+        browser.await("h1", "You have no reservation here right now");
         alice.check("presence-nothing-due");
         node.one.clock.forward(Duration.ofMinutes(3));
         browser.anotherTab();
         alice.open("/s/" + FIRST_SEAT);
-        browser.await(".desk", "You are checked in at once");
+        browser.await(".desk", "You’ll be checked in straight away");
         browser.press(".desk .main");
         browser.await(".mine", "Checked in");
     }
@@ -163,18 +163,18 @@ class PresenceDayTest {
         alice.staff("/v1/reservations/" + id + ":checkIn", "{}");
         alice.open("/s/" + FIRST_SEAT);
         alice.signIn("S2021002", "password123");
-        browser.await(".empty", "Nobody sits here");
+        browser.await(".empty", "Report empty seat");
         alice.check("presence-taken");
         browser.press(".empty");
         type(shown("digits"));
-        browser.await(".desk .done", "Seat 38 is released at");
+        browser.await(".desk .done", "Seat 38 will be released at");
 
         browser.tell("Network.clearBrowserCookies", Map.of());
         browser.ask("localStorage.clear()");
         alice.signIn("/");
         browser.await(".mine", "Are you still there?");
         alice.check("presence-still-there");
-        browser.pressText("I am still here");
+        browser.pressText("I’m still here");
         type(shown("digits"));
         browser.await(".mine", "Checked in");
         browser.awaitNo(".asks");
@@ -190,7 +190,7 @@ class PresenceDayTest {
         browser.press("[data-action=CHECK_IN]");
         browser.find("input[inputmode=numeric]:focus");
         type("00000x");
-        awaitRefusal("CODE_WRONG", "This is not the code");
+        awaitRefusal("CODE_WRONG", "This code isn’t valid");
         alice.check("presence-kiosk");
         type(shown("digits"));
         browser.await(".done-now", "Seat 38 is yours");
@@ -202,7 +202,7 @@ class PresenceDayTest {
         alice.open("/hall/here.html");
         browser.fill("[name=key]", "no.key");
         browser.press("form button");
-        browser.await("[role=alert]", "wrong, expired or withdrawn");
+        browser.await("[role=alert]", "invalid, expired or revoked");
         alice.check("presence-key");
         browser.fill("[name=key]", newKey(3));
         browser.press("form button");
@@ -218,7 +218,7 @@ class PresenceDayTest {
         setOffline(true);
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
-                .until(() -> browser.text().contains("no connection"));
+                .until(() -> browser.text().contains("is offline"));
         assertThat(browser.texts(".six, img")).isEmpty();
         alice.check("presence-screen-lost");
         setOffline(false);

@@ -235,7 +235,7 @@ class MyDataTest {
             assertThat(browser.ask("return performance.getEntriesByType('resource').map(each => each.name).join()"))
                     .asString()
                     .doesNotContain("my-data.js", "en-data.js", "personalData");
-            show(browser, "en", "Last passage through a gate");
+            show(browser, "en", "Last gate entry or exit");
             Path own = downloadsTo(browser, folder.resolve("own"));
             browser.keys(Keys.TAB, Keys.ENTER);
             assertThat(saved(own).get("reservations"))
@@ -275,7 +275,7 @@ class MyDataTest {
         assertThat(browser.barriers()).isEmpty();
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-person-data.png"));
         downloadsTo(browser, folder);
-        browser.pressText("Save stored data");
+        browser.pressText("Download personal data");
         assertThat(column(saved(folder), "identities", "subject")).containsExactly("a-4711");
     }
 

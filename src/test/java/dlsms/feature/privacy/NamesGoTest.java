@@ -313,14 +313,14 @@ class NamesGoTest {
                 .isEqualTo(403);
         StaffPagesTest.signIn(node, browser);
         browser.open(node.uri("/staff#cluster"));
-        browser.await(".keep-names", "keeps for ever");
+        browser.await(".keep-names", "kept indefinitely");
         browser.fill("input[name=keep_names_days]", Integer.toString(DAYS));
         browser.enter();
-        browser.await("dialog", "cannot be undone");
+        browser.await("dialog", "can’t be undone");
         checkLayout("ask");
         assertThat(node.one.gateway.machine().history().names().days()).isZero();
         browser.enter();
-        browser.await(".keep-names", "knows for 30 days");
+        browser.await(".keep-names", "kept for 30 days");
         checkLayout("set");
     }
 
@@ -334,7 +334,7 @@ class NamesGoTest {
         browser.set(".menu select.branch", "Lane");
         browser.await(".all-figures", ReportHistory.ATTIC);
         for (String[] each : new String[][] {
-            {"de", "ohne Namen", "Berichte"}, {"zh", "不含姓名", "报表"}, {"en", "without names", "Reports"}
+            {"de", "ohne Namen", "Berichte"}, {"zh", "不含姓名", "报表"}, {"en", "have been anonymised", "Reports"}
         }) {
             browser.set(".menu footer select", each[0]);
             browser.await("h1", each[2]);
@@ -344,7 +344,7 @@ class NamesGoTest {
             browser.await(".nameless", each[1]);
             browser.await("[data-question=board]", "ISO 11620");
         }
-        assertThat(browser.text()).contains("The seat occupancy rate was").doesNotContain("People who stayed away\n");
+        assertThat(browser.text()).contains("The seat occupancy rate was").doesNotContain("People with no-shows\n");
         browser.resize(1280, ((Number) browser.ask("return document.documentElement.scrollHeight")).intValue());
         checkLayout("report");
     }

@@ -91,12 +91,12 @@ class StaffReportsTest {
      */
     @Test
     void reportShowsOverallOccupancy() {
-        assertThat(answer("full")).isEqualTo("The seats were in use for 24% of the opening hours.");
+        assertThat(answer("full")).isEqualTo("Seats were in use for 24% of opening hours.");
         assertThat(texts("full", "dd")).containsExactly("24%", "68", "15", "6");
         assertThat(texts("full", "tbody td")).containsExactly("24%", "68", "288", "5", "8%", "24", "288", "3");
         assertThat(String.join(" ", texts("full", "p")))
-                .containsPattern("on Wednesday.* at (13:00|1:00 PM), people used 5 of 6 seats")
-                .contains("on only 1 of 6 open days");
+                .containsPattern("on Wednesday.* at (13:00|1:00 PM), 5 of 6 seats were in use")
+                .contains("on only 1 of 6 opening days");
         checkLayout("answers");
         browser.resize(640, 410); // The size of the viewport at 200% zoom.
         assertThat(browser.isWiderThanWindow()).isFalse();
@@ -108,55 +108,55 @@ class StaffReportsTest {
     void futureHoursDoNotLowerOccupancy() {
         choose(history.monday, history.monday.plusDays(13));
         browser.await("[data-question=full] tbody", "576");
-        assertThat(answer("full")).contains("24% of the opening hours");
+        assertThat(answer("full")).contains("24% of opening hours");
         choose(history.monday.plusDays(1), history.monday.plusDays(1));
-        browser.await("[data-question=full] .answer", "38% of the opening hours, up from 33%");
+        browser.await("[data-question=full] .answer", "38% of opening hours, up from 33%");
         choose(history.monday.minusDays(7), history.monday.minusDays(1));
-        browser.await("[data-question=full] .small", "The period before has no figures");
-        assertThat(answer("away")).isEqualTo("Nobody missed a reservation.");
-        assertThat(answer("change")).isEqualTo("A shorter time to check in would have freed no seat.");
+        browser.await("[data-question=full] .small", "no figures for the previous period");
+        assertThat(answer("away")).isEqualTo("No one missed a reservation.");
+        assertThat(answer("change")).isEqualTo("A shorter check-in window would not have freed any seats.");
     }
 
     @Test
     void reportShowsTheBusiestTimesAndAreas() {
         assertThat(answer("when"))
-                .containsPattern("on Wednesday at (13:00|1:00 PM) \\(83% in use\\), .* was Tuesday.* \\(38%\\)");
+                .containsPattern("was Wednesday at (13:00|1:00 PM) \\(83% in use\\), .* was Tuesday.* \\(38%\\)");
         assertThat(texts("when", ".heat tbody tr:nth-child(3) td"))
                 .map(text -> text.replace(" ", ""))
                 .containsExactly("0%", "0%", "0%", "0%", "83%", "83%", "17%", "17%");
         browser.find("[data-question=when] summary").sendKeys(Keys.ENTER);
         assertThat(texts("when", "details td:nth-child(2)")).containsExactly("33%", "38%", "25%", "25%", "10%", "10%");
         assertThat(answer("where"))
-                .isEqualTo("The fullest area was Hall (31%), and the emptiest was " + ATTIC + " (8%).");
+                .isEqualTo("The busiest area was Hall (31%), and the quietest was " + ATTIC + " (8%).");
         assertThat(texts("where", "tbody tr")).contains("Hall 31% 4 60", "Lane 24% 6 68");
-        assertThat(texts("where", "h3 + p").getFirst()).startsWith("The fullest library was Lane (24%)");
+        assertThat(texts("where", "h3 + p").getFirst()).startsWith("The busiest library was Lane (24%)");
     }
 
     /** Each of the four no-shows blocked its seat for 15 minutes. */
     @Test
     void reportShowsNoShowsByAreaAndGroup() {
-        assertThat(answer("away")).isEqualTo("Nobody came for 4 of 19 reservations (21%), which cost 1 seat hour.");
+        assertThat(answer("away")).isEqualTo("No-shows accounted for 4 of 19 reservations (21%), wasting 1 seat hour.");
         assertThat(texts("away", "dd")).containsExactly("2", "1", "1", "3");
         assertThat(texts("away", "tbody tr"))
-                .containsExactly(ATTIC + " 67% 4 6 1", "Hall 0% 0 13 0", "law 27% 3 11", "Without a group 13% 1 8");
+                .containsExactly(ATTIC + " 67% 4 6 1", "Hall 0% 0 13 0", "law 27% 3 11", "No group 13% 1 8");
     }
 
     /** In the hall, one seat was reserved for 18 hours, two seats for 8 hours, three for 6, and all four for 2. */
     @Test
     void reportEstimatesTheEffectOfRuleAndSeatChanges() {
-        assertThat(answer("change")).contains("With 10 minutes", "0.3 seat hours more", "1 of 15 check-ins");
+        assertThat(answer("change")).contains("Allowing 10 minutes", "freed 0.3 seat hours", "1 of 15 check-ins");
         assertThat(texts("change", "tbody tr"))
                 .containsExactly(
                         "5 minutes 0.7 2 13%", "10 minutes 0.3 1 7%", "Hall 4 / 4 0 2", ATTIC + " 2 / 2 0 0.3");
-        browser.await("#seats-effect", "no room for 2 seat hours, which is 3% of");
+        browser.await("#seats-effect", "would have been 2 seat hours, or 3% of");
         browser.find("input[name=seats]").sendKeys(Keys.ARROW_DOWN);
-        browser.await("#seats-effect", "no room for 10 seat hours, which is 17% of");
+        browser.await("#seats-effect", "would have been 10 seat hours, or 17% of");
         browser.fill("input[name=seats]", "7");
         browser.await("#seats-effect", "for 2 h. In that time, 3 more seats would have added at most 6 seat hours.");
         browser.fill("input[name=seats]", "-1");
-        browser.await("#seats-effect", "Type a whole number from 0 to 20,000.");
+        browser.await("#seats-effect", "Enter a whole number from 0 to 20,000.");
         browser.set("select[name=area]", ATTIC);
-        browser.await("#seats-effect", "no room for 0.3 seat hours");
+        browser.await("#seats-effect", "shortfall would have been 0.3 seat hours");
     }
 
     @Test
@@ -168,8 +168,8 @@ class StaffReportsTest {
                 const picture = new DOMParser().parseFromString(arguments[0], 'image/svg+xml');
                 return [...picture.querySelectorAll('text')].map(each => each.textContent).join('|');""", svg);
         assertThat(said.toString())
-                .startsWith("Arts & <Letters> · Lane|Use of the seats · ")
-                .contains("|24%|Use of the opening hours|68|Seat hours used|15|Check-ins|6|", "|" + ATTIC + "|8%|");
+                .startsWith("Arts & <Letters> · Lane|Seat usage · ")
+                .contains("|24%|Occupancy|68|Seat hours used|15|Check-ins|6|", "|" + ATTIC + "|8%|");
         assertThat(svg).contains("href=\"data:image/svg+xml").doesNotContainPattern("href=\"(?!data:)");
         var png = ImageIO.read(new ByteArrayInputStream(save("PNG", 2)));
         assertThat(List.of(png.getWidth(), png.getHeight())).containsExactly(3508, 2480);
@@ -194,12 +194,12 @@ class StaffReportsTest {
         LocalDate last = history.monday.plusDays(6);
         choose(last.minusDays(365), last);
         browser.await("[data-question=full] dd", "92");
-        browser.await("[data-question=full] .small", "Use is recorded on only 7 of ");
+        browser.await("[data-question=full] .small", "Use was recorded on only 7 of ");
         choose(last.minusDays(366), last);
-        browser.await(".report .alert", "at most 366 days");
+        browser.await(".report .alert", "up to 366 days");
         assertThat(browser.barriers()).isEmpty();
         browser.find(".report .chip:last-of-type").sendKeys(Keys.ENTER);
-        browser.await("[data-question=none]", "No seat was used in this period");
+        browser.await("[data-question=none]", "No seats were used in this period");
         checkLayout("none");
     }
 
@@ -207,7 +207,7 @@ class StaffReportsTest {
     void reportWarnsIfThePeriodExceedsRetention() {
         history.change("/v1/settings", "{'retention_days':800}");
         choose(history.monday.minusDays(830), history.monday.minusDays(790));
-        browser.await(".incomplete", "The figures may be too low");
+        browser.await(".incomplete", "These figures may be too low");
         assertThat(browser.barriers()).isEmpty();
         showTheSecondWeek();
         assertThat(browser.texts(".incomplete")).isEmpty();

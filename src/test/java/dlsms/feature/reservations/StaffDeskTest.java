@@ -108,10 +108,10 @@ class StaffDeskTest {
         int id = reserve(1, 1);
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-due.png"));
         browser.press(".todo button[aria-label='Check in: Alice Johnson']");
-        browser.await(".said", "Alice Johnson is at seat 1.");
+        browser.await(".said", "Alice Johnson is checked in at seat 1.");
         browser.find(block(id) + ".in");
         StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations/" + id + ":stepAway"), "{}"));
-        browser.press(".todo button[aria-label='Is back: Alice Johnson']");
+        browser.press(".todo button[aria-label='End break: Alice Johnson']");
         browser.find(block(id) + ".in");
     }
 
@@ -170,8 +170,8 @@ class StaffDeskTest {
         browser.find("dialog select[name=seat]");
         assertThat(browser.ask("return document.querySelector('dialog select[name=seat]').value"))
                 .isEqualTo("22");
-        browser.pressText("Book");
-        browser.await("dialog .alert", "Say first for whom the seat is");
+        browser.pressText("Reserve");
+        browser.await("dialog .alert", "Search for a person and select them first");
     }
 
     @Test
@@ -218,7 +218,7 @@ class StaffDeskTest {
         int id = reserve(6, 8);
         browser.press(block(id));
         browser.fill("dialog [name=reason]", "Fire drill");
-        browser.pressText("Cancel the reservation");
+        browser.pressText("Cancel reservation");
         browser.awaitNo(block(id));
         assertThat(reservation(id).get("status").getAsString()).isEqualTo("CANCELLED");
         assertThat(node.send(node.byStaff("/v1/users/6/notices")).body()).contains("Fire drill");
@@ -231,10 +231,10 @@ class StaffDeskTest {
                         .statusCode())
                 .isEqualTo(200);
         reserve(8, 9);
-        browser.press(".todo button[aria-label='Give seat: Grace Hopper']");
+        browser.press(".todo button[aria-label='Assign seat: Grace Hopper']");
         browser.await("dialog .chosen", "Grace Hopper");
         browser.set("dialog select[name=seat]", "12");
-        browser.pressText("Book");
+        browser.pressText("Reserve");
         browser.await(".said", "Seat 12 is reserved for Grace Hopper until");
     }
 

@@ -133,13 +133,13 @@ class StudentChangesTest {
         browser.awaitNo("#app[aria-busy]");
 
         pressSeat(A1 + 4);
-        browser.pressText("Change to this seat");
+        browser.pressText("Move to this seat");
         browser.await(".undo", "Changed to A5");
         undo();
         browser.await(".mine h2", "Seat A1");
 
         browser.press(".mine .next");
-        browser.await(".undo", "A1 given back");
+        browser.await(".undo", "A1 released");
         browser.press(".to-mine");
         browser.await(".plain", "Reading hall · Floor 2");
         alice.check("undo");
@@ -151,7 +151,7 @@ class StudentChangesTest {
         alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
         alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":%d}".formatted(WebNode.BOB, A1));
         browser.press(".mine .next");
-        browser.await(".undo", "The seat is offered to somebody who waited.");
+        browser.await(".undo", "The seat has been offered to someone on the waitlist.");
         browser.awaitNo(".undo .again");
         assertThat(browser.complaints()).isEmpty();
     }
@@ -197,7 +197,7 @@ class StudentChangesTest {
         browser.await(".mine h2", "Seat A21");
         browser.press(".mine .options");
         browser.pressText("Cancel");
-        browser.await(".undo", "A21 given back");
+        browser.await(".undo", "A21 released");
         undo();
         browser.await(".mine h2", "Seat A21");
         assertThat(held()).containsExactly(held(A1 + 20, at(day, 11), at(day, 14)));
@@ -221,7 +221,7 @@ class StudentChangesTest {
         browser.await(".sheet h2", "Seats A1, A4, A5");
         alice.check("together");
         browser.press(".sheet .main");
-        browser.await(".notice", "Somebody has this seat");
+        browser.await(".notice", "This seat is taken");
         assertThat(held()).isEmpty();
         alice.check("week-taken");
         browser.press(".notice button");
@@ -233,8 +233,8 @@ class StudentChangesTest {
                 .contains(held(A1, at(soon, 8), at(soon, 10)), held(A1 + 4, at(last, 8), at(last, 10)));
         browser.press(".mine .options");
         alice.check("series");
-        browser.pressText("Give back only A5");
-        browser.await(".undo", "A5 given back");
+        browser.pressText("Release A5 only");
+        browser.await(".undo", "A5 released");
         browser.pressText("Cancel all 5");
         browser.awaitNo(".mine");
         assertThat(held()).isEmpty();
@@ -312,7 +312,7 @@ class StudentChangesTest {
         browser.press(".sheet .main");
         alice.othersTake(A1, Duration.ofHours(3));
         browser.ask("release()");
-        browser.await(".beside", "A2 beside it is free: reserve");
+        browser.await(".beside", "Reserve A2 next to it");
         alice.check("race-lost");
         browser.press(".beside");
         browser.await(".mine h2", "Seat A2");
@@ -326,12 +326,12 @@ class StudentChangesTest {
             alice.othersTake(seat, now, seat == A1 + 9 ? Duration.between(now, free) : Duration.ofHours(3));
         }
         Object clock = browser.run("return (await import('/times.js')).clock(new Date(arguments[0]))", free.toString());
-        browser.awaitThat("return document.querySelector('.none p')?.textContent === 'The first seat falls free at "
-                + clock + ".'");
+        browser.awaitThat(
+                "return document.querySelector('.none p')?.textContent === 'The next seat is free at " + clock + ".'");
         alice.check("full");
         browser.press(".none .then");
         browser.await(".seat.free", "A10");
         browser.press(".together option[value='2']");
-        browser.await(".none", "No 2 free seats stand together here.");
+        browser.await(".none", "There aren’t 2 free seats together here.");
     }
 }

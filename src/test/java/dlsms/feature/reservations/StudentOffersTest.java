@@ -47,18 +47,18 @@ class StudentOffersTest {
                 alice.staff("/v1/reservations", wish.formatted(BOB, FIRST_SEAT, "start_time", start, "end_time", end)));
         alice.staff("/v1/waitlist", wish.formatted(ALICE, FIRST_SEAT, "desired_time", start, "desired_end_time", end));
         alice.signIn("/");
-        browser.await(".waits", "You are number 1 in line");
+        browser.await(".waits", "You are number 1 on the waitlist");
         browser.press("select.branch option[value='Main Library']");
         browser.press(".when");
         browser.press("select[name=day] option:nth-child(4)");
         alice.staff("/v1/reservations/" + taken.getAsJsonObject().get("id") + ":cancel", "{}");
-        browser.await(".offer", "is free for you: ");
+        browser.await(".offer", "is available: ");
         browser.await(".offer", "Engineering Library");
         browser.awaitThat(
-                "return /Seat 38.* is free for you. Take it by/.test(document.querySelector('.heard').textContent)");
+                "return /Seat 38.* is available. Accept by/.test(document.querySelector('.heard').textContent)");
         alice.check("offer-elsewhere");
         browser.press(".offer .main");
-        browser.await(".mine", "Begins in");
+        browser.await(".mine", "Starts in");
         assertThat(alice.node
                         .send(alice.node.byStaff("/v1/users/1/reservations"))
                         .body())
@@ -71,7 +71,7 @@ class StudentOffersTest {
         alice.othersTake(FIRST_SEAT, Duration.ofHours(1));
         alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":%d}".formatted(ALICE, FIRST_SEAT));
         alice.signIn("/");
-        browser.await(".waits", "You are number 1 in line");
+        browser.await(".waits", "You are number 1 on the waitlist");
         alice.changeSeat(FIRST_SEAT, "{\"retired\":true,\"cancel_reservations\":true}");
         browser.await(".told", "no longer on the waitlist for seat 38");
     }
@@ -83,6 +83,6 @@ class StudentOffersTest {
         alice.staff("/v1/openingHours:set", "{\"branch\":\"Engineering Library\",\"closed_all_week\":true}");
         browser.press(".sheet .main");
         browser.await(".notice", "closed");
-        browser.await(".legend", "Closed. No opening hours are planned yet.");
+        browser.await(".legend", "Closed until further notice.");
     }
 }

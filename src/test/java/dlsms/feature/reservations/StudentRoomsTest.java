@@ -52,20 +52,20 @@ class StudentRoomsTest {
         browser.press(".size option[value='8']");
         browser.await(".sheet h2", "Room G3, for 8");
         browser.await(".legend", "1 free");
-        browser.pressText("Say who comes");
+        browser.pressText("Add guests");
         browser.await(".people", "One guest must confirm");
         browser.fill("[name=people]", "5");
         browser.fill("[name=guests]", "S2021002");
         alice.check("room");
         browser.press(".sheet .main");
         browser.await(".mine", "1 more guest must confirm by");
-        browser.await(".mine", "S2021002: no answer yet");
+        browser.await(".mine", "S2021002: no reply yet");
         browser.await(".mine", "People: 5");
         alice.check("room-waits");
 
         changeUser("S2021002");
         browser.await(".invitation", "Invitation from Alice");
-        browser.await(".plain", "invites you to room G3");
+        browser.await(".plain", "has invited you to room G3");
         alice.check("room-invitation");
         browser.press(".invitation .main");
         browser.await(".invitation", "You have confirmed.");
@@ -108,7 +108,7 @@ class StudentRoomsTest {
         browser.press(".desk .main");
         browser.await(".sheet h2", "Room G3, for 8");
         browser.press(".sheet .main");
-        browser.await(".mine", "The library must approve by");
+        browser.await(".mine", "Awaiting approval");
     }
 
     @Test
@@ -119,7 +119,7 @@ class StudentRoomsTest {
         browser.press(".sheet .main");
         browser.find(".mine");
         alice.open("/s/" + FIRST_SEAT);
-        browser.await(".desk .main", "Change to this seat");
+        browser.await(".desk .main", "Move to this seat");
         browser.press(".desk .main");
         browser.await(".desk .mine", "G2");
     }
@@ -136,21 +136,21 @@ class StudentRoomsTest {
         setRules("{\"approval_hours\":24}");
         alice.signIn("/");
         browser.press("li[data-seat='" + ROOM + "'] button");
-        browser.await(".sheet", "The library must approve this reservation.");
+        browser.await(".sheet", "This reservation needs the library’s approval.");
         browser.press(".sheet .main");
-        browser.await(".mine", "The library must approve by");
-        browser.pressText("Change guests");
+        browser.await(".mine", "Awaiting approval");
+        browser.pressText("Edit guests");
         browser.fill("[name=guests]", "S2021002, <b>nobody</b>");
         browser.pressText("Save guests");
-        browser.await("[role=alert]", "Nobody else has the ID or mail address “<b>nobody</b>”.");
+        browser.await("[role=alert]", "No one else has the ID or email address “<b>nobody</b>”.");
         alice.check("room-guests");
         browser.fill("[name=guests]", "S2021002");
         browser.pressText("Save guests");
-        browser.await(".mine", "S2021002: no answer yet");
+        browser.await(".mine", "S2021002: no reply yet");
 
         int id = reservation().get("id").getAsInt();
         alice.staff("/v1/reservations/" + id + ":decide", "{\"approve\":true}");
-        browser.await(".mine", "The library has approved it.");
+        browser.await(".mine", "Approved by the library.");
         alice.open(alice.node.link(BOB, ActionLink.Action.DECLINE_INVITATION, id, now().plusSeconds(3_600)));
         browser.await(".state", "You are invited");
         browser.pressText("Decline");
@@ -203,7 +203,7 @@ class StudentRoomsTest {
         browser.press("li[data-seat='41'] button");
         browser.press(".sheet .main");
         browser.press(".options");
-        browser.pressText("Stay 45 min longer");
+        browser.pressText("Extend by 45 min");
         browser.awaitThat("return !document.querySelector('#app[aria-busy], .alert')");
         assertThat(reserved("end_time")).isEqualTo(end.plus(Duration.ofMinutes(45)));
         assertThat(end.atZone(zone()).toLocalTime().toSecondOfDay() % (45 * 60)).isZero();
@@ -219,12 +219,12 @@ class StudentRoomsTest {
         setRules("{\"first_day\":\"%s\",\"last_day\":\"%s\",\"slots\":\"08:00-13:00\",\"explanation\":\"Exams\"}"
                 .formatted(today.minusDays(1), today.plusDays(9)));
         alice.signIn("/#me");
-        browser.await(".me", "You can reserve only these periods: 08:00–13:00.");
+        browser.await(".me", "You can only reserve these time slots: 08:00–13:00.");
         assertThat(browser.texts(".rules"))
-                .anySatisfy(list -> assertThat(list).contains("these periods", "In effect from", "The reason: Exams"))
+                .anySatisfy(list -> assertThat(list).contains("these time slots", "In effect from", "Reason: Exams"))
                 .anySatisfy(list -> assertThat(list)
                         .contains("2 guests must confirm", "30 reservations a term", "the code on the screen")
-                        .contains("for 14, then 30 days", "In effect since", "The reason: Rooms are <scarce>."))
+                        .contains("last 14, then 30 days", "In effect since", "Reason: Rooms are <scarce>."))
                 .noneMatch(list -> list.contains("Your group"));
         alice.check("rules");
     }

@@ -80,7 +80,7 @@ class StaffHoursTest {
                         + "[{\"days\":[\"MONDAY\"],\"opens\":\"8:00\",\"closes\":\"9:00\"}]}");
         open();
         browser.pressText("Change");
-        browser.press("button[aria-label='Monday: Remove this time']");
+        browser.press("button[aria-label='Monday: Remove these hours']");
         browser.pressText("Save");
         assertThat(browser.ask("return document.querySelector('dialog form').checkValidity()"))
                 .isEqualTo(false);
@@ -106,7 +106,7 @@ class StaffHoursTest {
         set("set", "{\"branch\":\"Main Library\"}");
         open();
         browser.pressText("Change");
-        browser.press("button[aria-label='Monday: Add a time']");
+        browser.press("button[aria-label='Monday: Add hours']");
         browser.pressText("Save");
         browser.awaitNo("dialog");
         String saved = day(inDays(2));
@@ -138,7 +138,7 @@ class StaffHoursTest {
         browser.ask("window.tapped = [];"
                 + "addEventListener('pointerdown', event => tapped.push(event.target.value), true)");
 
-        DoubleTaps.tap(browser, "button[aria-label='Monday: Remove this time']", 80);
+        DoubleTaps.tap(browser, "button[aria-label='Monday: Remove these hours']", 80);
 
         assertThat(browser.ask("return tapped")).isEqualTo(List.of("08:00-12:00", "14:00-18:00"));
         assertThat(browser.ask("return document.querySelectorAll('.week-form .span').length"))
@@ -153,10 +153,10 @@ class StaffHoursTest {
         browser.pressText("Import");
         browser.find("#table").sendKeys(table.toString());
         browser.await("dialog .hit", "no column has a title for times");
-        browser.await("dialog .alert b", "Choose above which column is which");
+        browser.await("dialog .alert b", "Match them above");
         choose("Auf", "opens");
         browser.await("dialog .hit", "has no end");
-        browser.await("dialog .alert b", "Choose above which column is which");
+        browser.await("dialog .alert b", "Match them above");
         choose("Zu", "closes");
         browser.await("dialog .preview", "08:00-12:00");
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-columns.png"));

@@ -54,11 +54,11 @@ class StaffRulesTest {
     @Test
     void rulesForADateRangeAreCreatedMovedAndRemoved() {
         openRulesOf("exams");
-        browser.pressText("Add rules for certain days");
+        browser.pressText("Add rules for specific dates");
         browser.set("dialog [name=first_day]", "2031-01-18");
         browser.set("dialog [name=last_day]", "2031-01-02");
         browser.pressText("Add");
-        browser.await("dialog .alert", "The last day lies before the first.");
+        browser.await("dialog .alert", "The last day can’t be before the first.");
         browser.set("dialog [name=last_day]", "2031-02-06");
         browser.pressText("Add");
         browser.find(".period");
@@ -77,7 +77,7 @@ class StaffRulesTest {
 
         browser.pressText("Remove these rules");
         browser.pressText("Remove");
-        browser.await(".said", "The rules for these days are removed.");
+        browser.await(".said", "Rules for these dates removed.");
         assertThat(get("/v1/bookingRules").toString()).doesNotContain("exams");
     }
 
@@ -88,7 +88,7 @@ class StaffRulesTest {
         add("slots");
         browser.fill("[name=slots]", "mornings");
         browser.pressText("Save");
-        browser.await(".alert", "write it as in this example: 08:00-13:00");
+        browser.await(".alert", "Use this format: 08:00-13:00");
         browser.fill("[name=slots]", "13:00-18:00; 8:00-13:00");
         add("only_for_now");
         browser.set("[name=only_for_now]", "false");
@@ -116,8 +116,8 @@ class StaffRulesTest {
         browser.set("[name=presence]", "network");
         browser.fill("[name=networks]", "127.0.0.0/8");
         save();
-        browser.await(".presence", "at the address 127.0.0.1");
-        browser.await(".presence", "Your address is in the networks.");
+        browser.await(".presence", "IP address as 127.0.0.1");
+        browser.await(".presence", "Your address is within these networks.");
         browser.set("[name=presence]", "code");
         save();
         browser.await(".presence", "No screen has fetched a code yet.");
@@ -131,7 +131,7 @@ class StaffRulesTest {
                 .propose(Call.bySystem("", Duration.ofSeconds(20)), suspend, answer -> true)
                 .join();
         open("today");
-        browser.await(".screens-off", SILENT + ": the screens have been off since");
+        browser.await(".screens-off", SILENT + ": the screens have been offline since");
         checkLayout("today-screens-off");
         JsonObject code = call(node.request("/v1/presence:code"), "{'key':'%s'}".formatted(key));
         assertThat(code.get("area").getAsString()).isEqualTo(SILENT);
@@ -145,7 +145,7 @@ class StaffRulesTest {
         int id = reserve(3, 2, node.one.clock.now(), "");
         browser.press(".todo button.name");
         browser.pressText("Check in");
-        browser.await(".said", "is at seat");
+        browser.await(".said", "is checked in at seat");
         assertThat(get("/v1/reservations/" + id).get("proof").getAsString()).isEqualTo("desk");
         open("reports");
         browser.await(".proven tbody tr", SILENT + " 1 0 0 1 0");
@@ -157,8 +157,8 @@ class StaffRulesTest {
         browser.fill(".search", "api:Door 1");
         browser.pressText("Door 1");
         browser.pressText("Edit");
-        browser.pressText("Sign out everywhere");
-        browser.await(".said", "is signed out");
+        browser.pressText("Sign out on all devices");
+        browser.await(".said", "has been signed out");
         var request = post(node.request("/v1/presence:code"), "{\"key\":\"%s\"}".formatted(key));
         assertThat(StaffPagesTest.ask(node, request).body()).contains("DEVICE_KEY_INVALID");
     }
@@ -188,10 +188,10 @@ class StaffRulesTest {
     }
 
     private static String makeScreenKey() {
-        browser.pressText("Make a key for a screen or a gate");
+        browser.pressText("Create a key for a screen or gate");
         browser.fill("dialog [name=name]", "Door 1");
         checkLayout("key-form");
-        browser.pressText("Make the key");
+        browser.pressText("Create key");
         browser.await("dialog", "api:Door 1");
         checkLayout("key");
         String address = browser.find(".device-key").getText();
@@ -215,19 +215,19 @@ class StaffRulesTest {
         open("today");
         browser.await("nav a[href='#approvals']", "2");
         browser.press("nav a[href='#approvals']");
-        browser.await(".approvals tbody", "G1 has not answered");
+        browser.await(".approvals tbody", "G1 no reply");
         checkLayout("approvals");
         browser.press(".approvals button.name");
-        browser.await("dialog", "waits for approval until");
+        browser.await("dialog", "needs approval by");
         browser.await("dialog", "3 people");
         checkLayout("reservation-party");
         browser.pressText("Approve");
-        browser.await(".said", "is approved.");
+        browser.await(".said", "Reservation approved for");
         browser.await("nav a[href='#approvals']", "1");
-        browser.pressText("Refuse");
+        browser.pressText("Decline");
         browser.fill("dialog [name=reason]", "The room is needed for a course.");
-        browser.pressText("Refuse");
-        browser.await("#content", "No reservation waits for approval.");
+        browser.pressText("Decline");
+        browser.await("#content", "No reservations are awaiting approval.");
         assertThat(get("/v1/reservations/" + first).toString()).contains("\"approved\":true", "CONFIRMED");
         assertThat(get("/v1/reservations/" + second).toString()).contains("CANCELLED");
         assertThat(get("/v1/users/2/notices").toString()).contains("The room is needed for a course.");
@@ -240,7 +240,7 @@ class StaffRulesTest {
         browser.fill("dialog [name=people]", "4");
         checkLayout("seat-group-room");
         browser.press("dialog button.main");
-        browser.await(".said", "The seats are changed.");
+        browser.await(".said", "Seats updated.");
         assertThat(get("/v1/seats/" + seat).toString()).contains("group_room");
     }
 

@@ -105,7 +105,7 @@ class DirectoryEncryptionTest {
             campus.close(campus.entry("s66", "Eve"), AccountFault.LOCKED);
             browser.open(node.uri("/"));
             signIn(browser, "s66");
-            browser.await("[role=alert]", "Your university account is locked");
+            browser.await("[role=alert]", "Your university account is temporarily locked");
             signIn(browser, "s77");
             browser.press("nav a.to-me");
             browser.await("main", "Ada");
