@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -61,13 +62,14 @@ public final class RuleTrials {
     }
 
     /**
-     * The result of a trial. Cancelled reservations are not counted.
+     * The result of a trial. Cancelled reservations are not counted. A refusal counts only if the current rules
+     * would have accepted the reservation.
      *
      * @param since the start of the trial's period
      * @param minutes the total minutes of all {@code reservations}
      * @param freed the total minutes of the reservations that would have been refused
      * @param reasons the number of refusals for each reason
-     * @param untried the proposed rules that the trial could not evaluate
+     * @param untried the changed rules that the trial could not evaluate
      */
     public record Trial(
             Instant since,
@@ -131,14 +133,12 @@ public final class RuleTrials {
     }
 
     private Result<Trial> run(Call call, TrialInput moment, List<SeatCommand.SetBookingRules> proposals, int days) {
-        var state = new SeatState(gateway.machine().policy());
-        state.restore(moment.level());
-        moment.seats().seats().forEach(seat -> state.restore(seat.seat()));
-        moment.places().forEach(state::restore);
-        moment.users().forEach(user -> state.restore(fresh(user)));
+        SeatState state = withoutReservations(moment);
+        SeatState baseline = withoutReservations(moment);
         var rules = new SeatRules(gateway.machine().policy());
         Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_DEFAULT : days));
         List<BookingRules> tried = new ArrayList<>();
+        var untried = new TreeSet<BookingRule>();
         for (SeatCommand.SetBookingRules proposal : proposals) {
             var decision =
                     rules.decide(state, Actor.SYSTEM, gateway.now(), forTrial(state, proposal, since, tried.size()));
@@ -146,12 +146,45 @@ public final class RuleTrials {
                 return Result.failed(new Failure.Rejected(rejected));
             }
             decision.events().forEach(state::apply);
-            tried.add((BookingRules) ((Outcome.Changed) decision.outcome()).record());
+            var after = (BookingRules) ((Outcome.Changed) decision.outcome()).record();
+            Optional<RuleTerms.Days> period = proposal.terms().days();
+            BookingRules before = baseline.rules().get(after.scope(), period).orElse(BookingRules.NONE);
+            // The saved rules of a future period must cover the same days as the proposal that replaces them.
+            var unchanged = new SeatCommand.SetBookingRules(
+                    proposal.scope(),
+                    new TreeMap<>(before.values()),
+                    new RuleTerms(before.terms().texts(), period, ""));
+            rules.decide(baseline, Actor.SYSTEM, gateway.now(), forTrial(baseline, unchanged, since, tried.size()))
+                    .events()
+                    .forEach(baseline::apply);
+            changedRules(before, after)
+                    .filter(rule -> !RuleTrial.evaluates(rule))
+                    .forEach(untried::add);
+            tried.add(after);
         }
         return Result.each(
                         tried,
                         each -> Inputs.check(Inputs.worksAt(call, each.scope().branch())))
-                .map(allowed -> run(state, tried, made(moment, since), since));
+                .map(allowed ->
+                        replay(new Change(baseline, state, tried, List.copyOf(untried)), made(moment, since), since));
+    }
+
+    /** The states with the current and the proposed rules. */
+    private record Change(SeatState before, SeatState after, List<BookingRules> tried, List<BookingRule> untried) {}
+
+    private SeatState withoutReservations(TrialInput moment) {
+        var state = new SeatState(gateway.machine().policy());
+        state.restore(moment.level());
+        moment.seats().seats().forEach(seat -> state.restore(seat.seat()));
+        moment.places().forEach(state::restore);
+        moment.users().forEach(user -> state.restore(fresh(user)));
+        return state;
+    }
+
+    private static Stream<BookingRule> changedRules(BookingRules before, BookingRules after) {
+        return Stream.of(BookingRule.values())
+                .filter(rule -> !before.value(rule).equals(after.value(rule))
+                        || !before.text(rule).equals(after.text(rule)));
     }
 
     /**
@@ -214,36 +247,27 @@ public final class RuleTrials {
                 .toList();
     }
 
-    private static Trial run(SeatState state, List<BookingRules> tried, List<Reservation> made, Instant since) {
-        var trial = new RuleTrial(state);
+    private static Trial replay(Change change, List<Reservation> made, Instant since) {
+        var baseline = new RuleTrial(change.before());
+        var trial = new RuleTrial(change.after());
         var reasons = new TreeMap<Refusal, Integer>();
         int number = 0;
         long minutes = 0;
         long freed = 0;
         for (Reservation each : made) {
             Optional<Outcome.Rejected> refused = trial.refused(each);
+            boolean isAllowedToday = baseline.refused(each).isEmpty();
             if (each.status() != Reservation.Status.CANCELLED
-                    && tried.stream().anyMatch(rules -> isInScope(state, rules, each))) {
+                    && change.tried().stream().anyMatch(rules -> isInScope(change.after(), rules, each))) {
                 number += 1;
                 minutes += each.slot().length().toMinutes();
-                if (refused.isPresent()) {
+                if (refused.isPresent() && isAllowedToday) {
                     freed += each.slot().length().toMinutes();
                     reasons.merge(refused.get().refusal(), 1, Integer::sum);
                 }
             }
         }
-        return new Trial(
-                since,
-                number,
-                minutes,
-                freed,
-                reasons,
-                tried.stream()
-                        .flatMap(BookingRules::rules)
-                        .filter(rule -> !RuleTrial.evaluates(rule))
-                        .distinct()
-                        .sorted()
-                        .toList());
+        return new Trial(since, number, minutes, freed, reasons, change.untried());
     }
 
     /** Returns whether the proposed rules apply to the reservation. */

@@ -11,6 +11,7 @@ import dlsms.http.OnOneNode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the booking rules for users whose clock or time zone differs from the node's. */
@@ -31,6 +32,33 @@ class RulesOverHttpTest extends OnOneNode {
         assertThat(node.send(post(node.by(ALICE, "/reservations"), wanted)).statusCode())
                 .as("as clients of the original system know it")
                 .isEqualTo(201);
+    }
+
+    @Test
+    void trialCountsOnlyWhatTheChangeCauses() {
+        Instant start = node.one.clock.now().plusSeconds(3_600);
+        for (int hours = 1; hours <= 3; hours++) {
+            assertThat(reserve(
+                            hours,
+                            30 + hours,
+                            start.toString(),
+                            start.plusSeconds(hours * 3_600L).toString()))
+                    .isEqualTo("CONFIRMED");
+        }
+        for (String days : List.of("'first_day':'2099-01-10','last_day':'2099-01-20',", "")) {
+            String rules =
+                    ("{'branch':'Science Library'," + days + "'away_minutes':20,'minutes_max':%d}").replace('\'', '"');
+            String request = "{\"booking_rules\":" + rules + "}";
+            staff("/v1/bookingRules:set", rules.formatted(120));
+
+            JsonObject unchanged = staff("/v1/bookingRules:try", request.formatted(120));
+            assertThat(unchanged.get("refused_count").getAsInt()).isZero();
+            JsonObject stricter = staff("/v1/bookingRules:try", request.formatted(60));
+            assertThat(stricter.get("reservation_count").getAsInt()).isEqualTo(3);
+            assertThat(stricter.get("refused_count").getAsInt()).isEqualTo(1);
+            assertThat(stricter.get("freed_minutes").getAsInt()).isEqualTo(120);
+            assertThat(stricter.getAsJsonArray("untried_rules")).isEmpty();
+        }
     }
 
     private JsonObject staff(String path, String body) {
