@@ -168,8 +168,9 @@ class StaffOfficeTest {
     void rulesPageShowsWhatNewRulesWouldHaveRefused() {
         reserve(2, 20);
         open("rules");
-        browser.fill("[name=minutes_max]", "60");
-        browser.await(".effect", "would have been refused");
+        browser.pressText("+ Longest reservation");
+        browser.fill("[name=minutes_max]", "1");
+        browser.await(".effect", "In the last four weeks");
         checkLayout("rules-tried");
         browser.pressText("Save");
         browser.await(".said", "Rules saved.");

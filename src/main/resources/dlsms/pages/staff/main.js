@@ -154,7 +154,7 @@ const work = () => html`
       <div class="place several"><span aria-hidden="true">${branchName()}</span>
       <select class="branch" aria-label=${say('staff.branch')} @change=${chooseBranch}>
         ${desk.branches.map((each) => html`
-          <option value=${each.id} ?selected=${each.id === desk.branch}>${each.name || each.id}</option>`)}
+          <option value=${each.id} .selected=${each.id === desk.branch}>${each.name || each.id}</option>`)}
       </select></div>` : html`<p class="place">${branchName() || say('staff.desk')}</p>`}
     <nav aria-label=${say('staff.menu')}>${Object.entries(pages)
       .filter(([name, page]) => name !== 'start' && isOpen(page) && (name === shown || (page.isNeeded?.() ?? true)))

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
-import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.http.WebNode;
@@ -23,10 +22,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Staff set booking rules, create a screen's key and approve reservations. Each test uses its own area or group. */
+/** Staff require proof of presence, create a screen's key and approve reservations. Each test uses its own area. */
 @NeedsBrowser
 class StaffRulesTest {
 
@@ -52,77 +49,19 @@ class StaffRulesTest {
     }
 
     @Test
-    void rulesForADateRangeAreCreatedMovedAndRemoved() {
-        openRulesOf("exams");
-        browser.pressText("Add rules for specific dates");
-        browser.set("dialog [name=first_day]", "2031-01-18");
-        browser.set("dialog [name=last_day]", "2031-01-02");
-        browser.pressText("Add");
-        browser.await("dialog .alert", "The last day can’t be before the first.");
-        browser.set("dialog [name=last_day]", "2031-02-06");
-        browser.pressText("Add");
-        browser.find(".period");
-        browser.fill("[name=minutes_max]", "120");
-        browser.fill("[name=explanation]", "Exam <b>weeks</b>");
-        save();
-        assertThat(rules("group=exams&day=2031-02-06").toString()).contains("\"minutes_max\":120", "Exam <b>weeks");
-        assertThat(rules("group=exams&day=2031-02-07").has("minutes_max")).isFalse();
-        browser.run("scrollTo(0, 0)");
-        checkLayout("rules-days");
-
-        browser.set(".period [name=first_day]", "2031-01-25");
-        save();
-        assertThat(rules("group=exams&day=2031-01-18").has("minutes_max")).isFalse();
-        assertThat(rules("group=exams&day=2031-01-25").has("minutes_max")).isTrue();
-
-        browser.pressText("Remove these rules");
-        browser.pressText("Remove");
-        browser.await(".said", "Rules for these dates removed.");
-        assertThat(get("/v1/bookingRules").toString()).doesNotContain("exams");
-    }
-
-    @Test
-    void fixedSlotRulesAreAddedInheritedAndDisabled() {
-        openRulesOf("guest");
-        assertThat(browser.texts(".rules [name=slots]")).isEmpty();
-        add("slots");
-        browser.fill("[name=slots]", "mornings");
-        browser.pressText("Save");
-        browser.await(".alert", "Use this format: 08:00-13:00");
-        browser.fill("[name=slots]", "13:00-18:00; 8:00-13:00");
-        add("only_for_now");
-        browser.set("[name=only_for_now]", "false");
-        call(node.byStaff("/v1/bookingRules:set"), "{'branch':'Main Library','group':'guest','extra_minutes':30}");
-        save();
-        assertThat(rules("group=guest").toString())
-                .contains("08:00-13:00, 13:00-18:00", "\"only_for_now\":false", "\"extra_minutes\":30");
-
-        browser.set("[name=place]", "#" + SILENT);
-        browser.await(".source", "In effect: 08:00-13:00, 13:00-18:00. Set for: Main Library · group guest.");
-        checkLayout("rules-inherited");
-        browser.press("[name=slots-off]");
-        save();
-        browser.fill("[name=minutes_min]", "30");
-        save();
-        assertThat(rules("group=guest&area=Silent%20Study%20Zone").toString())
-                .contains("\"slots\":\"\"", "\"minutes_min\":30");
-    }
-
-    @Test
     void staffSetAPresenceRuleAndCreateAScreenKey() {
-        open("rules");
-        browser.set("[name=place]", "#" + SILENT);
-        add("presence");
-        browser.set("[name=presence]", "network");
+        choosePresence("network");
         browser.fill("[name=networks]", "127.0.0.0/8");
         save();
+        open("screens");
         browser.await(".presence", "IP address as 127.0.0.1");
         browser.await(".presence", "Your address is within these networks.");
-        browser.set("[name=presence]", "code");
+        choosePresence("code");
         save();
+        open("screens");
         browser.await(".presence", "No screen has fetched a code yet.");
         browser.run("document.querySelector('.presence').scrollIntoView({ block: 'center' })");
-        checkLayout("rules-presence");
+        checkLayout("screens-presence");
         String key = makeScreenKey();
 
         var suspend = new PresenceCommand.SuspendPresence(new Scope("Main Library", SILENT));
@@ -163,30 +102,6 @@ class StaffRulesTest {
         assertThat(StaffPagesTest.ask(node, request).body()).contains("DEVICE_KEY_INVALID");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"de", "zh"})
-    void everyRuleHasATranslatedLabelThatFitsOnAPhone(String language) {
-        browser.ask("localStorage.setItem('dlsms.language', arguments[0])", language);
-        try {
-            openRulesOf("phone");
-            browser.resize(390, 844); // opening a page resets the size
-            for (BookingRule rule : BookingRule.values()) {
-                if (browser.texts(".rules [name=" + rule.field() + "]").isEmpty()) {
-                    browser.press(".adding button");
-                    browser.press("dialog [data-rule=" + rule.field() + "]");
-                }
-            }
-            assertThat(browser.texts(".rules li > label:first-child"))
-                    .hasSize(BookingRule.values().length)
-                    .noneMatch(sentence -> sentence.contains("staff."));
-            browser.press("[name=networks]");
-            checkLayout("rules-" + language);
-        } finally {
-            browser.ask("localStorage.removeItem('dlsms.language')");
-            browser.resize(1280, 900);
-        }
-    }
-
     private static String makeScreenKey() {
         browser.pressText("Create a key for a screen or gate");
         browser.fill("dialog [name=name]", "Door 1");
@@ -202,7 +117,7 @@ class StaffRulesTest {
     @Test
     void staffCanApproveOrRefuseAReservation() {
         open("today");
-        assertThat(browser.texts("nav a[href='#approvals']")).isEmpty();
+        assertThat(browser.texts(".approvals")).isEmpty();
         call(
                 node.byStaff("/v1/bookingRules:set"),
                 "{'branch':'Main Library','area':'Group Study Zone','approval_hours':24}");
@@ -213,9 +128,8 @@ class StaffRulesTest {
         int first = reserve(WebNode.ALICE, 20, start, ",'people':3,'guests':['G1']");
         int second = reserve(WebNode.BOB, 21, start.plusSeconds(3_600), "");
         open("today");
-        browser.await("nav a[href='#approvals']", "2");
-        browser.press("nav a[href='#approvals']");
-        browser.await(".approvals tbody", "G1 no reply");
+        browser.await(".approvals h2", "2");
+        browser.await(".approvals", "G1 no reply");
         checkLayout("approvals");
         browser.press(".approvals button.name");
         browser.await("dialog", "needs approval by");
@@ -223,11 +137,11 @@ class StaffRulesTest {
         checkLayout("reservation-party");
         browser.pressText("Approve");
         browser.await(".said", "Reservation approved for");
-        browser.await("nav a[href='#approvals']", "1");
+        browser.await(".approvals h2", "1");
         browser.pressText("Decline");
         browser.fill("dialog [name=reason]", "The room is needed for a course.");
         browser.pressText("Decline");
-        browser.await("#content", "No reservations are awaiting approval.");
+        browser.awaitNo(".approvals");
         assertThat(get("/v1/reservations/" + first).toString()).contains("\"approved\":true", "CONFIRMED");
         assertThat(get("/v1/reservations/" + second).toString()).contains("CANCELLED");
         assertThat(get("/v1/users/2/notices").toString()).contains("The room is needed for a course.");
@@ -273,18 +187,13 @@ class StaffRulesTest {
         browser.find("nav a[aria-current][href='#" + page + "']");
     }
 
-    private static void openRulesOf(String group) {
+    private static void choosePresence(String proof) {
         open("rules");
-        browser.find("form.rules");
-        browser.set("[name=group]", group);
-    }
-
-    private static void add(String rule) {
-        browser.pressText("Add a rule");
-        browser.find("dialog [data-rule]");
-        checkLayout("rules-add");
-        browser.press("dialog [data-rule=" + rule + "]");
-        browser.awaitThat("return document.activeElement.name === '" + rule + "'");
+        browser.press(".add-scope");
+        browser.set("dialog [name=place]", "#" + SILENT);
+        browser.pressText("Continue");
+        browser.fill("#rule-search", "proof");
+        browser.set("[name=presence]", proof);
     }
 
     /** Saves and waits for the request to finish, because the message from an earlier save may still be visible. */

@@ -3,7 +3,7 @@
 import { calendarDay, clock, date, shortDay, time } from '../../times.js';
 import { languages, say } from '../../words.js';
 import { seatName } from '../desk.js';
-import { ofDay, ruleNames, ruleText } from '../settings/rule-sentences.js';
+import { catalogue, ruleLabel, ruleNames, valueText } from '../settings/rule-catalogue.js';
 import { weekdayName, weekdays } from '../weekdays.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -237,9 +237,11 @@ function fieldsChanged(before, after, said, placeName) {
 /** @param {Row} before @param {Row} after */
 function rulesChanged(before, after) {
   const row = { ...before, ...after };
-  const inWords = (/** @type {string} */ name, /** @type {any} */ value) => (ofDay.includes(name)
-    ? say(/** @type {Text} */ (`did.rule-${name}`), { value: new Date(value * 60_000).toISOString().slice(11, 16) })
-    : ruleText(name, valueInWords(name, value, String)));
+  const inWords = (/** @type {string} */ name, /** @type {any} */ value) => say('rules.with-value', {
+    rule: ruleLabel(name),
+    value: catalogue[name].kind === 'time' ? new Date(value * 60_000).toISOString().slice(11, 16)
+      : valueText(name, value),
+  });
   return [
     row.user_group && say('staff.group-named', { group: row.user_group }),
     row.first_day && `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}`,

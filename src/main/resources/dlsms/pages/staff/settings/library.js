@@ -38,11 +38,11 @@ export const library = {
   view: () => html`
     <div class="title"><h1>${say('staff.library')}</h1></div>
     <p class="lead">${say('staff.library-how')}</p>
-    ${state.isKnown ? settings() : html`<div class="rules"></div>`}`,
+    ${state.isKnown ? settings() : html`<div class="with-preview"></div>`}`,
 };
 
 const settings = () => html`
-  <form class="rules" novalidate @input=${typed} @submit=${save}>
+  <form class="with-preview" novalidate @input=${typed} @submit=${save}>
     <div>
       <section class="card columns">
         ${field(say('staff.library-name'), 'name', state.draft.name, { max: 100 })}

@@ -1,15 +1,26 @@
-/** Holds the booking rules of the selected scope (branch, area, group and period), plus any unsaved edits. */
+/** Holds the saved booking rules and the unsaved edits of every scope (branch, area, group and period). */
 
 import { calendarDay } from '../../times.js';
 import { say } from '../../words.js';
-import { areaName, branchName, desk } from '../desk.js';
+import { areaName, branchName } from '../desk.js';
+import { ruleNames } from './rule-catalogue.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
-/** @typedef {Partial<Schemas['BookingRules']>} Rules */
-/** @typedef {Pick<Rules, 'branch' | 'area' | 'group' | 'first_day' | 'last_day'>} Scope */
-/** @typedef {string | number | boolean | undefined} Value */
+/** @typedef {Partial<Schemas['BookingRules']> & Record<string, any>} Rules */
+/** @typedef {Partial<Record<'branch' | 'area' | 'group' | 'first_day' | 'last_day', string>>} Scope */
+/** @typedef {import('./rule-catalogue.js').Value} Value */
+/** @typedef {{text: string, unit?: import('./rule-catalogue.js').Unit}} Typed */
 
-const scopeNames = /** @type {const} */ (['branch', 'area', 'group', 'first_day', 'last_day']);
+/**
+ * The unsaved edits of one scope.
+ * @typedef {object} Edits
+ * @property {Scope} scope
+ * @property {string} title the scope's name, which can't be looked up while another branch is selected
+ * @property {Record<string, Value>} values the changed fields; an undefined value removes a rule
+ * @property {Record<string, Typed | undefined>} typed the inputs as staff left them
+ */
+
+const scopeFields = /** @type {const} */ (['branch', 'area', 'group', 'first_day', 'last_day']);
 
 export const draft = {
   /** @type {Scope} */
@@ -20,56 +31,96 @@ export const draft = {
    */
   all: [],
   /**
-   * The rules that are in effect in the selected scope, including inherited ones.
-   * @type {Rules}
+   * When the rules of the selected scope were set.
+   * @type {Schemas['RuleSource'][]}
    */
-  inEffect: {},
-  /**
-   * The fields that staff have changed. An undefined value removes a rule.
-   * @type {Record<string, Value>}
-   */
-  edits: {},
-  /**
-   * The rules that staff have added to the form but that have no value yet.
-   * @type {Set<string>}
-   */
-  added: new Set(),
+  sources: [],
+  /** @type {Map<string, Edits>} */
+  edits: new Map(),
 };
 
+/** @param {Scope} scope */
+export const keyOf = (scope) => scopeFields.map((name) => scope[name] ?? '').join('\n');
+
 /** @param {Scope} one @param {Scope} other */
-export const isSameScope = (one, other) => scopeNames.every((name) => (one[name] ?? '') === (other[name] ?? ''));
+export const isSameScope = (one, other) => keyOf(one) === keyOf(other);
 
 /** @param {Scope} rules @returns {Scope} */
-export const scopeOf = (rules) => Object.fromEntries(scopeNames.map((name) => [name, rules[name] ?? '']));
+export const scopeOf = (rules) => Object.fromEntries(scopeFields.map((name) => [name, rules[name] ?? '']));
 
 export const saved = (scope = draft.scope) => draft.all.find((each) => isSameScope(each, scope));
 
-/**
- * Returns the saved rules with the edits applied. Fields unknown to this page keep their values.
- * @returns {Rules & Record<string, unknown>}
- */
-export const edited = () => ({ ...saved(), ...draft.scope, ...draft.edits });
+export const editsOf = (scope = draft.scope) => draft.edits.get(keyOf(scope));
 
 /**
- * Returns a rule's inherited value and its source, or undefined if the scope sets the rule itself. Ignores values from
- * narrower scopes, which the API includes because it resolves the rules for a branch and, by default, the caller's
- * group.
- * @param {string} name
+ * Returns the saved rules with the edits applied. Fields unknown to this page keep their values.
+ * @returns {Rules}
  */
-export function fromElsewhere(name) {
-  const source = draft.inEffect.sources?.find((each) => each.rule === name);
-  const isNarrower = source?.branch && !draft.scope.branch || source?.group && !draft.scope.group;
-  return !source || isNarrower || isSameScope(source, draft.scope) ? undefined
-    : { source, value: /** @type {Record<string, Value>} */ (draft.inEffect)[name] };
+export const edited = (scope = draft.scope) => ({ ...saved(scope), ...scopeOf(scope), ...editsOf(scope)?.values });
+
+/** @param {string} name @param {Value} value @param {Typed} [typed] */
+export function edit(name, value, typed, scope = draft.scope) {
+  /** @type {Rules} */
+  const before = { explanation: '', ...saved(scope), ...scope };
+  const earlier = editsOf(scope);
+  const values = { ...earlier?.values, [name]: value };
+  if (value === before[name]) {
+    delete values[name];
+  }
+  draft.edits.set(keyOf(scope),
+    { scope: scopeOf(scope), title: scopeName(scope), values, typed: { ...earlier?.typed, [name]: typed } });
 }
+
+export const changedFields = (scope = draft.scope) => Object.keys(editsOf(scope)?.values ?? {});
+
+export const unsaved = () => [...draft.edits.values()].filter((each) => changedFields(each.scope).length);
+
+/** @param {Rules} rules */
+export const isEmpty = (rules) => ruleNames.every((name) => rules[name] === undefined);
+
+/**
+ * Returns the scopes that have rules or edits, and the given ones.
+ * @param {Scope[]} more
+ */
+export const knownScopes = (...more) => [...new Map([...draft.all, ...unsaved().map((each) => each.scope), ...more]
+  .map((each) => [keyOf(each), scopeOf(each)])).values()];
+
+/** @param {Scope} scope */
+const rank = (scope) => (scope.group ? 3 : 0) + (scope.area ? 2 : scope.branch ? 1 : 0);
+
+/**
+ * Orders scopes as the server's RuleBook does, strongest first.
+ * @param {Scope} one @param {Scope} other
+ */
+const byPrecedence = (one, other) => rank(other) - rank(one)
+  || (other.first_day ?? '').localeCompare(one.first_day ?? '')
+  || (one.last_day ?? '').localeCompare(other.last_day ?? '');
+
+/**
+ * Returns the edited rules that cover the selected place and group on a day, strongest first.
+ * @param {string} day empty for only the undated rules
+ */
+export const layersOn = (day) => knownScopes().map((each) => edited(each))
+  .filter((each) => scopeFields.slice(0, 3).every((name) => !each[name] || each[name] === draft.scope[name]))
+  .filter((each) => !each.first_day || each.first_day <= day && day <= (each.last_day ?? ''))
+  .sort(byPrecedence);
+
+/** Returns the edited rules of the selected scope, followed by those that it inherits from. */
+export function layers() {
+  const own = edited();
+  return [own, ...layersOn(own.first_day ?? '').filter((each) => byPrecedence(own, each) < 0)];
+}
+
+/** @param {string} name @param {Rules[]} from */
+export const sourceOf = (name, from) => from.find((each) => each[name] !== undefined);
+
+/** @param {string} name @param {Scope} scope */
+export const setTime = (name, scope) =>
+  draft.sources.find((each) => each.rule === name && isSameScope(each, scope))?.set_time;
 
 /** @param {Scope} scope */
 export const scopeName = (scope) => [
   scope.area ? areaName(scope.area) : scope.branch ? branchName() : say('staff.all-libraries'),
   scope.group && say('staff.group-named', { group: scope.group }),
-  scope.first_day && `${calendarDay(scope.first_day)} – ${calendarDay(scope.last_day ?? '')}`,
+  scope.first_day && scope.last_day && `${calendarDay(scope.first_day)} – ${calendarDay(scope.last_day)}`,
 ].filter(Boolean).join(' · ');
-
-/** Returns the rules that are set for the selected branch, its areas or all branches. */
-export const ofBranch = () => draft.all.filter((each) => !each.branch || each.branch === desk.branch);
-

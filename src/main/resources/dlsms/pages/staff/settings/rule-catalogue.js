@@ -1,0 +1,207 @@
+/** Describes each booking rule: its topic, the values that it accepts, and how to display them. */
+
+import { weekday } from '../../times.js';
+import { locale, plain, say, texts } from '../../words.js';
+
+/** @typedef {import('../../words.js').Text} Text */
+/** @typedef {string | number | boolean | undefined} Value */
+/** @typedef {'minute' | 'hour' | 'day'} Unit */
+
+/**
+ * @typedef {object} Rule
+ * @property {'number' | 'time' | 'list' | 'choice'} kind
+ * @property {number} [min]
+ * @property {number} [max]
+ * @property {Unit[]} [units] the units of a duration, beginning with the one that the API uses
+ * @property {Unit} [unit] the unit of an empty field
+ * @property {Value[]} [choices]
+ * @property {string} [example]
+ * @property {string} [needs] the rule without which this one has no effect
+ * @property {Value} [byDefault] the value that applies if no scope sets one
+ */
+
+const unitMinutes = { minute: 1, hour: 60, day: 1_440 };
+
+/** @param {Unit[]} [units] @param {Unit} [unit] @returns {(min: number, max: number) => Rule} */
+const measured = (units, unit) => (min, max) => ({ kind: 'number', min, max, units, unit });
+
+const number = measured();
+const brief = measured(['minute', 'hour'], 'minute');
+const seatTime = measured(['minute', 'hour'], 'hour');
+const notice = measured(['minute', 'hour', 'day'], 'minute');
+const hours = measured(['hour', 'day'], 'hour');
+const days = measured(['day'], 'day');
+
+/** @param {Value[]} choices @returns {Rule} */
+const oneOf = (...choices) => ({ kind: 'choice', choices });
+const flag = oneOf(true, false);
+
+/** @param {string} example @returns {Rule} */
+const list = (example) => ({ kind: 'list', example });
+
+/** @type {Record<string, Record<string, Rule>>} */
+export const topics = {
+  length: {
+    minutes_min: brief(0, 1_440),
+    minutes_max: seatTime(1, 1_440),
+    slots: list('08:00-13:00, 13:00-18:00'),
+    start_step_minutes: brief(1, 1_440),
+    length_step_minutes: brief(1, 1_440),
+    extend_within_minutes: brief(0, 1_440),
+    extensions_max: number(0, 100),
+    extra_minutes: { ...seatTime(0, 1_440), needs: 'minutes_max' },
+  },
+  limits: {
+    day_minutes_max: seatTime(1, 1_500),
+    day_reservations_max: number(1, 1_000),
+    week_minutes_max: seatTime(1, 10_080),
+    week_reservations_max: number(1, 1_000),
+    week_start: oneOf(1, 2, 3, 4, 5, 6, 7),
+    month_minutes_max: seatTime(1, 44_640),
+    month_reservations_max: number(1, 1_000),
+    term_minutes_max: seatTime(1, 527_040),
+    term_reservations_max: number(1, 10_000),
+    term_starts: list('04-01, 10-01'),
+    open_reservations_max: number(1, 1_000),
+    seats_at_a_time_max: number(1, 1_000),
+    gap_minutes: brief(0, 1_440),
+    sitting_down_is_free: flag,
+    no_shows_use_quota: flag,
+  },
+  ahead: {
+    ahead_days_max: days(0, 366),
+    ahead_from: { kind: 'time', needs: 'ahead_days_max', byDefault: '00:00' },
+    daily_draw: { ...flag, needs: 'ahead_days_max' },
+    ahead_hours_max: hours(1, 8_784),
+    reserve_before_minutes: notice(0, 10_080),
+    reserve_before_days: days(0, 366),
+    cancel_before_minutes: notice(0, 10_080),
+    only_for_now: flag,
+    reservation_needed: flag,
+  },
+  'check-in': {
+    check_in_late_minutes: { ...brief(0, 1_440), byDefault: 15 },
+    check_in_early_minutes: brief(0, 120),
+    no_check_in: flag,
+    presence: oneOf('none', 'network', 'code', 'desk'),
+    networks: { ...list('192.0.2.0/24, 2001:db8:7::/48'), needs: 'presence' },
+    presence_on_return: { ...flag, needs: 'presence', byDefault: false },
+  },
+  breaks: {
+    away_minutes: brief(1, 240),
+    meal_away_minutes: brief(1, 240),
+    meal_from: { kind: 'time', needs: 'meal_away_minutes', byDefault: '00:00' },
+    meal_until: { kind: 'time', needs: 'meal_away_minutes', byDefault: '24:00' },
+    mealtimes: { ...list('11:00-13:00, 17:00-19:00'), needs: 'meal_away_minutes' },
+  },
+  'no-shows': {
+    no_shows_max: number(1, 100),
+    no_show_days: { ...days(1, 366), needs: 'no_shows_max', byDefault: 30 },
+    pause_days: { ...days(1, 366), needs: 'no_shows_max', byDefault: 7 },
+    further_pause_days: { ...list('14, 30'), needs: 'no_shows_max' },
+    late_return_counts: flag,
+    late_cancel_counts: flag,
+    leaving_counts: flag,
+    pause_only_here: { ...flag, needs: 'no_shows_max' },
+  },
+  waitlist: {
+    hold_minutes: brief(0, 240),
+    offer_minutes: brief(1, 1_440),
+  },
+  groups: {
+    groups_only: list('doctoral, staff'),
+    groups_excluded: list('guest'),
+  },
+  rooms: {
+    people_min: number(1, 1_000),
+    confirmations_min: number(0, 20),
+    confirm_minutes: { ...notice(1, 10_080), needs: 'confirmations_min' },
+    approval_hours: hours(0, 720),
+    limits_for_guests: flag,
+  },
+};
+
+/** @type {Record<string, Rule>} */
+export const catalogue = Object.assign({}, ...Object.values(topics));
+
+export const ruleNames = Object.keys(catalogue);
+
+/** @param {string} topic */
+export const topicTitle = (topic) => say(/** @type {Text} */ (`rules.topic-${topic}`));
+
+/** @param {string} name */
+export const ruleLabel = (name) => (name in catalogue ? say(/** @type {Text} */ (`rules.label-${name}`)) : name);
+
+/** @param {string} name */
+export const ruleHint = (name) => texts[`rules.hint-${name}`] ?? '';
+
+/**
+ * Returns the size of a unit in the unit that the API uses for the rule.
+ * @param {string} name @param {Unit} [unit]
+ */
+export function unitSize(name, unit) {
+  const { units } = catalogue[name];
+  return units && unit ? unitMinutes[unit] / unitMinutes[units[0]] : 1;
+}
+
+/**
+ * Returns the largest unit in which a duration is a whole number.
+ * @param {string} name @param {Value} value
+ */
+export const bestUnit = (name, value) => (value
+  ? catalogue[name].units?.filter((unit) => Number(value) % unitSize(name, unit) === 0).pop() : catalogue[name].unit);
+
+/** @type {Record<string, Intl.NumberFormat>} */
+const formats = {};
+
+/** @param {Unit} [unit] */
+const format = (unit) =>
+  formats[unit ?? ''] ??= new Intl.NumberFormat(locale, unit && { style: 'unit', unit, unitDisplay: 'long' });
+
+/** @param {Unit} unit @param {number} amount selects the plural form */
+export const unitName = (unit, amount = 10) =>
+  format(unit).formatToParts(amount).filter((part) => part.type === 'unit').map((part) => part.value).join(' ');
+
+/** @param {string} name @param {Value} value */
+export function valueText(name, value) {
+  const { kind } = catalogue[name];
+  if (kind === 'number') {
+    const unit = bestUnit(name, value);
+    return format(unit).format(Number(value) / unitSize(name, unit));
+  }
+  if (kind === 'choice') {
+    return name === 'week_start' ? weekday(Number(value)) : say(/** @type {Text} */ (`rules.choice-${value}`));
+  }
+  return String(value) || say('rules.off');
+}
+
+/**
+ * Returns an error message, or an empty string if the value is valid. Only the server validates lists.
+ * @param {string} name @param {Value} value
+ */
+export function valueError(name, value) {
+  const { kind, min = 0, max = 0 } = catalogue[name];
+  if (value === undefined) {
+    return '';
+  }
+  if (kind === 'number' && !(Number.isInteger(value) && Number(value) >= min && Number(value) <= max)) {
+    return say('rules.range', { min: valueText(name, min), max: valueText(name, max) });
+  }
+  return kind === 'time' && !/^(([01]\d|2[0-3]):[0-5]\d|24:00)$/.test(String(value)) ? say('rules.time-wrong') : '';
+}
+
+/**
+ * Returns the rules that match the most words of each comma-separated phrase. Numbers and single letters are ignored,
+ * so that staff can type a policy such as "4 hours a day".
+ * @param {string} query
+ */
+export function findRules(query) {
+  const described = Object.entries(topics).flatMap(([topic, rules]) => Object.entries(rules).map(([name, { unit }]) =>
+    plain([ruleLabel(name), ruleHint(name), topicTitle(topic), unit && unitName(unit)].join(' '))));
+  return plain(query).split(',').flatMap((phrase) => {
+    const words = phrase.split(/[^\p{L}\p{M}]+/u).filter((word) => !/^[a-z]?$/.test(word));
+    const scores = described.map((text) => words.filter((word) => text.includes(word)).length);
+    const best = Math.max(1, ...scores);
+    return ruleNames.filter((name, index) => scores[index] === best || name === phrase.trim());
+  });
+}

@@ -1,0 +1,90 @@
+/** Validates the unsaved edits of the booking rules and sends them to the API. */
+
+import { ask, Problem } from '../../api.js';
+import { say } from '../../words.js';
+import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
+import { draft, edited, editsOf, isEmpty, isSameScope, keyOf, saved, scopeOf, unsaved } from './rule-draft.js';
+
+/** @typedef {import('./rule-draft.js').Edits} Edits */
+/** @typedef {import('./rule-draft.js').Scope} Scope */
+
+/** @param {string} detail */
+export const invalid = (detail) => new Problem(400, { detail });
+
+/** @param {Scope} days */
+export function checkDays({ first_day: first, last_day: last }) {
+  if (!first || !last) {
+    throw invalid(say('rules.both-days'));
+  } else if (last < first) {
+    throw invalid(say('staff.period-backwards'));
+  }
+}
+
+/**
+ * Returns the requests that apply a scope's edits. Moving a period also removes the rules of its old dates.
+ * @param {Edits} edits
+ * @returns {import('./rule-draft.js').Rules[]}
+ */
+function requests({ scope, title, values }) {
+  const rules = edited(scope);
+  const wrong = ruleNames.find((name) => valueError(name, rules[name]));
+  const isMoved = !isSameScope(rules, scope);
+  const takesSameDays = (/** @type {Edits} */ other) =>
+    other.scope !== scope && isSameScope(edited(other.scope), rules);
+  if (scope.first_day) {
+    checkDays(rules);
+  }
+  if (wrong) {
+    throw invalid(say('rules.wrong', { rule: ruleLabel(wrong), scope: title, error: valueError(wrong, rules[wrong]) }));
+  } else if (isMoved && (saved(rules) || unsaved().some(takesSameDays))) {
+    throw invalid(say('staff.period-taken'));
+  } else if (isEmpty(rules) && (isMoved && !saved(scope) || values.explanation)) {
+    throw invalid(say('staff.rules-empty'));
+  }
+  return isMoved && saved(scope) ? [rules, scope] : [rules];
+}
+
+/**
+ * Sends a request. If a list is refused, the error names the rule and gives an example.
+ * @param {'set' | 'try'} method @param {object} body
+ */
+const post = (method, body) => ask(`/v1/bookingRules:${method}`, { verb: 'POST', body }).catch((error) => {
+  const example = error instanceof Problem && catalogue[error.field]?.example;
+  throw example ? invalid(say('staff.list-wrong', { rule: ruleLabel(error.field), example })) : error;
+});
+
+/**
+ * Tries all edits on the reservations of the last four weeks.
+ * @returns {Promise<import('../desk.js').Schemas['BookingRulesTrial']>}
+ */
+export async function tryChanges() {
+  const [first, ...others] = unsaved().flatMap(requests);
+  return post('try', { booking_rules: first, more_booking_rules: others });
+}
+
+export async function loadRules() {
+  draft.all = (await ask('/v1/bookingRules')).booking_rules;
+}
+
+/**
+ * Saves one scope after another. If one is refused, it and the remaining ones stay unsaved.
+ * @param {string} reason
+ */
+export async function saveChanges(reason) {
+  // The API replaces all rules of a scope, so apply the edits on top of colleagues' latest changes.
+  await loadRules();
+  for (const { edits, bodies } of unsaved().map((each) => ({ edits: each, bodies: requests(each) }))) {
+    const stored = [];
+    for (const body of bodies) {
+      stored.push(await post('set', { ...body, reason }));
+    }
+    const { scope } = edits;
+    draft.all = [...draft.all.filter((each) => !isSameScope(each, scope)), ...stored.filter((each) => !isEmpty(each))];
+    if (editsOf(scope) === edits || !isSameScope(stored[0], scope)) { // keep what staff have typed meanwhile
+      draft.edits.delete(keyOf(scope));
+    }
+    if (isSameScope(scope, draft.scope)) {
+      draft.scope = scopeOf(scope.branch && isEmpty(stored[0]) ? { branch: scope.branch } : stored[0]);
+    }
+  }
+}

@@ -1,0 +1,86 @@
+/** Lists the booking rules that apply to the selected scope, and lets staff find the others. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { date, libraryNow } from '../../times.js';
+import { count, say } from '../../words.js';
+import { show } from '../desk.js';
+import { value } from '../parts.js';
+import { catalogue, findRules, ruleLabel, ruleNames, topics, topicTitle } from './rule-catalogue.js';
+import { draft, edit, editsOf, layers, layersOn, sourceOf } from './rule-draft.js';
+import { focusRule, ruleRow } from './rule-row.js';
+
+/** The rules that are offered without a search. */
+const suggested = ['day_minutes_max', 'minutes_max', 'ahead_days_max', 'away_minutes'];
+
+const filter = { query: '', showsAll: false };
+
+export const clearFilter = () => Object.assign(filter, { query: '', showsAll: false });
+
+export const ruleSearch = () => html`
+  <input type="search" id="rule-search" autocomplete="off" maxlength="200" aria-label=${say('rules.search')}
+    placeholder=${say('rules.search')} .value=${filter.query} @keydown=${toFirstResult}
+    @input=${(/** @type {Event} */ event) => { filter.query = value(event); show(); }}>`;
+
+/** @param {KeyboardEvent} event */
+function toFirstResult(event) {
+  if (event.key === 'Enter' && !event.isComposing) {
+    event.preventDefault(); // Enter would save the form
+    focusRule(findRules(filter.query)[0]);
+  }
+}
+
+/** Renders the rules by topic. Hidden rules leave a placeholder, so that inputs keep the focus when a rule appears. */
+export function ruleList() {
+  const from = layers();
+  const isSearching = Boolean(filter.query.trim());
+  const shown = new Set(isSearching ? found(from) : filter.showsAll ? ruleNames : applying(from));
+  const isFiltered = isSearching || filter.showsAll;
+  const toggle = () => { Object.assign(filter, { query: '', showsAll: !isFiltered }); show(); };
+  return html`
+    <div class="rule-offers">
+      <span class="small ${isSearching ? '' : 'unseen'}" role="status">${
+        isSearching ? count('rules.found', shown.size) : ''}</span>
+      ${suggested.map((name) => (isSearching || shown.has(name) ? nothing : html`
+        <button type="button" class="chip" value=${name} @click=${() => add(name)}>+ ${ruleLabel(name)}</button>`))}
+      <button type="button" class="rule-link" @click=${toggle}>${
+        say(isFiltered ? 'rules.show-applying' : 'rules.show-all')}</button></div>
+    ${Object.entries(topics).map(([topic, rules]) => (Object.keys(rules).some((name) => shown.has(name)) ? html`
+      <section class="card rule-topic"><h2>${topicTitle(topic)}</h2>
+        <ul>${Object.keys(rules).map((name) => (shown.has(name) ? ruleRow(name, from) : nothing))}</ul>
+      </section>` : nothing))}`;
+}
+
+/**
+ * Returns the search results, and the rules that their values have made relevant.
+ * @param {import('./rule-draft.js').Rules[]} from
+ */
+function found(from) {
+  const matches = findRules(filter.query);
+  return [...matches, ...applying(from).filter((name) => matches.includes(catalogue[name].needs ?? ''))];
+}
+
+/**
+ * Returns the rules that have a value, that staff have touched, or whose default matters.
+ * @param {import('./rule-draft.js').Rules[]} from
+ */
+function applying(from) {
+  const valueOf = (/** @type {string} */ name) => sourceOf(name, from)?.[name];
+  const today = draft.scope.first_day ? [] : layersOn(date(libraryNow()));
+  /** @type {Record<string, unknown>} */
+  const isReplaced = {
+    check_in_late_minutes: valueOf('no_check_in'), meal_from: valueOf('mealtimes'), meal_until: valueOf('mealtimes'),
+  };
+  return ruleNames.filter((name) => {
+    const { needs, byDefault } = catalogue[name];
+    return sourceOf(name, [...from, ...today]) || name in (editsOf()?.typed ?? {})
+      || byDefault !== undefined && !isReplaced[name] && (!needs || (valueOf(needs) ?? 'none') !== 'none')
+      || name === 'networks' && valueOf('presence') === 'network';
+  });
+}
+
+/** @param {string} name */
+function add(name) {
+  edit(name, undefined);
+  show();
+  focusRule(name);
+}

@@ -1,0 +1,106 @@
+/** Copies an example rule set from /presets into the unsaved edits. Staff supply its areas, groups and dates. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { say, texts } from '../../words.js';
+import { attempt, close, desk, open } from '../desk.js';
+import { areaChoices, field, form, select } from '../parts.js';
+import { ruleLabel, ruleNames, valueText } from './rule-catalogue.js';
+import { checkDays, invalid } from './rule-changes.js';
+import { draft, edit, scopeName } from './rule-draft.js';
+import { dayFields } from './rule-scopes.js';
+
+/** @typedef {import('./rule-draft.js').Rules} Rules */
+/** @typedef {import('./rule-draft.js').Scope} Scope */
+/** @typedef {{name: string, title: string, parts: Rules[]}} Preset */
+
+/** The text key of a preset's title is this prefix and the name of its file. */
+const titlePrefix = 'preset.';
+
+const summaryRulesMax = 3;
+
+/** @type {Preset[] | undefined} */
+let presets;
+
+/** @param {(scope: Scope) => unknown} turnTo */
+export const choosePreset = (turnTo) => attempt(async () => {
+  presets ??= await Promise.all(Object.keys(texts).filter((key) => key.startsWith(titlePrefix)).map(load));
+  open(() => form(say('rules.presets'), html`<ul class="people rule-presets">${presets?.map((each, index) => html`
+    <li><button type="button" value=${each.name} ?autofocus=${!index} @click=${() => showPreset(each, turnTo)}>
+      ${each.title} <small>${summary(each)}</small></button></li>`)}</ul>`));
+});
+
+/** @param {string} key @returns {Promise<Preset>} */
+async function load(key) {
+  const name = key.slice(titlePrefix.length);
+  return { name, title: texts[key], parts: [await ask(`/presets/${name}.json`)].flat() };
+}
+
+/** @param {Rules} part */
+const namesIn = (part) => ruleNames.filter((name) => name in part);
+
+/** @param {Rules} part */
+const lines = (part) =>
+  namesIn(part).map((name) => say('rules.with-value', { rule: ruleLabel(name), value: valueText(name, part[name]) }));
+
+/**
+ * Returns the first rules of a preset's largest part.
+ * @param {Preset} preset
+ */
+function summary({ parts }) {
+  const [largest] = parts.map(lines).sort((one, other) => other.length - one.length);
+  return largest.slice(0, summaryRulesMax).join(' · ') + (parts.length > 1 || largest[summaryRulesMax] ? ' …' : '');
+}
+
+/** @param {Preset} preset @param {(scope: Scope) => unknown} turnTo */
+const showPreset = ({ title, parts }, turnTo) => open(() => form(title, html`
+  <p>${say('rules.preset-how')}</p>
+  ${parts.map((part, index) => html`
+    <div class="card columns rule-part">${targetFields(part, `${index}-`)}
+      <ul>${lines(part).map((line) => html`<li>${line}</li>`)}</ul>
+      ${parts.length > 1 && placeholders(part).length
+        ? html`<p class="small">${say('rules.preset-optional')}</p>` : nothing}</div>`)}`, {
+  text: say('rules.use-preset'),
+  send: async (values) => {
+    const chosen = parts.flatMap((part, index) => {
+      const scope = target(part, (name) => values[`${index}-${name}`]);
+      return scope ? [{ part, scope }] : [];
+    });
+    if (!chosen.length) {
+      throw invalid(say('rules.preset-incomplete'));
+    }
+    chosen.forEach(({ part, scope }) => namesIn(part).forEach((name) => edit(name, part[name], undefined, scope)));
+    close();
+    await turnTo(chosen[0].scope);
+  },
+}, html`<button type="button" @click=${() => choosePreset(turnTo)}>${say('rules.other-presets')}</button>`));
+
+/**
+ * Returns the fields of a part's scope that hold made-up values.
+ * @param {Rules} part
+ */
+const placeholders = (part) => ['area', 'group', 'first_day', 'last_day'].filter((name) => part[name]);
+
+/** @param {Rules} part @param {string} prefix */
+const targetFields = (part, prefix) => html`
+  ${part.area ? select(say('rules.area'), `${prefix}area`, [{ id: '', text: '–' }, ...areaChoices()])
+    : html`<h3>${scopeName(draft.scope)}</h3>`}
+  ${part.group ? field(say('staff.group'), `${prefix}group`, part.group, { max: 50 }) : nothing}
+  ${part.first_day ? dayFields(prefix) : nothing}`;
+
+/**
+ * Returns the scope that staff chose for a part, or undefined if they left its fields empty.
+ * @param {Rules} part @param {(name: string) => string} entered
+ * @returns {Scope | undefined}
+ */
+function target(part, entered) {
+  const names = placeholders(part);
+  if (names.length && !names.some(entered)) {
+    return undefined;
+  }
+  const scope = { ...draft.scope, ...Object.fromEntries(names.map((name) => [name, entered(name)])) };
+  if (part.first_day) {
+    checkDays(scope);
+  }
+  return part.area ? { ...scope, branch: desk.branch } : scope;
+}

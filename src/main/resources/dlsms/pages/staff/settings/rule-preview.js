@@ -1,0 +1,107 @@
+/** Previews unsaved booking rules: their effect on recent reservations, and the text that students will read. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { Problem } from '../../api.js';
+import { ruleLists } from '../../student/account/rules.js';
+import { date, libraryNow } from '../../times.js';
+import { count, say } from '../../words.js';
+import { show } from '../desk.js';
+import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
+import { tryChanges } from './rule-changes.js';
+import { changedFields, draft, edited, layers, scopeOf, setTime, sourceOf, unsaved } from './rule-draft.js';
+
+/** @typedef {import('../../words.js').Text} Text */
+
+const debounceMillis = 400;
+
+/** Maps the API's refusal reasons to text keys. */
+const reasons = /** @type {Record<string, Text>} */ ({
+  TOO_SHORT: 'staff.because-short', LONGER_THAN_ALLOWED: 'staff.because-long',
+  START_BETWEEN_STEPS: 'staff.because-start',
+  NOT_OPEN_YET: 'staff.because-early', DAY_NOT_OPEN_YET: 'staff.because-early', DAY_TOO_LONG: 'staff.because-day',
+  DAY_HAS_ENOUGH: 'staff.because-day', WEEK_TOO_LONG: 'staff.because-week', WEEK_HAS_ENOUGH: 'staff.because-week',
+  TOO_MANY_OPEN: 'staff.because-many', HAS_SEAT_THEN: 'staff.because-two', PAUSED: 'staff.because-paused',
+  NOT_A_SLOT: 'staff.because-slot', LENGTH_BETWEEN_STEPS: 'staff.because-length',
+  TOO_LATE_TO_RESERVE: 'staff.because-late', ONLY_FOR_NOW: 'staff.because-early',
+  RESERVATION_NEEDED: 'staff.because-sat', MONTH_TOO_LONG: 'staff.because-month',
+  MONTH_HAS_ENOUGH: 'staff.because-month', TERM_TOO_LONG: 'staff.because-term', TERM_HAS_ENOUGH: 'staff.because-term',
+  ONLY_FOR_GROUPS: 'staff.because-group', NOT_FOR_GROUP: 'staff.because-group',
+  PAUSED_HERE: 'staff.because-paused', TOO_LATE_FOR_DAY: 'staff.because-late', GAP_TOO_SHORT: 'staff.because-gap',
+  EXTENDED_ENOUGH: 'staff.because-extended', TOO_FEW_PEOPLE: 'staff.because-few', TOO_FEW_GUESTS: 'staff.because-few',
+  TOO_LATE_TO_CHECK_IN: 'staff.because-arrival',
+});
+
+/**
+ * The latest trial, with the edits for which it was requested.
+ * @type {{edits: string, trial?: import('../desk.js').Schemas['BookingRulesTrial'], error?: string}}
+ */
+let latest = { edits: '' };
+
+const fingerprint = () => JSON.stringify(unsaved().map((each) => edited(each.scope)),
+  (name, value) => (name === 'explanation' ? undefined : value));
+
+/** Schedules a trial if the edits have changed since the last one. */
+export function refreshEffect() {
+  if (latest.edits === fingerprint()) {
+    return;
+  }
+  latest = { edits: fingerprint() };
+  const mine = latest;
+  setTimeout(async () => {
+    if (mine !== latest || !unsaved().length) {
+      return;
+    }
+    try {
+      mine.trial = await tryChanges();
+    } catch (error) {
+      if (!(error instanceof Problem)) {
+        throw error;
+      }
+      mine.error = error.message;
+    }
+    show();
+  }, debounceMillis);
+}
+
+export function effect() {
+  const { trial, error } = latest.edits === fingerprint() ? latest : { trial: undefined, error: undefined };
+  if (!trial) {
+    return html`<p class="small">${error ?? say('rules.trying')}</p>`;
+  }
+  const { reservation_count: all, refused_count: refused } = trial;
+  if (!all) {
+    return html`<p>${say('staff.effect-unknown')}</p>`;
+  }
+  const hours = Math.round(Number(trial.freed_minutes ?? 0) / 60);
+  const hasFutureDays = unsaved().some((each) => (edited(each.scope).first_day ?? '') > date(libraryNow()));
+  return html`
+    ${hasFutureDays ? html`<p class="small">${say('staff.effect-all-days')}</p>` : nothing}
+    <p>${refused ? count('rules.effect', all, { refused }) : say('rules.effect-none')}</p>
+    ${refused ? html`<ul>${trial.reasons?.map((each) => html`
+      <li>${say(reasons[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`)}</ul>` : nothing}
+    ${hours ? html`<p class="small">${count('staff.freed', hours)}</p>` : nothing}
+    ${trial.untried_rules?.length ? html`<details><summary class="small">${say('staff.effect-untried')}</summary>
+      ${trial.untried_rules.map((each) => html`<p class="small">${ruleLabel(each)}</p>`)}</details>` : nothing}`;
+}
+
+/** Renders the selected scope's rules as the students' page will, leaving out values that are still being typed. */
+export function studentText() {
+  const from = layers();
+  /** @type {import('./rule-draft.js').Rules} */
+  const rules = { sources: [] };
+  for (const name of ruleNames) {
+    const source = sourceOf(name, from);
+    if (source && !valueError(name, source[name])) {
+      const since = changedFields(source).includes(name) ? libraryNow().toISOString() : setTime(name, source);
+      rules[name] = catalogue[name].kind === 'list' ? tidyList(name, source[name]) : source[name];
+      rules.sources?.push(/** @type {import('../desk.js').Schemas['RuleSource']} */ (
+        { ...scopeOf(source), rule: name, explanation: source.explanation, set_time: since }));
+    }
+  }
+  return ruleLists(/** @type {import('../desk.js').Schemas['BookingRules']} */ (rules), draft.scope.group ?? '');
+}
+
+/** @param {string} name @param {string} text */
+const tidyList = (name, text) => text.split(/[,;]/).map((item) => item.trim())
+  .filter((item) => (name === 'term_starts' ? /^\d\d-\d\d$/.test(item) && Date.parse(`2000-${item}`) : item))
+  .join(', ');

@@ -1,0 +1,59 @@
+/** Lets staff choose whose booking rules they edit: those of a place, a group of users or a period. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { byName, say } from '../../words.js';
+import { branchName, close, desk, open, worksEverywhere } from '../desk.js';
+import { areaChoices, field, form, select } from '../parts.js';
+import { checkDays } from './rule-changes.js';
+import { changedFields, draft, isSameScope, keyOf, knownScopes, scopeName } from './rule-draft.js';
+
+/** @typedef {import('./rule-draft.js').Scope} Scope */
+
+/** @param {(scope: Scope) => unknown} turnTo */
+export function scopeChips(turnTo) {
+  const scopes = knownScopes({ branch: desk.branch }, draft.scope, ...desk.branches.length > 1 ? [{}] : [])
+    .filter((each) => (each.branch ? each.branch === desk.branch : worksEverywhere()))
+    .sort((one, other) => byName(keyOf(one), keyOf(other)));
+  return html`
+    <div class="rule-scopes" role="group" aria-label=${say('rules.scopes')}>
+      ${scopes.map((each) => html`
+        <button class="chip" aria-pressed=${isSameScope(each, draft.scope)} @click=${() => turnTo(each)}>${
+          scopeName(each)}${changedFields(each).length ? unsavedMark() : nothing}</button>`)}
+      <button class="chip add-scope" @click=${() => addScope(turnTo)}>+ ${say('rules.add-scope')}</button></div>`;
+}
+
+const unsavedMark = () => html`<i role="img" aria-label=${say('rules.unsaved-mark')}></i>`;
+
+/** @param {(scope: Scope) => unknown} turnTo */
+function addScope(turnTo) {
+  const { branch } = desk;
+  const places = [
+    ...(worksEverywhere() ? [{ id: 'all', text: say('staff.all-libraries'), branch: '', area: '' }] : []),
+    { id: 'branch', text: branchName(), branch, area: '' },
+    ...areaChoices().map((each) => ({ id: `#${each.id}`, text: each.text, branch, area: each.id })),
+  ];
+  const current = places.find((each) => each.branch === draft.scope.branch && each.area === draft.scope.area);
+  const groups = [...new Set(knownScopes().map((each) => each.group ?? '').filter(Boolean))];
+  open(() => form(say('rules.add-scope'), html`
+    <p>${say('rules.scope-how')}</p>
+    ${select(say('staff.place'), 'place', places, current?.id)}
+    <label class="field">${say('staff.group')}
+      <input name="group" list="groups" maxlength="50" autocomplete="off" placeholder=${say('staff.everybody')}></label>
+    <datalist id="groups">${groups.map((each) => html`<option value=${each}></option>`)}</datalist>
+    ${dayFields()}
+    <p class="small">${say('rules.days-how')}</p>`, {
+    text: say('rules.continue'),
+    send: async ({ place, ...rest }) => {
+      if (rest.first_day || rest.last_day) {
+        checkDays(rest);
+      }
+      close();
+      await turnTo({ ...places.find((each) => each.id === place), ...rest });
+    },
+  }));
+}
+
+export const dayFields = (prefix = '') => html`
+  <div class="pair">
+    ${field(say('staff.first-day'), `${prefix}first_day`, '', { type: 'date' })}
+    ${field(say('staff.last-day'), `${prefix}last_day`, '', { type: 'date' })}</div>`;
