@@ -41,13 +41,14 @@ public final class LinkedActions {
     }
 
     /** The display names of a seat, its area and its branch. */
-    public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch) {
+    public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch, boolean isRoom) {
 
         static LinkedSeat of(SeatState state, Seat seat) {
             return new LinkedSeat(
                     seat.shown(),
                     state.places().detailsOf(Scope.of(seat)),
-                    state.places().detailsOf(new Scope(seat.branch(), "")));
+                    state.places().detailsOf(new Scope(seat.branch(), "")),
+                    seat.isRoom());
         }
     }
 

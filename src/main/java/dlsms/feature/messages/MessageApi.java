@@ -199,6 +199,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                         .putAllDetails(problem.isoDetails()));
         linked.place()
                 .ifPresent(place -> message.setSeat(place.seat())
+                        .setGroupRoom(place.isRoom())
                         .setArea(place.area().shown())
                         .setBranch(place.branch().shown())
                         .putAllAreaNames(SeatMessages.localNames(place.area()))

@@ -78,6 +78,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .subscriptions()
                 .forEach(each -> message.addPushSubscriptionKeys(each.keys().publicKey()));
         snapshot.reservations().forEach(each -> message.addReservations(ReservationMessages.of(each)));
+        snapshot.invitations().forEach(each -> message.addInvitations(ReservationMessages.forGuest(each, user.id())));
         snapshot.draws().entries().forEach(each -> message.addDrawEntries(DailyDrawApi.entry(each)));
         for (Waitlist.Waiting each : snapshot.waiting()) {
             message.addWaitlistEntries(WaitlistApi.entry(each));
@@ -97,9 +98,13 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
     }
 
     private static void addLabel(Overview.Builder message, Timetable seats, SeatId seat) {
-        seats.seat(seat)
-                .ifPresent(found -> message.putSeatLabels(
-                        String.valueOf(seat.value()), found.seat().label()));
+        String key = String.valueOf(seat.value());
+        seats.seat(seat).filter(found -> !message.containsSeatLabels(key)).ifPresent(found -> {
+            message.putSeatLabels(key, found.seat().label());
+            if (found.seat().isRoom()) {
+                message.addGroupRoomIds(seat.value());
+            }
+        });
     }
 
     private static PlaceOverview place(PlaceView view) {

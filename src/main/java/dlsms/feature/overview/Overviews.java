@@ -16,6 +16,7 @@ import dlsms.feature.notices.NoticeList;
 import dlsms.feature.reservations.AgendaPlace;
 import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.Reservations;
+import dlsms.feature.reservations.Rooms;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -49,6 +50,7 @@ public final class Overviews {
     record Snapshot(
             NoticeList.Reader reader,
             List<Reservations.Detail> reservations,
+            List<Reservations.Detail> invitations,
             List<Waitlist.Waiting> waiting,
             DailyDraws.Own draws,
             LoanHints loans,
@@ -117,7 +119,8 @@ public final class Overviews {
                 .map(area -> views.of(state, area.of(group), now));
         var loans = LoanHints.of(state.loans(), user.id(), now);
         DailyDraws.Own draws = DailyDraws.own(state, Actor.of(user), user.id());
-        return new Snapshot(reader, reservations, waiting, draws, loans, ownPlaces, place);
+        List<Reservations.Detail> invitations = Rooms.invitations(state, Actor.of(user), user.id());
+        return new Snapshot(reader, reservations, invitations, waiting, draws, loans, ownPlaces, place);
     }
 
     private static Scope areaOf(SeatState state, WaitlistEntry entry) {

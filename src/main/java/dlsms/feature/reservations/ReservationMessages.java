@@ -30,6 +30,7 @@ public final class ReservationMessages {
                 .setBranch(detail.seat().branch())
                 .setArea(detail.seat().area())
                 .setSeatLabel(detail.seat().label())
+                .setGroupRoom(detail.seat().isRoom())
                 .setStudentId(detail.user().studentId())
                 .setUserName(detail.user().name());
         reservation.checkedIn().map(Convert::timestamp).ifPresent(message::setCheckInTime);

@@ -1,5 +1,6 @@
 package dlsms.feature.reservations;
 
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
@@ -221,15 +222,17 @@ public final class Rooms {
     /** Returns the open reservations to which a user is invited, ordered by start. */
     public CompletableFuture<Result<List<Reservations.Detail>>> invitations(Call call, UserId guest) {
         return Inputs.check(Inputs.mayAskFor(call, guest))
-                .then(valid -> gateway.read(
-                        call,
-                        state -> state.parties().invitationsOf(guest).stream()
-                                .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
-                                .map(each -> Reservations.detail(state, each))
-                                .filter(each ->
-                                        call.actor().maySee(guest, each.seat().branch()))
-                                .limit(INVITATIONS_SHOWN_MAX)
-                                .toList()));
+                .then(valid -> gateway.read(call, state -> invitations(state, call.actor(), guest)));
+    }
+
+    /** Returns the guest's earliest invitations that the actor may see. */
+    public static List<Reservations.Detail> invitations(SeatState state, Actor actor, UserId guest) {
+        return state.parties().invitationsOf(guest).stream()
+                .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
+                .map(each -> Reservations.detail(state, each))
+                .filter(each -> actor.maySee(guest, each.seat().branch()))
+                .limit(INVITATIONS_SHOWN_MAX)
+                .toList();
     }
 
     public CompletableFuture<Result<Reservation>> answer(

@@ -78,6 +78,23 @@ class OverviewTest extends OnOneNode {
     }
 
     @Test
+    void guestSeesInvitationsWithoutTheHostsIdOrOtherGuests() {
+        staff.ok("PATCH /v1/seats/1", "{'group_room':true,'people':4}");
+        JsonCalls ben = JsonCalls.student(node, "ben");
+        JsonCalls.student(node, "cleo");
+        ada.ok(
+                "POST /v1/reservations/" + reserve(1, 1).get("id") + ":setParty",
+                "{'people':3,'guests':['ben','cleo']}");
+        JsonObject own = ben.get(PATH);
+        assertThat(own.get("invitations"))
+                .isEqualTo(ben.get("/v1/users/me/invitations").get("reservations"));
+        assertThat(own.get("invitations").toString())
+                .contains("\"group_room\":true", "\"student_id\":\"\"")
+                .doesNotContain("cleo");
+        assertThat(own.get("group_room_ids")).hasToString("[1]");
+    }
+
+    @Test
     void placeEqualsTheSeparateCallsAfterEachKindOfChange() {
         assertPlaceIsCurrent();
         for (String[] change : new String[][] {
