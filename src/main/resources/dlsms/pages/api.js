@@ -43,6 +43,29 @@ export class Problem extends Error {
   get allowsAnotherCode() {
     return this.reason.startsWith('CODE_') || this.status === 429 || this.isPassing;
   }
+
+  /**
+   * If the request got no response, calls `then` once the server responds again, so that the message can be removed.
+   * @param {() => unknown} then
+   */
+  afterOutage(then) {
+    if (this.status === 0) {
+      outage ??= awaitServer().finally(() => { outage = undefined; });
+      outage.then(then);
+    }
+  }
+}
+
+/** @type {Promise<void> | undefined} */
+let outage;
+
+/** The interval between checks during an outage. It also leaves time to read the message. */
+const probeMillis = 5_000;
+
+async function awaitServer() {
+  do {
+    await new Promise((resolve) => setTimeout(resolve, probeMillis));
+  } while (document.hidden || !(await send('/v1/library', { credentials: 'omit' }, readMillisMax)).status);
 }
 
 const attempts = 3;

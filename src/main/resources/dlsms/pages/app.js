@@ -6,10 +6,14 @@ import { loadLibrary } from './library.js';
 import { comeBack, mayHaveSession } from './session.js';
 import { enter, refreshMine } from './student/data.js';
 import { keepPages, showKept } from './student/kept.js';
+import { newsCount } from './student/news.js';
 import { arrive, drawWith, go, lazily, loadParts, page, show } from './student/page.js';
 import { asksDigits, scanNote, takeScan } from './student/presence/proof.js';
+import { isDue } from './student/reservations/card.js';
+import { isPlanningAhead } from './student/reservations/wish.js';
+import { closeSheet } from './student/seats/dock.js';
 import { seatsTab, settle } from './student/seats/seats.js';
-import { say } from './words.js';
+import { count, say } from './words.js';
 
 const minute = 60_000;
 
@@ -108,8 +112,19 @@ const shell = () => html`
       <a href=${tab === 'seats' ? '/' : `/#${tab}`} class=${`to-${tab}`} @click=${(/** @type {Event} */ event) => {
     event.preventDefault();
     go(tab);
-  }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>${say(`nav.${tab}`)}</a>`)}
+  }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>
+        <span>${say(`nav.${tab}`)}${tab === 'mine' ? badge() : nothing}</span></a>`)}
   </nav>`;
+
+const loans = lazily(() => import('./student/loans/loan-data.js'));
+
+/** Counts what needs attention under "My seats". While the plan shows a later time, that includes due check-ins. */
+function badge() {
+  const number = newsCount() + ((page.isSettled && loans()?.loanCount()) || 0)
+    + Number(page.tab === 'seats' && isPlanningAhead() && page.mine.some(isDue));
+  return number ? html`<b class="badge" aria-hidden="true">${number}</b>
+    <span class="unseen">${count('nav.news', number)}</span>` : nothing;
+}
 
 const undo = lazily(() => import('./student/reservations/undo.js'));
 
@@ -158,9 +173,8 @@ window.addEventListener('offline', () => { page.live?.lose(); refresh(); });
 document.addEventListener('visibilitychange', refresh);
 
 document.addEventListener('keydown', (event) => {
-  if (event.key === 'Escape' && page.chosen) {
-    page.chosen = undefined;
-    show();
+  if (event.key === 'Escape') {
+    closeSheet();
   }
 });
 

@@ -7,6 +7,7 @@ import { ask, Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { brand, links, loadLibrary } from './library.js';
 import { sentence } from './refusals.js';
+import { contextOf } from './standing.js';
 import { ending, time, when } from './times.js';
 import { language, say } from './words.js';
 
@@ -53,6 +54,7 @@ async function run(what) {
       throw error;
     }
     refused = error.message;
+    error.afterOutage(() => run());
   } finally {
     isBusy = false;
     draw();
@@ -80,6 +82,7 @@ function shown({ action, state, reason, text, details, ...seat }) {
   /** @type {import('./words.js').Values} */
   const values = seat.start_time
     ? { from: when(time(seat.start_time)), until: ending(time(seat.end_time), time(seat.start_time)) } : {};
+  values.context = contextOf(seat.group_room);
   const place = [seat.branch_names?.[language] ?? seat.branch, seat.area_names?.[language] ?? seat.area]
     .filter(Boolean).join(' · ');
   return html`

@@ -1,97 +1,63 @@
-/** The notices that a user has received and not yet dismissed. */
+/** Turns a notice into a sentence. */
 
-import { html } from './lib/lit-html.js';
-import { clock, day, ending, time } from './times.js';
+import { clock, day, deadline, ending, time } from './times.js';
 import { say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 
-const lastSeen = 'dlsms.seen';
-const shownFor = 3 * 24 * 3_600_000;
-
-/** The maximum number of notices on the card. Further notices appear only under "My seats". */
-const shownMax = 2;
-
-/** The notice kinds that are shown elsewhere, on their own card or line, for as long as they apply. */
-const shownElsewhere = ['SEAT_FREE', 'PLACE_OFFERED', 'KEY_OVERDUE'];
-
-/** @param {Notice[]} notices the newest first */
-export function unseen(notices) {
-  const since = Math.max(Date.now() - shownFor, Number(localStorage.getItem(lastSeen)));
-  return notices
-    .filter((each) => time(each.create_time).getTime() > since && !shownElsewhere.includes(each.kind ?? ''));
-}
-
 /**
  * @param {Notice} notice
- * @param {string} seat the seat's name
+ * @param {import('./words.js').Values} seat the values that name the seat or room
  */
 export function sentence(notice, seat) {
   const from = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))}`;
   const when = `${from} – ${ending(time(notice.end_time), time(notice.start_time))}`;
-  const until = `${day(time(notice.end_time))}, ${clock(time(notice.end_time))}`;
+  const end = deadline(time(notice.end_time));
+  const until = `${day(end)}, ${clock(end)}`;
   const why = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';
   switch (notice.kind) {
-    case 'SEAT_FREE': return say('news.free', { seat });
-    case 'RESERVED': return say('news.reserved', { seat, when });
-    case 'CANCELLED': return say('news.cancelled', { seat, when }) + why;
-    case 'MOVED': return say('news.moved', { seat, when }) + why;
-    case 'CHANGED': return say('news.changed', { seat, when }) + why;
-    case 'LENT_SEAT_CLOSED': return say('news.lent-seat-closed', { seat, from, until }) + why;
-    case 'WAITS_ON': return say('news.waits-on', { seat }) + why;
+    case 'SEAT_FREE': return say('news.free', seat);
+    case 'RESERVED': return say('news.reserved', { ...seat, when });
+    case 'CANCELLED': return say('news.cancelled', { ...seat, when }) + why;
+    case 'MOVED': return say('news.moved', { ...seat, when }) + why;
+    case 'CHANGED': return say('news.changed', { ...seat, when }) + why;
+    case 'LENT_SEAT_CLOSED': return say('news.lent-seat-closed', { ...seat, from, until }) + why;
+    case 'WAITS_ON': return say('news.waits-on', seat) + why;
     case 'WAIT_ENDED':
-      return (notice.seat_id ? say('news.wait-ended-seat', { seat }) : say('news.wait-ended')) + why;
+      return (notice.seat_id ? say('news.wait-ended-seat', seat) : say('news.wait-ended')) + why;
     case 'CLOSED_THEN': return say('news.closed-then', { when }) + why;
     case 'TAKEN_OFF_WAITLIST': return say('news.taken-off') + why;
-    case 'NO_SHOW': return say('news.no-show', { seat, when });
-    case 'STAYED_AWAY': return say('news.stayed-away', { seat });
+    case 'NO_SHOW': return say('news.no-show', { ...seat, when });
+    case 'STAYED_AWAY': return say('news.stayed-away', seat);
     case 'PAUSED': return say('news.paused', { day: day(time(notice.end_time)) });
     case 'PAUSED_HERE': return say('me.paused-here', { place: notice.reason ?? '', day: day(time(notice.end_time)) });
-    case 'SEAT_RESTORED': return say('news.seat-restored', { seat, when });
-    case 'NO_SHOW_WITHDRAWN': return say('news.no-show-withdrawn', { seat, when });
+    case 'SEAT_RESTORED': return say('news.seat-restored', { ...seat, when });
+    case 'NO_SHOW_WITHDRAWN': return say('news.no-show-withdrawn', { ...seat, when });
     case 'PAUSE_LIFTED': return say('news.pause-lifted') + why;
     case 'BLOCKED': return say('news.blocked') + why;
     case 'UNBLOCKED': return say('news.unblocked') + why;
     case 'PASSWORD_SET': return say('news.password-set') + why;
     case 'ACCOUNT_ENDS': return say('news.account-kept');
     case 'INVITED': return say(notice.reason ? 'news.invited' : 'news.invited-short',
-      { name: notice.reason ?? '', seat, when });
-    case 'MEETING_MOVED': return say('news.meeting-moved', { seat, when });
-    case 'MEETING_CANCELLED': return say('news.meeting-cancelled', { seat, when });
-    case 'MEETING_CHANGED': return say('news.meeting-changed', { seat, when });
-    case 'MEETING_CONFIRMED': return say('news.meeting-confirmed', { seat, when });
-    case 'APPROVAL_REQUESTED': return say('news.approval-requested', { seat, when });
-    case 'GUEST_DECLINED': return say('news.guest-declined', { seat, when });
-    case 'GUESTS_CONFIRMED': return say('news.guests-confirmed', { seat, when });
-    case 'NOT_CONFIRMED': return say('news.not-confirmed', { seat, when });
-    case 'APPROVED': return say('news.approved', { seat, when }) + why;
-    case 'APPROVAL_REFUSED': return say('news.approval-refused', { seat, when }) + why;
-    case 'NOT_APPROVED': return say('news.not-approved', { seat, when });
+      { name: notice.reason ?? '', ...seat, when });
+    case 'MEETING_MOVED': return say('news.meeting-moved', { ...seat, when });
+    case 'MEETING_CANCELLED': return say('news.meeting-cancelled', { ...seat, when });
+    case 'MEETING_CHANGED': return say('news.meeting-changed', { ...seat, when });
+    case 'MEETING_CONFIRMED': return say('news.meeting-confirmed', { ...seat, when });
+    case 'APPROVAL_REQUESTED': return say('news.approval-requested', { ...seat, when });
+    case 'GUEST_DECLINED': return say('news.guest-declined', { ...seat, when });
+    case 'GUESTS_CONFIRMED': return say('news.guests-confirmed', { ...seat, when });
+    case 'NOT_CONFIRMED': return say('news.not-confirmed', { ...seat, when });
+    case 'APPROVED': return say('news.approved', { ...seat, when }) + why;
+    case 'APPROVAL_REFUSED': return say('news.approval-refused', { ...seat, when }) + why;
+    case 'NOT_APPROVED': return say('news.not-approved', { ...seat, when });
     case 'DRAW_WON': case 'DRAW_LOST': case 'DRAW_REFUSED': case 'DRAW_STOPPED':
-      return say(`news.${notice.kind}`, { seat, when });
-    case 'REPORTED_EMPTY': return say('news.reported-empty', { seat });
+      return say(`news.${notice.kind}`, { ...seat, when });
+    case 'REPORTED_EMPTY': return say('news.reported-empty', seat);
     case 'PLACE_OFFERED': case 'PLACE_REPLACED': return say(`news.${notice.kind}`, { until }) + why;
     case 'LOAN_ENDS_SOON': case 'APPLICATION_WAITS': case 'PLACE_IMPROVED': case 'PLACE_LOST': case 'OFFER_LAPSED':
     case 'TICKET_REMOVED': case 'ALLOCATION_CANCELLED': case 'LOAN_MADE': case 'LOAN_ENDED': case 'KEY_LOST':
     case 'KEY_OVERDUE': return say(`news.${notice.kind}`) + why;
     default: return say('news.other');
   }
-}
-
-/**
- * @param {Notice[]} notices the newest first
- * @param {(id: number) => string} nameOf returns a seat's name
- * @param {() => void} putAway is called when the user dismisses the notices
- */
-export function noticeCard(notices, nameOf, putAway) {
-  const seen = () => {
-    localStorage.setItem(lastSeen, String(time(notices[0]?.create_time).getTime()));
-    putAway();
-  };
-  return html`
-    <section class="card told" aria-label=${say('news.title')}>
-      <div class="grow">
-        ${notices.slice(0, shownMax).map((each) => html`<p>${sentence(each, nameOf(each.seat_id ?? 0))}</p>`)}</div>
-      <button @click=${seen}>${say('news.ok')}</button>
-    </section>`;
 }

@@ -144,6 +144,12 @@ export const lentAt = (seat, at) =>
 export const isRoom = (seat) => Boolean(seat?.features?.includes('group_room'));
 
 /**
+ * Returns the `context` for a text that has a variant for group rooms.
+ * @param {boolean | undefined} isGroupRoom
+ */
+export const contextOf = (isGroupRoom) => (isGroupRoom ? 'room' : '');
+
+/**
  * Returns the seat's label, or its id if it has none.
  * @param {{id: number, label?: string}} seat
  */

@@ -182,13 +182,27 @@ export function left(moment) {
   if (minutes < 1) {
     return say('span.soon');
   }
-  const days = Math.round(minutes / 1440);
-  return minutes < 1440 ? span(minutes) : count('span.days', days);
+  return minutes < 1440 ? span(minutes) : count('span.days', Math.floor(minutes / 1440));
 }
+
+/**
+ * Returns the number of calendar days from today: 1 for any time tomorrow.
+ * @param {Date} moment
+ */
+export const daysUntil = (moment) => (Date.parse(date(moment)) - Date.parse(date(libraryNow()))) / (1440 * minute);
 
 /**
  * Returns the time to display for a deadline. Midnight becomes 23:59, because "10 Jan, 00:00" suggests that
  * 10 January is still in time.
  * @param {Date} moment
  */
-export const deadline = (moment) => (timeOfDay(moment) === '00:00' ? new Date(moment.getTime() - minute) : moment);
+export function deadline(moment, timeZone = zone) {
+  const isMidnight = format(moment, { hour: '2-digit', minute: '2-digit', timeZone }, 'sv-SE') === '00:00';
+  return isMidnight ? new Date(moment.getTime() - minute) : moment;
+}
+
+/**
+ * Formats a deadline from the API, adding the date unless it is today.
+ * @param {string | undefined} text
+ */
+export const dueAt = (text) => when(deadline(time(text)));

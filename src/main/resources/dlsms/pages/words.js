@@ -47,12 +47,14 @@ const plural = new Intl.PluralRules(language);
 
 /** @param {Record<string, string>} from @param {string} key @param {Values} values */
 function translate(from, key, values) {
-  const text = from[`${key}_${plural.select(Number(values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
+  const text = from[`${key}_${values.context}`]
+    ?? from[`${key}_${plural.select(Number(values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
   return text.replace(/\{\{(\w+)\}\}/g, (all, name) => String(values[name] ?? all));
 }
 
 /**
- * Returns a text with its placeholders filled in. The value `count` selects the plural form.
+ * Returns a text with its placeholders filled in. The value `count` selects the plural form, and `context` a variant
+ * such as `key_room`, if there is one.
  * @param {Text} text
  * @param {Values} [values]
  */

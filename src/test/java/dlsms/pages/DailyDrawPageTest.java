@@ -85,6 +85,8 @@ class DailyDrawPageTest {
                 entries().get(0).getAsJsonObject().get("draw_time").getAsString());
         alice.node.one.clock.forward(Duration.between(alice.node.one.clock.now(), drawTime));
         await().until(() -> entries().isEmpty());
+        browser.find(".badge");
+        browser.press(".to-mine");
         browser.await(".told", "You got seat 41");
 
         browser.press(".to-me");

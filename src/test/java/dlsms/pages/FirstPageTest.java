@@ -120,13 +120,14 @@ class FirstPageTest {
                 .header("Content-Type", "application/json")
                 .method("PATCH", java.net.http.HttpRequest.BodyPublishers.ofString(closed)));
         browser.open(node.uri("/"));
+        browser.find(".badge");
+        browser.press(".to-mine");
         browser.await(".told", "The library has cancelled your reservation for seat " + seat);
         browser.picture(PICTURES.resolve("news.png"));
-        browser.press(".told button");
-        browser.awaitNo(".told");
+        browser.awaitNo(".badge");
         browser.open(node.uri("/"));
         browser.find(".seat.free");
-        browser.awaitNo(".told");
+        browser.awaitNo(".badge");
     }
 
     @Test

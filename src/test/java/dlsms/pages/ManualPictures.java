@@ -69,16 +69,7 @@ class ManualPictures {
         ZonedDateTime now = alice.node.one.clock.now().atZone(ZoneId.of("Europe/Berlin"));
         Duration ahead = Duration.between(
                 now, now.with(TemporalAdjusters.next(DayOfWeek.TUESDAY)).with(LocalTime.of(10, 2)));
-        String script = """
-                Date = class extends Date {
-                  constructor(...given) { super(...(given.length ? given : [Date.now()])); }
-                  static now() { return super.now() + %d; }
-                };
-                const header = Headers.prototype.get; // pages set their clock by the header Date
-                Headers.prototype.get = function (name) {
-                  return name.toLowerCase() === 'date' ? new Date().toUTCString() : header.call(this, name);
-                };""".formatted(ahead.plusSeconds(10).toMillis());
-        alice.browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+        alice.advanceBrowserClock(ahead.plusSeconds(10));
         return new LivingLibrary(alice.node, 1, ahead);
     }
 

@@ -93,7 +93,7 @@ class OneTapTest {
         browser.await(".any .main", "Reserve any free seat until");
         alice.check("any-seat");
         browser.press(".any .main");
-        browser.await(".mine", "Reading hall");
+        browser.await(".mine", "Seat A");
         assertThat(calls("path")).containsExactly(OVERVIEW, ANY);
         browser.pressText("Check in");
         browser.await(".mine", "Checked in");
@@ -112,7 +112,7 @@ class OneTapTest {
         browser.press(".asks .tomorrow");
         browser.await(".any .main", "Reserve 2 seats together,");
         browser.press(".any .main");
-        browser.await(".mine", "Starts in");
+        browser.await(".mine", "Starts tomorrow");
         assertThat(alice.reservations()).hasSize(2);
         assertThat(calls("path")).containsExactly(OVERVIEW, ANY);
         alice.check("any-tomorrow");

@@ -146,7 +146,7 @@ class StudentAccessTest {
         browser.press(".sheet .main");
         browser.await(".mine", "Check in by");
         assertThat(hear(all))
-                .containsSubsequence("region: My seat 38", "Computer Lab · Engineering Library", "button: Check in")
+                .containsSubsequence("region: My seat 38", "button: Check in")
                 .anyMatch(line -> line.startsWith("Seat 38 is yours until"));
         String id = alice.reservations().getFirst().get("id").getAsString();
         alice.staff("/v1/reservations/" + id + ":cancel", "{\"reason\":\"The lamp is broken\"}");

@@ -73,6 +73,26 @@ public final class StudentAtPage implements AutoCloseable {
         browser.tell("Network.setBypassServiceWorker", Map.of("bypass", true));
     }
 
+    /** Advances the clocks of the node and of the pages that are opened from now on. */
+    void travelTo(Instant time) {
+        Duration ahead = Duration.between(node.one.clock.now(), time);
+        node.one.clock.forward(ahead);
+        advanceBrowserClock(ahead);
+    }
+
+    void advanceBrowserClock(Duration ahead) {
+        String script = """
+                Date = class extends Date {
+                  constructor(...given) { super(...(given.length ? given : [Date.now()])); }
+                  static now() { return super.now() + %d; }
+                };
+                const header = Headers.prototype.get; // pages set their clock by the header Date
+                Headers.prototype.get = function (name) {
+                  return name.toLowerCase() === 'date' ? new Date().toUTCString() : header.call(this, name);
+                };""".formatted(ahead.toMillis());
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+    }
+
     public void open(String path) {
         browser.open(node.uri(path));
     }
@@ -136,7 +156,7 @@ public final class StudentAtPage implements AutoCloseable {
 
     public void showArea(String area) {
         browser.press("select.area option[value='" + area + "']");
-        browser.find(".room.plan");
+        browser.find(".room.plan, .group-room");
     }
 
     /** Returns Alice's active reservations in chronological order. */

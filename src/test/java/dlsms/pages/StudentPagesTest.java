@@ -56,7 +56,7 @@ class StudentPagesTest {
         alice.check("to-come");
         browser.press(".mine .options");
         browser.pressText("Cancel");
-        browser.await(".plain", "cancelled");
+        browser.await(".past", "cancelled");
         browser.awaitNo(".mine");
         assertThat(browser.complaints()).isEmpty();
     }
@@ -68,6 +68,7 @@ class StudentPagesTest {
         alice.signIn("/");
         browser.press(".seat.short");
         browser.await(".sheet", "free only until");
+        browser.press(".retime");
         browser.press(".lengths button:first-child");
         browser.press(".lengths button:last-child");
         alice.check("short");
@@ -86,6 +87,8 @@ class StudentPagesTest {
         Instant start = alice.node.one.clock.now().plusSeconds(7_200);
         String body = "{\"user\":\"%d\",\"seat_id\":1,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
         alice.staff("/v1/reservations", body.formatted(ALICE, start, start.plusSeconds(3_600)));
+        browser.find(".badge");
+        browser.press(".to-mine");
         browser.await(".told", "The library has reserved seat");
         assertThat(browser.complaints()).isEmpty();
     }
@@ -172,6 +175,7 @@ class StudentPagesTest {
         browser.press(".seat.taken");
         browser.press(".sheet .wait");
         browser.await(".waits", "You are number 1 on the waitlist");
+        browser.await(".waits h2", "Waiting for seat 40");
         browser.press(".waits button");
         browser.awaitNo(".waits");
         assertThat(browser.complaints()).isEmpty();
@@ -267,10 +271,10 @@ class StudentPagesTest {
         alice.check("chosen");
         alice.open("/");
         browser.find(".any");
-        browser.press(".chip:last-child");
+        browser.press("button.chip:last-of-type");
         browser.await(".legend", "1 free");
         alice.check("favourites");
-        browser.press(".chip:last-child");
+        browser.press("button.chip:last-of-type");
         browser.press(".any .main");
         browser.await(".mine", "Seat 43");
     }

@@ -37,7 +37,7 @@ class SampleLibraryTest {
             assertThat(alice.browser.text()).contains("Great Reading Room");
             alice.check("sample-library");
             alice.showArea("Group Rooms");
-            alice.browser.await(".seat.closed", "G3");
+            alice.browser.await(".group-room:has(.closed)", "G3");
             peopleComeAndGetOffers(library, began);
 
             Instant earlier = began.minus(Duration.ofHours(6));

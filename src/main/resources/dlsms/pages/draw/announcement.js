@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { copyable } from '../copy.js';
 import { locale } from '../words.js';
 import { decidingSource, isFrozenAfter } from './list.js';
-import { figure, moment, periodOf, sourceLink, tell } from './words.js';
+import { applyBy, figure, moment, periodOf, sourceLink, tell } from './words.js';
 
 /** @typedef {import('./list.js').Allocation} Allocation */
 
@@ -22,7 +22,7 @@ export function announcement(allocation) {
   const facts = [
     ['terms.places', figure(allocation.place_count)],
     ['terms.period', periodOf(allocation)],
-    ['terms.apply-until', moment(terms.apply_until_time, zone)],
+    ['terms.apply-until', moment(applyBy(allocation), zone)],
     ['terms.who', html`${terms.groups.length ? joined(terms.groups) : tell('terms.everybody')}
       <small>${tell(terms.unconfirmed_accounts ? 'terms.all-accounts' : 'terms.confirmed')}</small>`],
     ['terms.weights', weights.length ? html`${joined(weights)}<small>${tell('terms.weights-mean')}</small>`
@@ -78,7 +78,7 @@ export const reasonOf = (reason) =>
 function listSteps(allocation) {
   const { terms, freeze_time: at, cancel_time: cancelled, ticket_count: count, list_sha256: hash } = allocation;
   if (!at) {
-    return cancelled ? [] : [{ at: terms.apply_until_time, what: tell('history.will-freeze'), isAhead: true }];
+    return cancelled ? [] : [{ at: applyBy(allocation), what: tell('history.will-freeze'), isAhead: true }];
   }
   const late = isFrozenAfter(allocation, terms.substitute) ? 'history.frozen-too-late' : 'history.frozen-late';
   const what = html`${tell('history.frozen', { count: figure(count) })}${copyable(hash, 'sha256')}

@@ -48,6 +48,7 @@ async function load() {
       throw error;
     }
     problem = error;
+    error.afterOutage(() => problem === error && load());
   }
   arrive();
 }

@@ -1,7 +1,7 @@
 /** UI strings, number formats and time formats for the public draw page. */
 
 import { html } from '../lib/lit-html.js';
-import { calendarDay, time } from '../times.js';
+import { calendarDay, deadline, time } from '../times.js';
 import { loadTexts, locale } from '../words.js';
 
 /** @typedef {import('../words.js').TextOf<'draw'>} Text */
@@ -17,6 +17,10 @@ export const figure = new Intl.NumberFormat(locale).format;
  */
 export const moment = (at, zone) =>
   time(at).toLocaleString(locale, { timeZone: zone || undefined, dateStyle: 'medium', timeStyle: 'short' });
+
+/** Returns the application deadline as it is displayed. @param {import('./list.js').Allocation} allocation */
+export const applyBy = ({ terms, time_zone: zone }) =>
+  deadline(time(terms.apply_until_time), zone || undefined).toISOString();
 
 /** @param {import('./list.js').Allocation} allocation */
 export const periodOf = ({ terms }) => `${calendarDay(terms.first_day)} – ${calendarDay(terms.last_day)}`;

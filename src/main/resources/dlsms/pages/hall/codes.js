@@ -2,7 +2,7 @@
 
 import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { nameOf } from '../standing.js';
+import { contextOf, isRoom, nameOf } from '../standing.js';
 import { say } from '../words.js';
 import { addressField, printedAddress, slipWarning } from './address.js';
 
@@ -41,6 +41,7 @@ async function load() {
     }
     page.isSignedOut = error.isSignedOut;
     page.notice = page.isSignedOut ? say('codes-sign-in') : error.message;
+    error.afterOutage(load);
   }
   page.isKnown = true;
   show();
@@ -92,7 +93,8 @@ function code(seat, address) {
   const label = nameOf(seat);
   const picture = `/code.svg?${new URLSearchParams({ address: `${address}/s/${seat.id}` })}`;
   return html`
-    <li data-seat=${seat.id}><strong>${label}</strong><img src=${picture} alt=${say('codes-seat', { label })}>
+    <li data-seat=${seat.id}><strong>${label}</strong><img src=${picture}
+      alt=${say('codes-seat', { label, context: contextOf(isRoom(seat)) })}>
       <small>${say('codes-scan')}</small>${slipWarning()}
       <small>${page.areas.find((each) => each.id === seat.area)?.name ?? seat.area}</small></li>`;
 }

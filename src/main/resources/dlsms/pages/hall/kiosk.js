@@ -217,6 +217,10 @@ export class Kiosk {
       }
       if (!isGone()) {
         this.notice = error.message;
+        error.afterOutage(() => {
+          this.notice = this.notice === error.message ? '' : this.notice;
+          this.show();
+        });
       }
     } finally {
       if (!isGone()) {

@@ -97,6 +97,10 @@ export class Screen {
       throw error;
     }
     this.notice = error.message;
+    error.afterOutage(() => {
+      this.notice = this.notice === error.message ? '' : this.notice;
+      this.show();
+    });
     this.show();
   }
 

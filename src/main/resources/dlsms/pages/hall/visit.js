@@ -4,7 +4,7 @@ import { ask, Problem } from '../api.js';
 import { digitsForm } from '../digits.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../refusals.js';
-import { nameOf } from '../standing.js';
+import { contextOf, isRoom, nameOf } from '../standing.js';
 import { clock, ending, libraryNow, time, useZone } from '../times.js';
 import { byName, say } from '../words.js';
 import { periods } from './hours.js';
@@ -127,7 +127,8 @@ export class Visit {
     const times = { from: clock(from), until: ending(time(reservation.end_time), from) };
     return html`
       <section class="card">
-        <h2>${say('kiosk-seat', { label })}</h2><p>${say('kiosk-times', times)}</p>
+        <h2>${say('kiosk-seat', { label, context: contextOf(reservation.group_room) })}</h2>
+        <p>${say('kiosk-times', times)}</p>
         ${possible.map(({ kind }) => html`
           <button class="wide ${kind === 'CHECK_IN' ? 'main' : ''}" data-action=${kind} ?disabled=${isBusy}
             @click=${() => attempt(() => this.proven((code) => this.act(reservation, kind, label, code)))}>
@@ -141,7 +142,8 @@ export class Visit {
    */
   async act(reservation, kind, label, code) {
     const after = await this.change(`/v1/reservations/${reservation.id}:${methods[kind]}`, { code });
-    return this.look(say(`kiosk-${kind}-done`, { label, until: ending(time(after.end_time)) }));
+    const context = contextOf(after.group_room);
+    return this.look(say(`kiosk-${kind}-done`, { label, context, until: ending(time(after.end_time)) }));
   }
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
@@ -198,8 +200,8 @@ export class Visit {
       this.open.find((each) => each.start <= now && now < each.end)?.end ?? Infinity,
     );
     const taken = await this.change(`/v1/seats/${seat.id}:sitDown`, { end_time: new Date(end).toISOString(), code });
-    const label = nameOf(seat);
-    return this.look(say('kiosk-CHECK_IN-done', { label, until: ending(time(taken.end_time)) }));
+    const [label, context] = [nameOf(seat), contextOf(isRoom(seat))];
+    return this.look(say('kiosk-CHECK_IN-done', { label, context, until: ending(time(taken.end_time)) }));
   }
 
   /**

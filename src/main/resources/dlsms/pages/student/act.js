@@ -5,7 +5,7 @@ import { sentence } from '../refusals.js';
 import { ending, libraryNow, period, shortDay, time } from '../times.js';
 import { say } from '../words.js';
 import { addOwn, refreshAfter } from './data.js';
-import { areaName, attempt, go, isPending, page, rememberSeat, seatName, seatNames } from './page.js';
+import { allCalled, areaName, attempt, called, go, isPending, page, rememberSeat, seatName } from './page.js';
 import { withProof } from './presence/proof.js';
 import { fromNow } from './reservations/wish.js';
 
@@ -49,7 +49,7 @@ export const act = (work, showsResult = false) => attempt(async () => {
 /** @param {number | undefined} id @param {Date} until */
 function isYours(id, until) {
   rememberSeat(id);
-  return say('seats.said-yours', { seat: seatName(id), time: ending(until) });
+  return say('seats.said-yours', { ...called(id), time: ending(until) });
 }
 
 /**
@@ -71,12 +71,12 @@ async function showReserved(all) {
   await addOwn(all);
   Object.assign(page, { together: 1, weeks: 1, isAsking: false });
   const isOnPlan = !first.party && all.every((each) => +time(each.start_time) === page.start?.getTime());
-  if (time(first.start_time) > libraryNow() && !isOnPlan) {
+  if (first.party?.guests.length || isPending(first) || (time(first.start_time) > libraryNow() && !isOnPlan)) {
     page.start = undefined;
     go('mine');
   }
   const said = isYours(seat, time(first.end_time));
-  return isPending(first) ? say('party.said-held', { seat: seatName(seat) })
+  return isPending(first) ? say('party.said-held', called(seat))
     : all.length > 1 ? say('several.said', { count: all.length }) : said;
 }
 
@@ -196,7 +196,7 @@ export const reportProblem = (old, kind) => proven(async (code) => {
     page.notice = say('problem.none-free');
     return '';
   }
-  const text = say('problem.moved', { seat: seatNames([now]) });
+  const text = say('problem.moved', called(now.seat_id));
   page.undo = { text, freed: [old], act: () => moveTo(now, { id: old.seat_id }) };
   return text;
 });
@@ -209,7 +209,7 @@ export function change(group, what) {
       await post(`/v1/reservations/${left[0].id}:${what}`, { code });
     }
     rememberSeat(group[0].seat_id);
-    return say(what === 'checkIn' ? 'mine.said-there' : 'mine.said-away', { seat: seatNames(group) });
+    return say(what === 'checkIn' ? 'mine.said-there' : 'mine.said-away', allCalled(group));
   });
 }
 
@@ -226,7 +226,7 @@ export const giveBack = (all) => act(async () => {
       await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
       freed.push(each);
       const left = [...freed];
-      page.undo = { text: say('undo.given-back', { seat: seatNames(freed) }), freed, act: () => takeAgain(left) };
+      page.undo = { text: say('undo.given-back', allCalled(freed)), freed, act: () => takeAgain(left) };
     } catch (error) {
       if (!(error instanceof Problem) || error.isPassing) {
         throw error;
@@ -238,7 +238,7 @@ export const giveBack = (all) => act(async () => {
     throw refusal;
   }
   rememberSeat(all[0].seat_id);
-  return say('mine.said-over', { seat: seatNames(all) });
+  return say('mine.said-over', allCalled(all));
 });
 
 /**

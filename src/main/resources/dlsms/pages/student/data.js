@@ -3,13 +3,13 @@
 import { ask } from '../api.js';
 import { useLibraryExceptLogo } from '../library.js';
 import { LiveSeats } from '../live.js';
-import { sentence, unseen } from '../notices.js';
-import { nameOf, offersOf, stillWaits } from '../standing.js';
-import { clock, date, libraryNow, time, useZone } from '../times.js';
+import { isRoom, nameOf, offersOf, stillWaits } from '../standing.js';
+import { date, dueAt, libraryNow, time, useZone } from '../times.js';
 import { say } from '../words.js';
 import { keep } from './kept.js';
+import { news } from './news.js';
 import { askOverview, openDays, pathOf } from './overview.js';
-import { areasOf, names, page, seatAndArea, show, signedInAs } from './page.js';
+import { areasOf, endOutage, learnSeat, names, page, roomIds, seatAndArea, show, signedInAs } from './page.js';
 import { daysAfter } from './reservations/slots.js';
 import { daysMax } from './reservations/starts.js';
 
@@ -98,6 +98,7 @@ async function load(query, isLatest) {
   if (sent > order.shown) {
     order.shown = sent;
     useOwn(overview);
+    endOutage();
   }
   return overview;
 }
@@ -106,6 +107,13 @@ async function load(query, isLatest) {
 function useOwn(overview) {
   Object.assign(page, { overview, mine: overview.reservations, asOf: undefined });
   Object.entries(overview.seat_labels).forEach(([id, label]) => names.set(Number(id), label || id));
+  overview.group_room_ids?.forEach((id) => roomIds.add(id));
+  if (overview.invitations) {
+    useInvitations(overview.invitations);
+  } else { // an older node's overview has none
+    ask('/v1/users/me/invitations').then((all) => page.overview === overview && useInvitations(all.reservations))
+      .then(show, () => {});
+  }
   overview.own_rules.forEach((each) => rules.set(placeOf(each), each));
   for (const area of overview.own_areas) {
     areasOf.set(area.branch, [area, ...(areasOf.get(area.branch) ?? []).filter(({ id }) => id !== area.id)]);
@@ -114,8 +122,7 @@ function useOwn(overview) {
   page.waiting = overview.waitlist_entries
     .filter((each) => (each.held ? time(each.offer_end_time) > libraryNow() : stillWaits(each)));
   for (const offer of page.waiting.filter((each) => each.held && !offered.includes(each.id))) {
-    const answerBy = clock(time(offer.offer_end_time));
-    page.heard = say('waiting.heard', { seat: seatAndArea(offer.offered_seat_id), time: answerBy });
+    page.heard = say('waiting.heard', { ...seatAndArea(offer.offered_seat_id), time: dueAt(offer.offer_end_time) });
   }
   if (overview.notices_pending) {
     loadNotices().catch(() => {}); // the next refresh retries
@@ -125,11 +132,14 @@ function useOwn(overview) {
   saveMine();
 }
 
-/** @param {Reservation} reservation */
-const useLabel = ({ seat_id: id, seat_label: label }) => names.set(id, nameOf({ id, label }));
+/** @param {Reservation[]} invitations */
+function useInvitations(invitations) {
+  invitations.forEach(learnSeat);
+  page.invitations = invitations;
+}
 
 function saveMine() {
-  page.mine.forEach(useLabel);
+  page.mine.forEach(learnSeat);
   if (page.user) {
     keep();
   }
@@ -176,22 +186,30 @@ function useNotices(notices) {
     if (added.some((each) => !each.kind.startsWith('DRAW_'))) {
       refreshPlace();
     }
-    const news = unseen(added);
-    if (news.length) {
-      page.heard = news.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
-      page.said = ''; // the last confirmation may be outdated
-    }
+    announce(added).catch(() => {}); // the badge shows them too
   }
   newest = last;
   page.told = notices;
   show();
 }
 
+/** Reads new notices to users of screen readers. @param {import('./page.js').Notice[]} added */
+async function announce(added) {
+  const { sentence } = await import('../notices.js');
+  const current = news().map(({ id }) => id);
+  const told = added.filter((each) => each.kind === 'INVITED' || current.includes(each.id));
+  if (told.length) {
+    page.heard = told.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
+    page.said = ''; // the last confirmation may be outdated
+    show();
+  }
+}
+
 /** Loads the user's past reservations. */
 export async function refreshPast() {
   const over = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
   const past = await ask(`/v1/users/me/reservations?page_size=20&${over}`);
-  past.reservations.forEach(useLabel);
+  past.reservations.forEach(learnSeat);
   page.past = past.reservations;
   getAreas(page.past);
   show();
@@ -206,6 +224,7 @@ async function getNames(records) {
     const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // falls back to the seat's id
     if (seat) {
       names.set(id, nameOf(seat));
+      roomIds[isRoom(seat) ? 'add' : 'delete'](id);
     }
   }));
 }
@@ -282,7 +301,7 @@ export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_
   } else {
     watchArea(area);
   }
-  Object.assign(page, { chosen: seat, isList: false, together: 1, people: 0, features: new Set() });
+  Object.assign(page, { chosen: seat, together: 1, people: 0, features: new Set() });
 }
 
 function refreshOwn() {

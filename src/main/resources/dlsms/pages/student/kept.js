@@ -1,6 +1,6 @@
 /** Saves the pages and the user's reservations for offline use. */
 
-import { areasOf, names, page, seatName } from './page.js';
+import { areasOf, learnSeat, names, page, seatName } from './page.js';
 
 const key = 'dlsms.kept';
 
@@ -21,6 +21,7 @@ export function showKept() {
     return false;
   }
   const { user, mine, called, branches = [], areas = [], asOf } = JSON.parse(text);
+  mine.forEach(learnSeat);
   called.forEach((/** @type {[number, string]} */ [id, name]) => names.set(id, name));
   for (const [branch, all] of areas) {
     areasOf.set(branch, areasOf.get(branch) ?? all);

@@ -3,7 +3,7 @@
 import { Problem } from '../api.js';
 import { floorName } from '../library.js';
 import { sessionBegins, sessionEnds } from '../session.js';
-import { nameOf } from '../standing.js';
+import { contextOf, isRoom, nameOf } from '../standing.js';
 import { date, time } from '../times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -75,7 +75,8 @@ export const page = {
   isAsking: false,
   /** @type {Reservation | undefined} the reservation for which another seat or time is being chosen */
   changing: undefined,
-  isList: false,
+  /** Whether desks and group rooms are shown as a list instead of a plan. */
+  isList: { desks: false, rooms: true },
   /** @type {number | undefined} */
   chosen: undefined,
 
@@ -89,6 +90,10 @@ export const page = {
    * @type {Reservation[]}
    */
   past: [],
+  /** @type {Reservation[]} the reservations to which the user is invited */
+  invitations: [],
+  /** @type {import('./loans/loan-data.js').Overview | undefined} undefined until a page needs it */
+  loans: undefined,
   /** @type {WaitlistEntry[]} */
   waiting: [],
   /** @type {Notice[]} */
@@ -141,6 +146,30 @@ export function seatName(id = 0) {
   return seat ? nameOf(seat) : names.get(id) ?? String(id);
 }
 
+/**
+ * The ids of the group rooms among {@link names}.
+ * @type {Set<number>}
+ */
+export const roomIds = new Set();
+
+/**
+ * Returns the values with which a text says “Seat A9” or “Room G4”.
+ * @param {number | undefined} id
+ */
+export function called(id = 0, seat = seatName(id)) {
+  const known = page.live?.seats.get(id);
+  return { seat, context: contextOf(known ? isRoom(known) : roomIds.has(id)) };
+}
+
+/** @param {Reservation[]} group */
+export const allCalled = (group) => called(group[0].seat_id, seatNames(group));
+
+/** Remembers what a reservation's seat is called. @param {Reservation} reservation */
+export function learnSeat({ seat_id: id, seat_label: label, group_room: isGroupRoom }) {
+  names.set(id, nameOf({ id, label }));
+  roomIds[isGroupRoom ? 'add' : 'delete'](id);
+}
+
 /** @param {Reservation[]} reservations */
 export const seatNames = (reservations) => [...new Set(reservations.map((each) => seatName(each.seat_id)))].join(', ');
 
@@ -164,12 +193,12 @@ export function whereIs({ branch = '', area = '' }) {
 }
 
 /**
- * Returns a seat's name followed by its area, for messages in which the area is not obvious.
+ * Like {@link called}, but adds the seat's area, for messages in which the area is not obvious.
  * @param {number} [id] the seat's id
  */
 export function seatAndArea(id = 0) {
   const area = areaName(page.live?.seats.get(id)?.area);
-  return area ? `${seatName(id)} (${area})` : seatName(id);
+  return called(id, area ? `${seatName(id)} (${area})` : seatName(id));
 }
 
 /**
@@ -284,12 +313,29 @@ async function run(work) {
     if (!(error instanceof Problem)) {
       throw error;
     }
-    page.notice = error.message;
+    showProblem(error);
     if (error.isSignedOut) {
       signedOut();
     }
   } finally {
     page.isBusy = false;
+    show();
+  }
+}
+
+/** The latest message which said that the server does not respond. */
+let outageNotice = '';
+
+/** @param {Problem} problem */
+export function showProblem(problem) {
+  page.notice = problem.message;
+  outageNotice = problem.isPassing ? problem.message : '';
+  problem.afterOutage(endOutage);
+}
+
+export function endOutage() {
+  if (page.notice && page.notice === outageNotice) {
+    page.notice = '';
     show();
   }
 }
@@ -304,7 +350,8 @@ export function signedOut() {
   page.live?.close();
   Object.assign(page, {
     user: undefined, live: undefined, mine: [], past: [], waiting: [], told: [], chosen: undefined, asOf: undefined,
-    changing: undefined, undo: undefined, wayOut: undefined, heard: '', overview: undefined,
+    changing: undefined, undo: undefined, wayOut: undefined, heard: '', overview: undefined, invitations: [],
+    loans: undefined,
     start: undefined, minutes: usualMinutes, together: 1, weeks: 1, features: new Set(), people: 0, isAsking: false,
   });
   sessionEnds();
@@ -314,10 +361,11 @@ export function signedOut() {
 
 function leave() {
   page.visit += 1;
+  page.isAsking = false;
   page.wayOut = undefined;
   document.querySelector('.page')?.scrollTo(0, 0); // with large text, the whole page scrolls
   if (page.changing) {
-    Object.assign(page, { changing: undefined, start: undefined, minutes: usualMinutes, isAsking: false });
+    Object.assign(page, { changing: undefined, start: undefined, minutes: usualMinutes });
   }
 }
 

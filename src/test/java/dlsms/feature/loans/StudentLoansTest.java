@@ -68,13 +68,14 @@ class StudentLoansTest {
         allocation = "/v1/allocations/" + announced.get("id");
         library.staff(allocation + ":takeOut", "{'place_id':%d,'reason':'No door'}".formatted(lockers.get(2)));
         phone.open("/");
-        browser.await(".loan-hint", "Lockers for the summer: apply by");
-        alice.check("hint");
-        browser.press(".loan-hint button");
-        browser.awaitNo(".loan-hint");
+        browser.await(".badge", "1");
         browser.press(".to-mine");
+        browser.await(".loan-entry", "Lockers for the summer: apply by");
+        alice.check("hint");
+        browser.awaitNo(".badge");
         browser.press(".loan-entry a");
         browser.await(".note", "Keys are at the <b>desk</b>.");
+        browser.press(".allocation summary");
         assertThat(alice.fact("places")).isEqualTo("899");
         assertThat(alice.fact("weights")).startsWith("doctoral: 3");
         alice.check("open");
@@ -170,16 +171,16 @@ class StudentLoansTest {
         alice.comes(ALICE);
         browser.await(".standing", "so the fallback number from");
         alice.check("late");
-        browser.press(".to-seats");
-        browser.await(".loan-hint", "Locker 802: your key is overdue.");
+        browser.press(".to-mine");
+        browser.await(".loan-entry", "Locker 802: your key is overdue.");
     }
 
     private void herLoanOutlastsTheAllocation() {
         String number = "{'number':'3 11 19 27 35 43','substitute':true}";
         library.byDesk(1, allocation + ":enterNumber", number);
         library.byDesk(2, allocation + ":enterNumber", number);
-        browser.await(".loan-hint", "You have been offered");
-        browser.press(".loan-hint a");
+        browser.await(".loan-entry", "You have been offered");
+        browser.press(".loan-entry a");
         alice.awaits("OFFERED");
         assertThat(alice.fact("drawn-substitute")).contains("43");
         browser.goDark();

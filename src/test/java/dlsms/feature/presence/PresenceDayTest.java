@@ -174,10 +174,13 @@ class PresenceDayTest {
         alice.signIn("/");
         browser.await(".mine", "Are you still there?");
         alice.check("presence-still-there");
+        browser.press(".to-mine");
+        browser.await(".news", "empty");
         browser.pressText("I’m still here");
         type(shown("digits"));
         browser.await(".mine", "Checked in");
-        browser.awaitNo(".asks");
+        browser.awaitNo(".reported");
+        assertThat(browser.texts(".news li")).noneMatch(text -> text.contains("empty"));
     }
 
     @Test

@@ -125,7 +125,7 @@ class StudentChangesTest {
         alice.signIn("/");
         alice.showArea(HALL);
         browser.press(".sheet .main");
-        browser.await(".mine", "Reading hall · Floor 2 · Engineering Library");
+        browser.await(".mine", "Seat A1");
         Instant end = time(alice.reservations().getFirst(), "end_time");
         assertThat(end.getEpochSecond() % (15 * 60)).as("the end is round").isZero();
         browser.pressText("Check in");
@@ -226,7 +226,8 @@ class StudentChangesTest {
         alice.check("week-taken");
         browser.press(".notice button");
         browser.await(".mine h2", "Seats A1, A4, A5");
-        assertThat(browser.texts(".mine h2")).hasSize(2);
+        assertThat(browser.texts(".mine h2")).hasSize(1);
+        browser.await(".dates", "1 more date");
         LocalDate last = soon.plusWeeks(2);
         assertThat(held())
                 .hasSize(6)
@@ -253,8 +254,9 @@ class StudentChangesTest {
         alice.check("night");
         browser.press(".none .then");
         pressSeat(A1 + 2);
-        int width = browser.find(".sheet .day").width();
-        browser.drag(".sheet .day", width / 4, 0); // starts at the middle of the twelve-hour bar
+        browser.press(".retime");
+        int width = browser.find(".asks .day").width();
+        browser.drag(".asks .day", width / 4, 0); // starts at the middle of the twelve-hour bar
         browser.await(".sheet .main", "5:00");
         alice.check("dragged");
         browser.press(".sheet .main");

@@ -65,7 +65,7 @@ class StudentRoomsTest {
 
         changeUser("S2021002");
         browser.await(".invitation", "Invitation from Alice");
-        browser.await(".plain", "has invited you to room G3");
+        browser.awaitNo(".news");
         alice.check("room-invitation");
         browser.press(".invitation .main");
         browser.await(".invitation", "You have confirmed.");
@@ -167,7 +167,7 @@ class StudentRoomsTest {
                 .formatted(day, day, "09:10-12:00, 12:00-15:00, 16:00-24:00"));
         alice.signIn("/");
         browser.press(".when");
-        browser.find(".asks .chip:first-child:disabled");
+        browser.find(".days-near .chip:first-child:disabled");
         browser.press("[name=day] option[value='" + day.minusDays(1) + "']");
         browser.awaitThat(STARTS.formatted(2));
         browser.press("[name=day] option[value='" + day + "']");
@@ -176,7 +176,8 @@ class StudentRoomsTest {
         browser.press(".when");
         browser.awaitNo(".asks");
         browser.press("li[data-seat='41'] button");
-        browser.press(".sheet .lengths button:nth-child(2):last-child");
+        browser.press(".retime");
+        browser.press(".asks .lengths button:nth-child(2):last-child");
         alice.check("slots");
         browser.press(".sheet .main");
         browser.await(".mine", "Seat 41");

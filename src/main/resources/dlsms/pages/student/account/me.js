@@ -8,7 +8,7 @@ import { leaveUniversity, staysSignedIn } from '../../session.js';
 import { clock, day, libraryNow, time } from '../../times.js';
 import { count, language, languages, say, speak } from '../../words.js';
 import { messages, writeIn } from '../messages/messages.js';
-import { attempt, page, show, signedOut } from '../page.js';
+import { attempt, page, show, showProblem, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
 import { laterRules } from './later-rules.js';
 import { ruleLists } from './rules.js';
@@ -89,7 +89,10 @@ let stored;
 async function showData(event) {
   if (/** @type {HTMLDetailsElement} */ (event.target).open) {
     stored = await import('../privacy/my-data.js').catch(() => undefined);
-    page.notice = stored ? '' : new Problem(0, {}).message;
+    page.notice = '';
+    if (!stored) {
+      showProblem(new Problem(0, {}));
+    }
     stored?.look();
     show();
   }

@@ -2,7 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, date, day, libraryNow, time } from '../../times.js';
+import { clock, date, day, deadline, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { act } from '../act.js';
 import { pathOf } from '../overview.js';
@@ -10,6 +10,7 @@ import { drawEntryOn, page, show } from '../page.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../reservations/slots.js';
 import { rulesThen } from '../reservations/wish.js';
+import { timePicker } from '../seats/dock.js';
 import { cardFor } from './entries.js';
 import { editPreference, preferenceList, seatsOf, suggested } from './preferences.js';
 
@@ -47,8 +48,9 @@ export const isOver = (wish) => ['NONE', 'DONE'].includes(drawOf(wish)?.state ??
 /** @param {Date} from @param {Date} drawTime */
 function title(from, drawTime) {
   const today = date(libraryNow());
-  const values = { day: day(from), drawDay: day(drawTime), time: clock(drawTime) };
-  return date(drawTime) !== today ? say('daily.title-later', values)
+  const by = deadline(drawTime);
+  const values = { day: day(from), drawDay: day(by), time: clock(by) };
+  return date(by) !== today ? say('daily.title-later', values)
     : date(from) === daysAfter(today, 1) ? say('daily.title-tomorrow', values) : say('daily.title-today', values);
 }
 
@@ -99,12 +101,12 @@ export function drawPage(wish, area, drawTime) {
           <span>${say('daily.weekdays')}
             ${weekdays.length ? html`<small>${say('daily.weekdays-end')}</small>` : nothing}</span></label>
       </div>
-      <div class="sheet">
+      <div class="dock">${timePicker(wish)}<div class="sheet">
         ${approvalHint(rules)}
         ${isShared ? peopleForm({ seat: undefined, rules, known }, button, send)
     : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`}
         <p class="small entries">${page.asOf ? say('offline.waits')
     : draw ? count('daily.entries', draw.entries, { seats: draw.seats }) : nothing}</p>
-      </div>
+      </div></div>
     </main>`;
 }

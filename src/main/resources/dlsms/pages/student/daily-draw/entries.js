@@ -2,7 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, libraryNow, period, time, weekday, when } from '../../times.js';
+import { date, dueAt, libraryNow, period, time, weekday } from '../../times.js';
 import { say } from '../../words.js';
 import { act } from '../act.js';
 import { refreshMine, watchSeat } from '../data.js';
@@ -51,8 +51,8 @@ const dayNames = (weekdays) => weekdays.map((each) => weekday(each, 'short')).jo
 const card = (entry) => html`
   <section class="card waits entered">
     <div class="grow"><h2>${say('daily.entered', { when: period(time(entry.start_time), time(entry.end_time)) })}</h2>
-      <p class="where">${whereIs(entry)}</p>
-      <small>${isDue(entry) ? say('daily.under-way') : say('daily.result-at', { time: when(time(entry.draw_time)) })}
+      <p class="where detail">${whereIs(entry)}</p>
+      <small>${isDue(entry) ? say('daily.under-way') : say('daily.result-at', { time: dueAt(entry.draw_time) })}
         ${entry.weekdays.length ? say('daily.repeats', { days: dayNames(entry.weekdays) }) : nothing}</small></div>
     ${page.tab === 'mine' && !isDue(entry) ? html`
       <button class="edit" ?disabled=${!!page.asOf} @click=${() => edit(entry)}>${say('daily.change')}</button>`

@@ -7,7 +7,7 @@ import { locale } from '../../words.js';
 import { confirmed, send } from './loan-actions.js';
 import { isForMyGroup } from './loan-hints.js';
 import { chooseWishes } from './loan-wishes.js';
-import { amount, daysOf, momentName, placeName, tell } from './loan-words.js';
+import { amount, daysOf, deadlineName, momentName, placeName, tell } from './loan-words.js';
 import { whereIs } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Allocation} Allocation */
@@ -24,6 +24,7 @@ export const drawLink = ({ id }, own) => `/draw/${id}${own ? `#${own.ticket}` : 
 /** @param {Allocation} allocation @param {Application} [own] */
 export function allocationCard(allocation, own) {
   const { id, terms, stage } = allocation;
+  const proof = html`<a class="proof" href=${drawLink(allocation, own)}>${tell(own ? 'check-ticket' : 'check')}</a>`;
   return html`
     <section class="card allocation" data-allocation=${id} data-stage=${stage} data-status=${own?.status ?? nothing}>
       <div>
@@ -31,13 +32,15 @@ export function allocationCard(allocation, own) {
         <small>${daysOf(terms)} · ${whereIs(terms)}</small>
       </div>
       <div class="standing">${standing(allocation, own)}</div>
-      ${terms.note ? html`<p class="note">${terms.note}</p>` : nothing}
       ${actions(allocation, own)}
-      ${own ? html`
-        ${facts(ticketFacts(allocation, own))}
-        <details><summary>${tell('terms')}</summary>${facts(termFacts(allocation))}</details>`
-    : facts(termFacts(allocation))}
-      <a class="proof" href=${drawLink(allocation, own)}>${tell(own ? 'check-ticket' : 'check')}</a>
+      ${terms.note ? html`<p class="note">${terms.note}</p>` : nothing}
+      ${own ? facts(ticketFacts(allocation, own)) : nothing}
+      <details><summary>${tell('how-drawn')}</summary>
+        <p>${tell('open-how')}</p>
+        ${facts(termFacts(allocation))}
+        ${own ? nothing : proof}
+      </details>
+      ${own ? proof : nothing}
     </section>`;
 }
 
@@ -51,10 +54,10 @@ const because = (reason) => reason && tell('reason', { reason });
 /** @param {Allocation} allocation @param {Application} [own] */
 function standing(allocation, own) {
   const { stage, terms, time_zone: zone } = allocation;
-  const until = { time: momentName(terms.apply_until_time, zone) };
+  const until = { time: deadlineName(terms.apply_until_time, zone) };
   const place = { place: placeName(own?.place) };
   if (!own) {
-    return stands(tell('open', until), tell('open-how'), !isForMyGroup(terms) && tell('not-my-group'));
+    return stands(tell('open', until), !isForMyGroup(terms) && tell('not-my-group'));
   }
   if (own.leaving && own.leaving.why !== 'CANCELLED') {
     return stands(tell('left'), tell(`left-${/** @type {'LAPSED'} */ (own.leaving.why)}`,
@@ -68,7 +71,7 @@ function standing(allocation, own) {
     case 'APPLIED': return stands(tell('applied'), tell('applied-how', until));
     case 'LISTED': return stands(tell('listed'), numberState(allocation));
     case 'OFFERED': return stands(tell('offered', place), whereIs(own.place ?? {}), whichWish(own),
-      tell('offered-until', { time: momentName(own.answer_by_time, zone) }));
+      tell('offered-until', { time: deadlineName(own.answer_by_time, zone) }));
     case 'ACCEPTED': return stands(tell('accepted', place), whichWish(own));
     default: return stage === 'DRAWN' ? stands(tell('waiting'), ahead(own.waiting_ahead), tell('waiting-how'))
       : stands(tell('no-place'));
@@ -131,7 +134,7 @@ function actions(allocation, own) {
   const choose = () => chooseWishes(allocation, own);
   if (!own) {
     return html`<button class=${isForMyGroup(allocation.terms) ? 'main apply' : 'apply'} @click=${choose}>
-      ${tell('choose')}</button>`;
+      ${tell('apply')}</button>`;
   }
   if (['CANCELLED', 'OVER', 'ARCHIVED'].includes(allocation.stage)) {
     return nothing;
@@ -176,7 +179,7 @@ function termFacts({ terms, time_zone: zone, ...allocation }) {
   return [
     ['places', figure(allocation.place_count - allocation.out_place_ids.length)],
     ['tickets', figure(allocation.ticket_count)],
-    ['deadline', allocation.stage !== 'OPEN' && momentName(terms.apply_until_time, zone)],
+    ['deadline', allocation.stage !== 'OPEN' && deadlineName(terms.apply_until_time, zone)],
     ['who', html`${terms.groups.join(', ') || tell('who-all')}
       ${terms.unconfirmed_accounts ? nothing : html`<small>${tell('who-confirmed')}</small>`}`],
     ['weights', weights ? html`${weights}<small>${tell('weights-how')}</small>` : tell('weights-none')],

@@ -4,7 +4,6 @@
  */
 
 import { ask, Problem } from '../../api.js';
-import { nothing } from '../../lib/lit-html.js';
 import { page, show } from '../page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
@@ -18,9 +17,6 @@ const hintMillis = 300_000;
 
 /** The page's state at the time of the latest request, used to decide when to reload. */
 let asked = { user: 0, notice: '', refreshes: 0, at: 0, visit: 0 };
-
-/** @type {{user: number, overview: Overview} | undefined} */
-let known;
 
 let problem = '';
 
@@ -36,8 +32,8 @@ export async function refreshLoans() {
     const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
     const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
     const lacksMail = allocations.length > 0 && page.tab === 'loans' && await getsNoMail();
-    if (asked === request) {
-      known = { user, overview: { allocations, applications, loans, lacksMail } };
+    if (asked === request && user === page.user?.id) {
+      page.loans = { allocations, applications, loans, lacksMail };
       problem = '';
     }
   } catch (error) {
@@ -45,6 +41,7 @@ export async function refreshLoans() {
       throw error;
     }
     problem = asked === request ? error.message : problem;
+    error.afterOutage(() => asked === request && page.user && refreshLoans());
   }
   show();
 }
@@ -59,7 +56,7 @@ async function getsNoMail() {
 function isOld() {
   const isRenewed = asked.refreshes !== page.refreshes;
   return asked.user !== page.user?.id || asked.notice !== (page.told[0]?.id ?? '')
-    || (page.tab === 'seats' ? isRenewed && Date.now() - asked.at > hintMillis
+    || (page.loans && !['mine', 'loans'].includes(page.tab) ? isRenewed && Date.now() - asked.at > hintMillis
       : isRenewed || asked.visit !== page.visit);
 }
 
@@ -68,32 +65,32 @@ export function overview() {
   if (isOld() && !page.asOf && !page.isBusy) {
     refreshLoans();
   }
-  return known?.user === page.user?.id ? known?.overview : undefined;
+  return page.loans;
 }
 
 /** @type {typeof import('./loan-hints.js') | undefined} */
 let hints;
 
-/** @param {'hint' | 'entry'} kind */
-function renderHints(kind) {
+/** Returns the module for hints, if there is anything to show. */
+function loadedHints() {
   const all = overview();
   if (!all || page.asOf || !(all.allocations.length || all.loans.length)) {
-    return nothing;
+    return undefined;
   }
   if (!hints) {
     import('./loan-hints.js').then((loaded) => { hints = loaded; show(); }, () => {}); // the page works without it
   }
-  return hints?.[kind](all) ?? nothing;
+  return hints;
 }
 
-/** Returns the storage key that holds the newest dismissed allocation hint's id. */
-export const putAwayKey = () => `dlsms.allocation-seen.${page.user?.id}`;
+/** Returns the storage key that holds the id of the newest open allocation that the user has seen. */
+export const seenKey = () => `dlsms.allocation-seen.${page.user?.id}`;
 
 const mayHaveHint = () => page.overview?.loans_need_attention
-  || (page.overview?.open_allocation_id ?? 0) > Number(localStorage.getItem(putAwayKey()));
+  || (page.overview?.open_allocation_id ?? 0) > Number(localStorage.getItem(seenKey()));
 
-/** Renders a hint on the seat page if a loan or an allocation needs the user's attention. */
-export const loanHint = () => (mayHaveHint() ? renderHints('hint') : nothing);
+/** Counts the loans and allocations that need the user's attention. */
+export const loanCount = () => (mayHaveHint() && loadedHints()?.attentionCount()) || 0;
 
 /** Renders the card under "My seats" that links to the loans page. */
-export const loanEntry = () => renderHints('entry');
+export const loanEntry = () => loadedHints()?.entry();

@@ -1,13 +1,12 @@
 /** Hints on other pages that link to the loans page and say what needs the user's attention there. */
 
-import { html, nothing } from '../../lib/lit-html.js';
+import { html } from '../../lib/lit-html.js';
 import { calendarDay } from '../../times.js';
 import { plain, say } from '../../words.js';
-import { putAwayKey } from './loan-data.js';
-import { momentName, placeName, tell } from './loan-words.js';
-import { go, page, show } from '../page.js';
+import { seenKey } from './loan-data.js';
+import { deadlineName, placeName, tell } from './loan-words.js';
+import { go, page } from '../page.js';
 
-/** @typedef {import('./loan-data.js').Overview} Overview */
 /** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'held', allocation?: number}} Line */
 
 /**
@@ -25,13 +24,13 @@ export const isForMyGroup = ({ groups }) =>
 
 /**
  * Returns the hints, most urgent first.
- * @param {Overview} all
  * @returns {Line[]}
  */
-function lines({ allocations, applications, loans }) {
+function lines() {
+  const { allocations = [], applications = [], loans = [] } = page.loans ?? {};
   const offers = applications.filter((each) => each.status === 'OFFERED').map((each) => {
     const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
-    return tell('hint-offer', { place: placeName(each.place), time: momentName(each.answer_by_time, zone) });
+    return tell('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });
   });
   const overdue = loans.filter((each) => each.overdue && hasKey(each))
     .map((each) => tell('hint-overdue', { place: placeName(each.place) }));
@@ -43,7 +42,7 @@ function lines({ allocations, applications, loans }) {
     ...offers.map((text) => ({ text, kind: 'offer' })),
     ...overdue.map((text) => ({ text, kind: 'overdue' })),
     ...open.map(({ id, terms, time_zone: zone }) => ({
-      text: tell('hint-open', { title: terms.title, time: momentName(terms.apply_until_time, zone) }),
+      text: tell('hint-open', { title: terms.title, time: deadlineName(terms.apply_until_time, zone) }),
       kind: 'open',
       allocation: id,
     })),
@@ -57,32 +56,20 @@ function open(event) {
   go('loans');
 }
 
-/** @param {number} allocation */
-function putAway(allocation) {
-  localStorage.setItem(putAwayKey(), String(allocation));
-  show();
-}
+const seen = () => Number(localStorage.getItem(seenKey()));
 
-/**
- * Renders the most urgent hint for the seat page. Only a hint about an open allocation can be dismissed.
- * @param {Overview} all
- */
-export function hint(all) {
-  const seen = Number(localStorage.getItem(putAwayKey()));
-  const line = lines(all).find(({ kind, allocation = Infinity }) => kind !== 'held' && allocation > seen);
-  return line ? html`
-    <section class="card loan-hint is-${line.kind}" aria-label=${say('nav.loans')}>
-      <a href="/#loans" @click=${open}>${line.text}</a>
-      ${line.allocation ? html`
-        <button class="quiet" aria-label=${tell('hint-away')} @click=${() => putAway(line.allocation ?? 0)}>✕</button>`
-    : nothing}
-    </section>` : nothing;
-}
+/** An open allocation counts until the user has seen it, and an offer or an overdue key until it is dealt with. */
+export const attentionCount = () =>
+  lines().filter(({ kind, allocation = Infinity }) => kind !== 'held' && allocation > seen()).length;
 
-/** @param {Overview} all */
-export const entry = (all) => html`
-  <section class="card loan-entry" aria-label=${say('nav.loans')}>
-    <h2>${say('nav.loans')}</h2>
-    ${lines(all).map(({ text, kind }) => html`<p class="is-${kind}">${text}</p>`)}
-    <a href="/#loans" @click=${open}>${tell('entry')}</a>
-  </section>`;
+/** Renders the card under "My seats", and marks its allocations as seen. */
+export function entry() {
+  const all = lines();
+  localStorage.setItem(seenKey(), String(Math.max(seen(), ...all.map((each) => each.allocation ?? 0))));
+  return html`
+    <section class="card loan-entry" aria-label=${say('nav.loans')}>
+      <h2>${say('nav.loans')}</h2>
+      ${all.map(({ text, kind }) => html`<p class="is-${kind}">${text}</p>`)}
+      <a href="/#loans" @click=${open}>${tell(all[0]?.kind === 'open' ? 'apply' : 'entry')}</a>
+    </section>`;
+}

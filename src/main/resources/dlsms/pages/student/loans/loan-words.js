@@ -1,6 +1,6 @@
 /** Loads the UI strings and stylesheet for loans and allocations, and formats places, dates and times. */
 
-import { calendarDay, zoneNow } from '../../times.js';
+import { calendarDay, deadline, time, zoneNow } from '../../times.js';
 import { loadTexts, locale } from '../../words.js';
 
 /** @typedef {import('../../words.js').TextOf<'loans'>} Text */
@@ -29,6 +29,9 @@ export const daysOf = (period) => `${calendarDay(period.first_day)} – ${calend
  */
 export const momentName = (text, timeZone = zoneNow()) =>
   new Date(text ?? 0).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short', timeZone });
+
+/** @param {string | undefined} text @param {string} [timeZone] the branch's time zone */
+export const deadlineName = (text, timeZone) => momentName(deadline(time(text), timeZone).toISOString(), timeZone);
 
 /** @param {number} number @param {'hour' | 'day'} unit */
 export const amount = (number, unit) => number.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' });

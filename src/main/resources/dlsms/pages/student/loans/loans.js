@@ -40,13 +40,13 @@ function sections({ allocations, applications, loans, lacksMail }) {
   const mayGetOffer = allocations.some((each) => each.stage === 'OPEN'
     || (['LISTED', 'WAITING'].includes(own(each)?.status ?? '') && !['OVER', 'CANCELLED'].includes(each.stage)));
   return html`
-    ${lacksMail && mayGetOffer ? html`
-      <p class="offline no-mail">${tell('no-mail')} <a href="#me">${tell('add-mail')}</a></p>` : nothing}
     ${allocations.length || loans.length ? nothing : html`<p>${tell('none')}</p>`}
     ${section('offers', part('offers').map(card))}
     ${section('held', held.map((loan) => loanCard(loan, allocations.find(({ id }) => id === loan.allocation_id),
     applications.find((each) => each.loan_id === loan.id))))}
     ${section('allocations', part('current').map(card))}
+    ${lacksMail && mayGetOffer ? html`
+      <p class="offline no-mail">${tell('no-mail')} <a href="#me">${tell('add-mail')}</a></p>` : nothing}
     ${section('earlier', [...part('earlier').map(card), ...list(past.map(pastLoan))])}
     ${section('others', list(part('others').map(other)))}`;
 }

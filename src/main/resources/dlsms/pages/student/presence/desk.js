@@ -13,9 +13,9 @@ import { approvalWarning } from '../reservations/party.js';
 import { nearestTo } from '../seats/choice.js';
 import { watch } from '../data.js';
 import { reportButton } from './empty.js';
-import { areaName, attempt, go, page, seatName, whereIs } from '../page.js';
+import { areaName, attempt, called, go, page, whereIs } from '../page.js';
 import { ticket } from './proof.js';
-import { lengthChips } from '../reservations/sheet.js';
+import { lengthChips } from '../reservations/when.js';
 import { canHave, endAt, wanted } from '../reservations/wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
@@ -91,9 +91,9 @@ function offer(seat, wish) {
   return html`
     <p class="state free">${words(now)}</p>
     ${other ? html`
-      <p>${say('desk.has-other', { seat: seatName(other.seat_id), time: ending(new Date(other.end_time ?? 0)) })}</p>
+      <p>${say('desk.has-other', { ...called(other.seat_id), time: ending(new Date(other.end_time ?? 0)) })}</p>
       ${approvalWarning(other)}
-      <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>` : html`
+      <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move', called(seat.id))}</button>` : html`
       ${lengthChips(wish, now)}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: ending(end) })}</button>
       <p class="small">${why ?? say('desk.at-once')}</p>`}`;
@@ -131,13 +131,14 @@ function taken(seat, now, wish) {
   return html`
     <p class="state">${words(now)}</p>
     ${next ? html`
-      <p>${next.seat.area === seat.area ? say('desk.next', { seat: nameOf(next.seat) })
-    : say('desk.next-area', { seat: nameOf(next.seat), area })}</p>
+      <p>${next.seat.area === seat.area ? say('desk.next', called(next.seat.id))
+    : say('desk.next-area', { ...called(next.seat.id), area })}</p>
       <button class="main wide" @click=${() => reserve(next.seat, wish.from, endAt(wish, next.now))}>
-        ${say('desk.reserve-next', { seat: nameOf(next.seat), time: ending(endAt(wish, next.now)) })}</button>`
+        ${say('desk.reserve-next', { ...called(next.seat.id), time: ending(endAt(wish, next.now)) })}</button>`
     : html`<p>${say('desk.none')}</p>`}
     ${now.kind === 'taken' ? html`
-      <button class="wide" @click=${() => wait(wish.from, wish.until, seat.id)}>${say('seats.wait-this')}</button>`
+      <button class="wide" @click=${() => wait(wish.from, wish.until, seat.id)}>
+        ${say('seats.wait-this', called(seat.id))}</button>`
     : nothing}
     ${reportButton(seat.id)}`;
 }

@@ -6,7 +6,7 @@ import { clock, time } from '../../times.js';
 import { say } from '../../words.js';
 import { proven } from '../act.js';
 import { whyNot } from '../reservations/card.js';
-import { page, seatName, show } from '../page.js';
+import { called, page, show } from '../page.js';
 
 /**
  * @typedef {object} Known
@@ -29,7 +29,7 @@ async function loadAction(shown) {
 /** @param {Known} shown */
 const report = (shown) => proven(async (code) => {
   const answer = await ask(`/v1/seats/${shown.seat}:reportEmpty`, { verb: 'POST', body: { code } });
-  shown.said = say('empty.said', { seat: seatName(shown.seat), time: clock(time(answer.release_time)) });
+  shown.said = say('empty.said', { ...called(shown.seat), time: clock(time(answer.release_time)) });
   return shown.said;
 });
 

@@ -28,6 +28,7 @@ const arrive = (scan) => attempt(async () => {
       throw error; // the check-in is retried after sign-in
     }
     scan.problem = error;
+    error.afterOutage(() => scan.problem === error && tryAgain(scan));
     page.said = error.reason === 'NOTHING_DUE' ? say('here.nothing') : '';
     if (!error.isPassing) {
       endArrival();

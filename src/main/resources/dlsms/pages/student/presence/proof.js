@@ -62,6 +62,7 @@ export async function exchange(code) {
       throw error;
     }
     scan.problem = error;
+    error.afterOutage(() => proof.scan === scan && exchange(code));
   }
   show();
 }

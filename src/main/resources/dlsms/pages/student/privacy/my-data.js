@@ -6,7 +6,7 @@ import { sentence } from '../../notices.js';
 import { personalData, saveData } from '../../personal-file.js';
 import { clock, ending, span, time, zoneNow } from '../../times.js';
 import { languages, loadTexts, locale, say } from '../../words.js';
-import { page, seatName, show } from '../page.js';
+import { called, learnSeat, page, show } from '../page.js';
 
 /** @typedef {import('../../personal-file.js').PersonalData} PersonalData */
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -35,10 +35,12 @@ export async function look() {
     if (!(error instanceof Problem)) {
       throw error;
     }
+    error.afterOutage(() => asked === state.asked && page.user && look());
     return { problem: error.message };
   });
   if (asked === state.asked) {
     Object.assign(state, answer);
+    [...state.data?.reservations ?? [], ...state.data?.invitations ?? []].forEach(learnSeat);
     show();
   }
 }
@@ -146,7 +148,7 @@ const amount = (number, unit) => number.toLocaleString(locale, { style: 'unit', 
 /** @param {Reservation} each @param {string} what @returns {Row} */
 const reserved = (each, what) => [
   periodOf(each),
-  joined(tell('seat', { seat: each.seat_label || String(each.seat_id) }), branchName(each.branch), what),
+  joined(tell('seat', called(each.seat_id)), branchName(each.branch), what),
 ];
 
 /** @param {PersonalData} data @returns {[Text, Row[]][]} */
@@ -167,14 +169,14 @@ const seatLists = (data) => [
     tell(`answer-${/** @type {'INVITED'} */ (each.party?.guests?.[0]?.answer ?? 'INVITED')}`),
     each.status === 'CANCELLED' && tell('status-CANCELLED')))),
   listOf('waitlist', data.waitlist_entries, (each) => [
-    joined(branchName(each.branch), each.seat_id ? tell('seat', { seat: seatName(each.seat_id) }) : each.area),
+    joined(branchName(each.branch), each.seat_id ? tell('seat', called(each.seat_id)) : each.area),
     tell('since', { time: at(each.create_time) })]),
   listOf('draw-entries', data.draw_entries, (each) =>
     [periodOf(each), branchName(each.branch)]),
   listOf('draw-losses', data.draw_losses ? [data.draw_losses] : [], (count) => [String(count), '']),
   listOf('charges', data.charges, (each) => [
     periodOf(each),
-    joined(tell('seat', { seat: seatName(each.seat_id) }), tell(each.as_guest ? 'as-guest' : 'status-NO_SHOW'))]),
+    joined(tell('seat', called(each.seat_id)), tell(each.as_guest ? 'as-guest' : 'status-NO_SHOW'))]),
   listOf('uses', data.uses, (each) => [
     tell(`period-${/** @type {'week'} */ (each.period)}`, { day: dated(each.first_day, 'UTC') }),
     joined(span(each.minutes ?? 0), tell('counted', { count: each.reservations ?? 0 }), each.area)]),
@@ -214,7 +216,7 @@ const messageLists = (data) => [
   }),
   listOf('browsers', data.push_subscriptions, (each) =>
     [each.push_service ?? '', tell('since', { time: at(each.create_time) })]),
-  listOf('notices', data.notices, (each) => [sentence(each, labelOf(data, each.seat_id)), at(each.create_time)]),
+  listOf('notices', data.notices, (each) => [sentence(each, called(each.seat_id)), at(each.create_time)]),
   listOf('messages', data.waiting_messages, (each) => [
     each.channel === 'mail' || each.channel === 'phone' ? tell(`by-${each.channel}`) : tell('by-webhook'),
     tell('until', { time: at(each.useful_until_time) })]),
@@ -222,8 +224,3 @@ const messageLists = (data) => [
   listOf('audit', data.audit_entries, (each) =>
     [at(each.create_time), joined(tell(`cause-${/** @type {'self'} */ (each.by)}`), each.reason)]),
 ];
-
-/** @param {PersonalData} data @param {number} [seat] */
-const labelOf = (data, seat) =>
-  [...data.reservations ?? [], ...data.invitations ?? []].find((each) => each.seat_id === seat)?.seat_label
-    || seatName(seat);

@@ -2,13 +2,14 @@
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom } from '../../standing.js';
-import { clock, ending, left, libraryNow, period, shortDay, span, time, when } from '../../times.js';
-import { say } from '../../words.js';
+import {
+  clock, daysUntil, deadline, ending, left, libraryNow, period, shortDay, span, time, when,
+} from '../../times.js';
+import { count, say } from '../../words.js';
 import { change, changeEnd, giveBack, reportProblem } from '../act.js';
 import { rulesAt, watchSeat } from '../data.js';
-import { go, isPending, page, seatNames, show, whereIs } from '../page.js';
-import { partyOf } from './party.js';
+import { allCalled, called, go, isPending, page, show, whereIs } from '../page.js';
+import { partyOf, waitsFor } from './party.js';
 import { minutesMore } from './slots.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -49,6 +50,10 @@ export function whyNot(action) {
   return new Problem(400, refused).message;
 }
 
+export function closeOptions() {
+  open.id = 0;
+}
+
 /** @param {Reservation} reservation */
 async function toggle(reservation) {
   open.id = open.id === reservation.id ? 0 : reservation.id ?? 0;
@@ -73,7 +78,8 @@ function timesOf(reservation) {
  * Returns the user's reservations from the same batch as the given reservation.
  * @param {Reservation} reservation
  */
-const madeWith = (reservation) => page.mine.filter((each) => each.create_time === reservation.create_time);
+const madeWith = (reservation) => page.mine.filter((each) =>
+  (each.series_id || each.create_time) === (reservation.series_id || reservation.create_time));
 
 /**
  * Returns the reservations that share this reservation's card: those with the same batch, times and status.
@@ -84,13 +90,15 @@ const groupOf = (reservation) => madeWith(reservation).filter((each) => /** @typ
 
 /** @param {Reservation} reservation */
 function showOnPlan(reservation) {
+  page.isList[reservation.group_room ? 'rooms' : 'desks'] = false;
   go('seats');
   watchSeat(reservation);
 }
 
 /** @param {Reservation} reservation */
 function beginChange(reservation) {
-  showOnPlan(reservation);
+  go('seats');
+  watchSeat(reservation);
   Object.assign(page, { changing: reservation, chosen: undefined, isAsking: true });
 }
 
@@ -117,12 +125,12 @@ function choices(group) {
   };
   const finish = { text: say('mine.end'), isLast: true, act: () => giveBack(group) };
   const single = group.length === 1 ? [] : group.map((each) =>
-    ({ text: say('several.give-back', { seat: seatNames([each]) }), act: () => giveBack([each]) }));
+    ({ text: say('several.give-back', called(each.seat_id)), act: () => giveBack([each]) }));
   const isAutomatic = reservation.no_check_in && !hasBegun;
   if (reservation.status !== 'CHECKED_IN') {
     const series = madeWith(reservation).filter((each) => each.status !== 'CHECKED_IN');
     const edit = group.length > 1 ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
-      : { text: say('change.act'), act: () => beginChange(reservation) };
+      : { text: say('change.act'), isLast: true, act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => giveBack(series) };
     const isMissed = hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation);
     return [
@@ -149,28 +157,37 @@ function problems(group) {
     return [];
   }
   return group.length > 1 ? group.map((each) => ({
-    text: say('problem.occupied-one', { seat: seatNames([each]) }), act: () => reportProblem(each, 'OCCUPIED'),
+    text: say('problem.occupied-one', called(each.seat_id)), act: () => reportProblem(each, 'OCCUPIED'),
   })) : [
-    { text: say('problem.occupied'), act: () => reportProblem(reservation, 'OCCUPIED') },
-    { text: say('problem.broken'), act: () => reportProblem(reservation, 'BROKEN') },
+    { text: say('problem.occupied', allCalled(group)), act: () => reportProblem(reservation, 'OCCUPIED') },
+    { text: say('problem.broken', allCalled(group)), act: () => reportProblem(reservation, 'BROKEN') },
   ];
 }
 
+/**
+ * Whether the user can check in now, and loses the seat unless they do.
+ * @param {Reservation} reservation
+ */
+export const isDue = (reservation) =>
+  Boolean(reservation.check_in_deadline) && timesOf(reservation).canCheckIn && !isPending(reservation);
+
 /** @param {Reservation} reservation */
-function deadline(reservation) {
-  const { start, end, hasBegun, canCheckIn } = timesOf(reservation);
+function status(reservation) {
+  const { start, end, canCheckIn } = timesOf(reservation);
   if (reservation.status === 'CONFIRMED' && !reservation.check_in_deadline) {
     return say('mine.no-check-in');
   }
   const by = time(reservation.check_in_deadline);
+  const due = { ...called(reservation.seat_id), time: clock(deadline(by)), left: left(by) };
   if (reservation.away) {
-    return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', { time: clock(by), left: left(by) });
+    return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', due);
   }
   if (reservation.status === 'CHECKED_IN') {
     return say('mine.there', { time: clock(time(reservation.check_in_time)), left: left(end) });
   }
-  return canCheckIn || hasBegun ? say('mine.check-in-by', { time: clock(by), left: left(by) })
-    : say('mine.begins', { left: left(start), time: clock(by) });
+  const days = daysUntil(start);
+  return canCheckIn ? say('mine.check-in-by', due) : days === 1 ? say('mine.begins-tomorrow', due)
+    : say('mine.begins', { ...due, left: days ? count('span.days', days) : left(start) });
 }
 
 /** Renders an offline notice with the time of the last update, or nothing while online. */
@@ -183,40 +200,74 @@ export function asOf() {
 /** Renders a note that a card's buttons are disabled because the page is offline. */
 export const waitsNote = () => (page.asOf ? html`<small class="why">${say('offline.waits')}</small>` : nothing);
 
-/** @param {Reservation[]} reservations */
-export const cardsOf = (reservations) => reservations.filter((each) => groupOf(each)[0] === each).map(card);
+/**
+ * Whether a reservation is listed on the card of an earlier date of its series.
+ * @param {Reservation} reservation
+ */
+const isLaterDate = (reservation) =>
+  !timesOf(reservation).canCheckIn && madeWith(reservation)[0].start_time !== reservation.start_time;
 
-/** @param {Reservation} reservation one of `page.mine` */
-export function card(reservation) {
+/** Renders one card for each stay or series. @param {Reservation[]} reservations */
+export const cardsOf = (reservations) => reservations.filter((each) => groupOf(each)[0] === each && !isLaterDate(each))
+  .map((each) => card(each, madeWith(each)[0] === each ? madeWith(each).filter(isLaterDate) : []));
+
+/**
+ * Renders the further dates of a series. Each links to its own card.
+ * @param {Reservation[]} dates
+ * @param {(date: Reservation) => unknown} about
+ */
+export const laterDates = (dates, about) => (dates.length ? html`
+  <details class="dates"><summary>${count('several.more-dates', dates.length)}</summary>
+    <ul class="plain">${dates.map((each) => html`
+      <li><a href="/#mine/${each.first_id || each.id}">${period(time(each.start_time), time(each.end_time))}</a>
+        <small>${about(each)}</small></li>`)}</ul></details>` : nothing);
+
+/** @param {Reservation} date */
+function aboutDate(date) {
+  const group = groupOf(date);
+  return [say(group.length > 1 ? 'several.title' : 'seats.seat', allCalled(group)), ...waitsFor(date)].join(' · ');
+}
+
+/**
+ * Renders a card. The bar below the plan hides the parts of class `detail` until the options are opened.
+ * @param {Reservation} reservation one of `page.mine`
+ * @param {Reservation[]} later the further reservations of its series
+ */
+export function card(reservation, later = []) {
   const group = groupOf(reservation);
   const { start, end, hasBegun } = timesOf(reservation);
-  const seat = seatNames(group);
-  const kind = group.length > 1 ? 'several' : isRoom(page.live?.seats.get(reservation.seat_id)) ? 'room' : 'mine';
+  const { seat, context } = allCalled(group);
+  const kind = group.length > 1 ? 'several' : context ? 'room' : 'mine';
+  const isInView = reservation.branch === page.branch && reservation.area === page.area;
   const [next, ...others] = [...choices(group), ...problems(group)];
   const isOpen = open.id === reservation.id && !page.asOf;
-  const isLocated = page.desk || (page.tab === 'seats' && reservation.area === page.area)
+  const isLocated = page.desk || (page.tab === 'seats' && isInView)
     || (group.length > 1 && !hasBegun); // such a group has this button among its options
   const passed = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
   return html`
-    <section class="card mine" aria-label=${say('mine.card', { seat: hasBegun ? seat : `${seat}, ${when(start)}` })}>
+    <section class="card mine ${isDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''}"
+        aria-label=${say('mine.card', { context, seat: hasBegun ? seat : `${seat}, ${when(start)}` })}>
       <div class="grow">
         <h2>${hasBegun ? say(`${kind}.until`, { seat, time: ending(end) })
     : say(`${kind}.when`, { seat, when: period(start, end) })}</h2>
-        <p class="where">${whereIs(reservation)}</p>
-        ${reservation.reported_empty ? html`<p class="asks" role="alert">${say('empty.asks')}</p>` : nothing}
-        <small>${deadline(reservation)}</small>
+        <p class="where ${isInView ? 'detail' : ''}">${whereIs(reservation)}</p>
+        ${reservation.reported_empty ? html`<p class="reported" role="alert">${say('empty.asks')}</p>` : nothing}
+        ${waitsFor(reservation).map((each) => html`<small>${each}</small>`)}
+        <small class=${isPending(reservation) ? 'detail' : ''}>${status(reservation)}</small>
+        ${isDue(reservation) ? html`<small class="detail">${say('mine.released', { context })}</small>` : nothing}
       </div>
       ${partyOf(reservation)}
       <button class=${next.isLast ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>
         ${next.text}</button>
-      <button class="options" aria-expanded=${isOpen} ?disabled=${!!page.asOf} @click=${() => toggle(reservation)}>
-        ${say('mine.options')}</button>
+      <button class="options" aria-label=${say('mine.options')} title=${say('mine.options')} aria-expanded=${isOpen}
+        ?disabled=${!!page.asOf} @click=${() => toggle(reservation)}>···</button>
       ${page.asOf || isLocated ? nothing : html`
-        <button class="quiet locate" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`}
+        <button class="quiet locate detail" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`}
       ${waitsNote()}
-      ${hasBegun ? html`<progress value=${progress} aria-hidden="true"></progress>` : nothing}
+      ${hasBegun ? html`<progress class="detail" value=${progress} aria-hidden="true"></progress>` : nothing}
       ${isOpen ? html`<ul class="choices">${others.map(choice)}</ul>` : nothing}
+      ${laterDates(later.filter((each) => groupOf(each)[0] === each), aboutDate)}
     </section>`;
 }
 

@@ -1,4 +1,4 @@
-/** Renders a day as a bar that shows the seat's taken times and the requested period. Dragging sets the period. */
+/** Renders a day as a timeline with a seat's taken times. In the time picker, dragging on it sets the period. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { closes, takenOf } from '../../standing.js';
@@ -93,29 +93,40 @@ function ticks(/** @type {Day} */ { start, end }) {
     .filter((at) => at < end - margin);
 }
 
+/** Returns a time's position in per cent. @param {Day} day @param {number} at */
+const positionOf = ({ start, end }, at) => Math.min(Math.max((100 * (at - start)) / (end - start), 0), 100);
+
+/** Renders the hours that label one or more timelines. @param {Date} from */
+export function dayAxis(from) {
+  const day = held?.day ?? dayOf(from);
+  return html`<svg class="axis" aria-hidden="true">${ticks(day).map((at) =>
+    svg`<text x=${`${positionOf(day, at)}%`} y="75%">${hourOf(new Date(at))}</text>`)}</svg>`;
+}
+
+/** @param {import('../page.js').Seat | undefined} seat @param {Date} from @param {Date} until */
+export const daySlider = (seat, from, until) => html`
+  <div class="slider" @pointerdown=${(/** @type {PointerEvent} */ event) => grab(event, dayOf(from))}
+    @pointermove=${drag} @pointerup=${drag}>${dayBar(seat, from, until)}${dayAxis(from)}</div>`;
+
 /**
  * @param {import('../page.js').Seat | undefined} seat undefined if no seat is selected
  * @param {Date} from
- * @param {Date} until
+ * @param {Date} until the end of the highlighted period
  */
 export function dayBar(seat, from, until) {
   const day = held?.day ?? dayOf(from);
   const { start, end } = day;
-  const x = (/** @type {number} */ at) => Math.min(Math.max((100 * (at - start)) / (end - start), 0), 100);
+  const x = (/** @type {number} */ at) => positionOf(day, at);
   const part = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
-    svg`<rect class=${kind} rx="6" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
+    svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
   const taken = (seat ? takenOf(seat) : []).filter((each) => each.start < end && each.end > start);
   const times = taken.map((each) => `${clock(new Date(Math.max(each.start, start)))} – `
     + clock(new Date(Math.min(each.end, end)))).join(', ');
   return html`
     <svg class="day" role="img" aria-hidden=${!seat}
-        aria-label=${taken.length ? say('seats.day-taken', { times }) : say('seats.day-free')}
-        @pointerdown=${(/** @type {PointerEvent} */ event) => grab(event, day)}
-        @pointermove=${drag} @pointerup=${drag}>
-      ${part('open', start, end)}
+        aria-label=${taken.length ? say('seats.day-taken', { times }) : say('seats.day-free')}>
       ${libraryNow().getTime() > start ? part('over', start, libraryNow().getTime()) : nothing}
-      ${part('chosen', from.getTime(), until.getTime())}
       ${taken.map((each) => part('taken', each.start, each.end))}
-      ${ticks(day).map((at) => svg`<text x=${`${x(at)}%`} y="96%">${hourOf(new Date(at))}</text>`)}
+      ${part('chosen', from.getTime(), until.getTime())}
     </svg>`;
 }

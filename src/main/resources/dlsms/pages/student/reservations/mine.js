@@ -2,14 +2,15 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
-import { clock, datedPeriod, shortDay, time } from '../../times.js';
+import { clock, datedPeriod, daysUntil, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { asOf, card, cardsOf } from './card.js';
 import { noticesMax, refreshPast } from '../data.js';
 import { invitations } from './invitations.js';
 import { loanEntry } from '../loans/loan-data.js';
-import { go, linkedStay, page, seatAndArea, seatName, whereIs } from '../page.js';
-import { drawEntries } from '../seats/seats.js';
+import { markRead, news, readUntil, unread } from '../news.js';
+import { called, go, linkedStay, page, seatAndArea, whereIs } from '../page.js';
+import { drawEntries } from '../seats/dock.js';
 import { waits } from './waits.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -17,6 +18,18 @@ import { waits } from './waits.js';
 const become = /** @type {const} */ ({
   COMPLETED: 'mine.was-completed', CANCELLED: 'mine.was-cancelled', NO_SHOW: 'mine.was-no-show',
 });
+
+/**
+ * The notices that explain why a reservation ended without the user's doing.
+ * @type {Record<string, import('../../words.js').Text>}
+ */
+const causes = {
+  CANCELLED: 'mine.was-cancelled-by-library', APPROVAL_REFUSED: 'mine.was-not-approved',
+  NOT_APPROVED: 'mine.was-not-approved', NOT_CONFIRMED: 'mine.was-not-confirmed', STAYED_AWAY: 'mine.was-released',
+};
+
+/** What the user had read on opening the page. Later notices stay at the top until they leave it. */
+let read = { visit: '', until: 0 };
 
 /** The open reservation ids as of the last history load. A change triggers a reload of the history. */
 let known = '';
@@ -32,7 +45,7 @@ function askForPast() {
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linked() {
   const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStay();
-  const cards = [...page.mine.filter(isLinked).map(card), ...invitations(isLinked)];
+  const cards = [...page.mine.filter(isLinked).map((each) => card(each)), ...invitations(isLinked)];
   const past = page.past.filter(isLinked);
   return cards.length || past.length ? html`
     <main class="reads">
@@ -51,28 +64,45 @@ export function mineTab() {
 function everything() {
   drawEntries()?.awaitResults();
   const invited = invitations();
+  const visit = [page.user?.id, page.visit].join();
+  read = read.visit === visit ? read : { visit, until: readUntil() };
+  markRead();
+  const fresh = unread(read.until);
+  const older = news().filter((each) => !fresh.includes(each));
+  const past = page.past.filter((each) => !each.continued || each.status === 'COMPLETED');
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${asOf()}
-      ${page.mine.map((each) => html`${cardsOf([each])}${page.asOf ? code(each) : nothing}`)}
+      ${fresh.length ? html`
+        <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh)}</section>` : nothing}
+      ${waits(page.waiting.filter((each) => each.held))}
+      ${stays(page.mine.filter(isToday))}
       ${invited}
-      ${waits()}
+      ${stays(page.mine.filter((each) => !isToday(each)))}
+      ${waits(page.waiting.filter((each) => !each.held))}
       ${drawEntries()?.cards()}
       ${page.mine.length || page.waiting.length || invited.length || drawEntries() ? nothing : html`
         <p>${say('mine.none')}</p>
         <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`}
       ${loanEntry()}
-      ${page.told.length ? html`
-        <h2>${say('news.title')}</h2>
-        <ul class="plain">${page.told.slice(0, noticesMax).map((each) => html`
-          <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
-            ${sentence(each, seatAndArea(each.seat_id))}</li>`)}</ul>` : nothing}
-      ${page.past.length ? html`
-        <h2>${say('mine.past')}</h2>
-        <ul class="plain">${page.past.map(over)}</ul>` : nothing}
+      ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older)}` : nothing}
+      ${past.length ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${past.map(over)}</ul>` : nothing}
     </main>`;
 }
+
+/** @param {Reservation} reservation */
+const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
+
+/** @param {Reservation[]} all */
+const stays = (all) =>
+  all.flatMap((each) => cardsOf([each]).map((shown) => html`${shown}${page.asOf ? code(each) : nothing}`));
+
+/** @param {import('../page.js').Notice[]} notices */
+const noticeList = (notices) => html`
+  <ul class="plain news">${notices.slice(0, noticesMax).map((each) => html`
+    <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
+      ${sentence(each, seatAndArea(each.seat_id))}</li>`)}</ul>`;
 
 /**
  * Renders the reservation number, which desk staff can use to look it up.
@@ -81,7 +111,12 @@ function everything() {
 const code = ({ id }) => html`<p class="code">${say('mine.code')} <b>${id}</b></p>`;
 
 /** @param {Reservation} reservation */
-const over = ({ seat_id: seat, start_time: start, end_time: end, status, ...place }) => html`
-  <li><small>${datedPeriod(start, end)}</small>
-    ${say('mine.was', { seat: seatName(seat), what: say(become[/** @type {'COMPLETED'} */ (status)]) })}
-    <small>${whereIs(place)}</small></li>`;
+function over({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {
+  const cause = page.told.find((each) => each.reservation_id === id && each.kind in causes);
+  const what = say(cause ? causes[cause.kind] : become[/** @type {'COMPLETED'} */ (status)]);
+  return html`
+    <li><small>${datedPeriod(start, end)}</small>
+      ${say('mine.was', { ...called(seat), what })}
+      ${cause?.reason ? html`<small>${say('news.reason', { reason: cause.reason })}</small>` : nothing}
+      <small>${whereIs(place)}</small></li>`;
+}

@@ -3,7 +3,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
-import { time, when } from '../../times.js';
+import { dueAt } from '../../times.js';
 import { count, say } from '../../words.js';
 import { act } from '../act.js';
 import { rulesAt } from '../data.js';
@@ -22,7 +22,7 @@ const answers = /** @type {const} */ ({
 });
 
 /** @param {BookingRules} rules */
-const peopleMin = (rules) => Math.max(rules.people_min ?? 1, (rules.confirmations_min ?? 0) + 1);
+export const peopleMin = (rules) => Math.max(rules.people_min ?? 1, (rules.confirmations_min ?? 0) + 1);
 
 /**
  * Whether reserving this seat requires the form for the number of people and the guests.
@@ -97,13 +97,13 @@ const save = (reservation, people) => act(async () => {
  * Describes the confirmations and approval that a reservation is still waiting for.
  * @param {Reservation} reservation
  */
-function waitsFor({ party }) {
+export function waitsFor({ party }) {
   const confirmed = (party?.guests ?? []).filter((each) => each.answer === 'CONFIRMED').length;
   const missing = (party?.confirmations_needed ?? 0) - confirmed;
   return [
     party?.confirm_deadline
-      && count('party.waits', missing, { time: when(time(party.confirm_deadline)) }),
-    party?.approval_deadline && say('party.waits-approval', { time: when(time(party.approval_deadline)) }),
+      && count('party.waits', missing, { time: dueAt(party.confirm_deadline) }),
+    party?.approval_deadline && say('party.waits-approval', { time: dueAt(party.approval_deadline) }),
     party?.approved && say('party.approved'),
   ].filter(Boolean);
 }
@@ -119,15 +119,14 @@ const guestLine = ({ name, invited_as: invited = '', answer }) =>
 export function partyOf(reservation) {
   const seat = page.live?.seats.get(reservation.seat_id ?? 0);
   const { people = 1, guests = [] } = reservation.party ?? {};
-  const isShared = isRoom(seat) || people > 1;
+  const isShared = isRoom(seat) || reservation.group_room || people > 1;
   if (!isShared && !reservation.party) {
     return nothing;
   }
   const isOpen = changing === reservation.id && !page.asOf;
   const known = { people, guests: guests.map((each) => each.invited_as ?? '') };
   return html`
-    <div class="party">
-      ${waitsFor(reservation).map((each) => html`<p>${each}</p>`)}
+    <div class="party detail">
       ${guests.length ? html`<ul>${guests.map(guestLine)}</ul>` : nothing}
       ${isShared ? html`<div class="row">
         <small class="grow">${say('party.count', { count: people })}</small>

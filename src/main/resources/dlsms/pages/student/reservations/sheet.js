@@ -2,17 +2,17 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
-import { nameOf, overlaps } from '../../standing.js';
-import { clock, ending, period, time } from '../../times.js';
+import { isRoom, nameOf, overlaps } from '../../standing.js';
+import { clock, deadline, ending, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, wait } from '../act.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
-import { featureName } from '../seats/header.js';
-import { lazily, page, show } from '../page.js';
-import { approvalHint, approvalWarning, asksForPeople, peopleForm } from './party.js';
+import { featureName, toggleTimePicker } from '../seats/header.js';
+import { called, lazily, page, show } from '../page.js';
+import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
 import { weekly, weeksWanted } from './several.js';
-import { canHave, endAt, lengthName, lengths, rulesThen } from './wish.js';
+import { canHave, endAt, rulesThen } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('../../room.js').Shown} Shown */
@@ -43,28 +43,51 @@ export function sheet(group, wish, area) {
   const shared = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
   const about = [...shared.map(featureName), words(now)].join(' · ');
   const isFree = canHave({ now }, wish);
-  const isTall = isOpen && asksForPeople(seat, rulesThen());
+  if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesThen()) === 1) {
+    return roomBar(seat, wish.from, endAt(wish, now));
+  }
   const isLost = !isFree ? now.kind !== 'yours' : now.kind === 'short' && page.notice;
   return html`
-    <section class=${isTall ? 'sheet tall' : 'sheet'} aria-label=${title}>
+    <section class="sheet" aria-label=${title}>
       <div class="row">
         <div class="grow"><h2>${title}</h2><small>${about}</small>
           ${isOpen && seat.note ? html`<p class="small">${seat.note}</p>` : nothing}</div>
         ${isOpen ? html`${star(seat.id ?? 0)}
           <button class="quiet close" aria-label=${say('seats.close')}
             @click=${() => { page.chosen = undefined; show(); }}>✕</button>`
-    : html`<button class="quiet more" @click=${() => { page.chosen = seat.id; show(); }}>${say('seats.more')}</button>`}
+    : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`}
       </div>
-      ${isOpen ? html`<div class="bar">
-        ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.until)}</div>` : nothing}
-      ${isOpen && isFree ? lengthChips(wish, now) : nothing}
+      ${isOpen ? html`<div class="row bar"><div class="grow">
+        ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.from)}${bar()?.dayAxis(wish.from)}</div>
+        <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}
       ${isLost ? waysOut()?.neighbour(shown, wish, area) : nothing}
       ${isFree ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
     : ['taken', 'short'].includes(now.kind) ? html`
         <button class="wide wait" @click=${() => wait(wish.from, wish.until, seat.id)}>
-          ${say('seats.wait-this')}</button>` : nothing}
+          ${say('seats.wait-this', called(seat.id))}</button>` : nothing}
     </section>`;
 }
+
+/** @param {Seat} seat */
+export function openSheet({ id }) {
+  Object.assign(page, { chosen: id, isAsking: false });
+  show();
+}
+
+const weeksNote = () =>
+  (weeksWanted() > 1 ? html`<p class="weeks">${say('several.weeks', { count: weeksWanted() })}</p>` : nothing);
+
+/**
+ * Renders the button that reserves the suggested room, where the rules require no guests.
+ * @param {Seat} seat @param {Date} from @param {Date} until
+ */
+const roomBar = (seat, from, until) => html`
+  <section class="sheet suggested" aria-label=${titleOf(seat)}>
+    ${approvalHint(rulesThen())}${weeksNote()}
+    <button class="main wide" @click=${() => reserveAll(weekly([seat], from, until))}>
+      ${say('room.reserve', { seat: nameOf(seat), when: period(from, until) })}</button>
+    <button class="quiet more" @click=${() => openSheet(seat)}>${say('party.begin')}</button>
+  </section>`;
 
 /**
  * Renders the button that lets the server choose the seats.
@@ -85,7 +108,7 @@ export function anySheet(group, wish, free) {
       ${approvalHint(rulesThen())}
       <button class="main wide" @click=${send}>${page.start ? say(`any.${kind}`, { count, when: period(from, until) })
     : say(`any.${kind}-now`, { count, time: ending(until) })}</button>
-      <p class="small">${say(!free.length ? 'any.other-area' : page.isList ? 'any.or-list' : 'any.or-plan')}</p>
+      <p class="small">${say(!free.length ? 'any.other-area' : page.isList.desks ? 'any.or-list' : 'any.or-plan')}</p>
     </section>`;
 }
 
@@ -101,18 +124,6 @@ function star(seat) {
   const isLiked = isFavourite(seat);
   return html`<button class="quiet star" aria-pressed=${isLiked} @click=${() => { toggleFavourite(seat); show(); }}>
     <span aria-hidden="true">${isLiked ? '★' : '☆'}</span> ${say('seats.favourite')}</button>`;
-}
-
-/** @param {Wish} wish @param {import('../../standing.js').Standing} now */
-export function lengthChips(wish, now) {
-  const end = endAt(wish, now);
-  return html`
-    <div class="lengths" role="group" aria-label=${say('when.length')}>
-      ${lengths(wish, now).map((each) => html`
-        <button class="chip" aria-pressed=${each.end.getTime() === end.getTime()}
-          @click=${() => { page.minutes = each.minutes; show(); }}>
-          ${lengthName(each)}</button>`)}
-    </div>`;
 }
 
 /** @param {import('../page.js').Reservation} old @param {Seat} seat @param {Date} from @param {Date} until */
@@ -141,22 +152,21 @@ function reserveButton(seats, from, until, isOpen) {
   const other = page.mine.find((each) => overlaps(each, from, until) && (!isShared || each.party));
   if (other && !page.start && seats.length === 1) {
     return html`${approvalWarning(other)}
-      <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>`;
+      <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move', called(seat.id))}</button>`;
   }
   if (isShared && !isOpen) {
-    return html`<button class="main wide" @click=${() => { page.chosen = seat.id; show(); }}>
+    return html`<button class="main wide" @click=${() => openSheet(seat)}>
       ${say('party.begin')}</button>`;
   }
   const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
   const text = page.start ? say('seats.reserve', { when: period(from, until) })
     : say('seats.reserve-now', { time: ending(until) });
-  const weeks = weeksWanted();
   const send = (/** @type {import('./party.js').People | undefined} */ people) =>
     reserveAll(weekly(seats, from, until), people);
   return html`
     ${approvalHint(rules)}
-    ${weeks > 1 ? html`<p class="weeks">${say('several.weeks', { count: weeks })}</p>` : nothing}
+    ${weeksNote()}
     ${isShared ? peopleForm({ seat, rules }, text, send)
     : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`}
-    <p class="small">${say('seats.check-in-by', { time: clock(by) })}</p>`;
+    <p class="small">${say('seats.check-in-by', { ...called(seat.id), time: clock(deadline(by)) })}</p>`;
 }

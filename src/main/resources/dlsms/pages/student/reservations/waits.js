@@ -1,29 +1,31 @@
 /** Cards for the user's waitlist entries. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, ending, left, libraryNow, period, time, when } from '../../times.js';
+import { dueAt, ending, left, libraryNow, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { reserve, waitNoLonger } from '../act.js';
 import { waitsNote } from './card.js';
 import { rulesAt } from '../data.js';
-import { lazily, page, seatName, whereIs } from '../page.js';
+import { called, lazily, page, whereIs } from '../page.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { fromNow, wanted } from './wish.js';
 
 /** @typedef {import('../page.js').WaitlistEntry} WaitlistEntry */
 
-export const waits = () => page.waiting.map((each) => (each.held ? offer(each) : inLine(each)));
+export const waits = (entries = page.waiting) => entries.map((each) => (each.held ? offer(each) : inLine(each)));
 
 /** @param {WaitlistEntry} entry */
 function inLine(entry) {
-  const wish = entry.desired_time && entry.desired_end_time
-    ? { from: when(time(entry.desired_time)), until: ending(time(entry.desired_end_time), time(entry.desired_time)) }
-    : undefined;
+  const { seat_id: id, desired_time: from, desired_end_time: until } = entry;
+  const title = id ? say('waiting.for-seat', called(id)) : say('waiting.for-any');
+  const times = from && until ? period(time(from), time(until)) : '';
   return html`
-    <section class="card waits" aria-label=${say('waiting.title')}>
-      <div class="grow"><h2>${say('waiting.place', { place: entry.place ?? 0 })}</h2>
+    <section class="card waits" aria-label="${title} ${times}">
+      <div class="grow"><h2>${title}</h2>
         ${placeOf(entry)}
-        <small>${wish ? say('waiting.for-time', wish) : say('waiting.then')}</small></div>
+        <small>${times}</small>
+        <small>${say('waiting.place', { place: entry.place ?? 0 })}</small>
+        <small class="detail">${say('waiting.then', called(id))}</small></div>
       ${phone()?.tellMe() ?? nothing}
       <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.stop')}</button>
       ${waitsNote()}
@@ -39,21 +41,21 @@ const phone = lazily(() => import('../messages/phone.js'));
 function offer(entry) {
   const id = entry.offered_seat_id ?? 0;
   const { from, until } = offeredTime(entry);
-  const seat = seatName(id);
+  const seat = called(id);
   const room = page.live?.seats.get(id);
   const rules = rulesAt(room ?? entry);
   const answerBy = time(entry.offer_end_time);
   return html`
-    <section class="card offer" aria-label=${say('waiting.offer-title')}>
+    <section class="card offer urgent" aria-label=${say('waiting.offer-title', seat)}>
       <div class="grow"><h2>${from > libraryNow()
-    ? say('waiting.offer-later', { seat, when: period(from, until) })
-    : say('waiting.offer', { seat, time: ending(until) })}</h2>
+    ? say('waiting.offer-later', { ...seat, when: period(from, until) })
+    : say('waiting.offer', { ...seat, time: ending(until) })}</h2>
         ${placeOf(entry)}
-        <small>${say('waiting.answer-by', { time: clock(answerBy), left: left(answerBy) })}</small></div>
-      ${asksForPeople(room, rules)
-    ? peopleForm({ seat: room, rules }, say('waiting.take'), (people) => reserve({ id }, from, until, people))
+        <small>${say('waiting.answer-by', { time: dueAt(entry.offer_end_time), left: left(answerBy) })}</small></div>
+      ${seat.context || asksForPeople(room, rules)
+    ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) => reserve({ id }, from, until, people))
     : html`<button class="main" ?disabled=${!!page.asOf} @click=${() => reserve({ id }, from, until)}>
-        ${say('waiting.take')}</button>`}
+        ${say('waiting.take', seat)}</button>`}
       <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.refuse')}</button>
       ${waitsNote()}
     </section>`;
@@ -62,7 +64,9 @@ function offer(entry) {
 /** @param {WaitlistEntry} entry */
 function placeOf({ branch, area, offered_seat_id: offered, seat_id: wanted }) {
   const seat = page.live?.seats.get(offered || wanted);
-  return html`<p class="where">${whereIs({ branch: branch || seat?.branch, area: area || seat?.area })}</p>`;
+  const place = { branch: branch || seat?.branch, area: area || seat?.area };
+  const isInView = place.branch === page.branch && place.area === page.area;
+  return html`<p class="where ${isInView ? 'detail' : ''}">${whereIs(place)}</p>`;
 }
 
 /**

@@ -1,19 +1,22 @@
 /** Suggests alternative seats and times when the selected seat is not available. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom, nameOf, standing } from '../../standing.js';
+import { contextOf, isRoom, standing } from '../../standing.js';
 import { clock, date, ending, libraryNow, shortDay } from '../../times.js';
 import { count, say } from '../../words.js';
 import { reserve, wait } from '../act.js';
 import { nearestTo, neighbours } from '../seats/choice.js';
 import { watchArea } from '../data.js';
-import { areaName, page, show } from '../page.js';
+import { areaName, called, page, show } from '../page.js';
 import { asksForPeople } from './party.js';
 import { daysAfter } from './slots.js';
 import { canHave, endAt, possibleStarts, rulesThen, startAt } from './wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
+
+/** @param {Shown[]} seats */
+const kindOf = (seats) => ({ context: contextOf(seats.every(({ seat }) => isRoom(seat))) });
 
 /** @param {Shown} shown */
 function choose({ seat }) {
@@ -33,7 +36,7 @@ export function neighbour({ seat }, wish, area) {
   if (!next) {
     return nothing;
   }
-  const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', { seat: nameOf(next.seat) });
+  const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', called(next.seat.id));
   const take = () => (asksForPeople(next.seat, rulesThen()) || page.changing || page.together > 1 || page.weeks > 1
     ? choose(next) : reserve(next.seat, wish.from, endAt(wish, next.now)));
   return html`<button class="main wide beside" @click=${take}>${text}</button>`;
@@ -65,12 +68,13 @@ function inThisArea(wish, fitting) {
   const [longest] = fitting.filter((each) => each.now.kind === 'short').sort((one, other) => end(other) - end(one));
   if (longest && canHave(longest, wish)) {
     return html`<button class="main" @click=${() => choose(longest)}>
-      ${say('out.shorter', { seat: nameOf(longest.seat),
+      ${say('out.shorter', { ...called(longest.seat.id),
     time: ending(endAt(wish, longest.now), wish.from) })}</button>`;
   }
   const first = Math.min(...fitting.filter((each) => each.now.kind === 'taken').map(end));
   return first < wish.closing.getTime()
-    ? html`<p>${say('out.first-free', { time: clock(new Date(first)) })}</p>${later(new Date(first))}`
+    ? html`<p>${say('out.first-free', { ...kindOf(fitting), time: clock(new Date(first)) })}</p>
+      ${later(new Date(first))}`
     : later(wish.closing);
 }
 
@@ -95,13 +99,15 @@ function inAnotherArea(wish) {
  * Suggests another time, another area or the waitlist.
  * @param {Wish} wish
  * @param {Shown[]} seats of the area
+ * @param {boolean} offersAreas false if the main button already looks in other areas
  */
-export const noneFree = (wish, seats) => html`
+export const noneFree = (wish, seats, offersAreas) => html`
   <div class="none">${wish.closing < wish.until ? later(wish.closing) : html`
     ${inThisArea(wish, seats.filter((each) => each.fits))}
-    ${inAnotherArea(wish)}
+    ${offersAreas ? inAnotherArea(wish) : nothing}
     ${page.waiting.length ? nothing : html`
-      <button class="wait" @click=${() => wait(wish.from, wish.until)}>${say('seats.wait')}</button>`}`}
+      <button class="wait" @click=${() => wait(wish.from, wish.until)}>
+        ${say('seats.wait', kindOf(seats))}</button>`}`}
   </div>`;
 
 /**

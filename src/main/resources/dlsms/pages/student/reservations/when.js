@@ -1,13 +1,16 @@
-/** The time picker: quick buttons, a draggable day bar and drop-down lists. */
+/** The time picker, a sheet with quick buttons, a draggable day bar and drop-down lists. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { clock, date, libraryNow, moment, shortDay, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
-import { dayBar } from './day.js';
+import { daySlider } from './day.js';
 import { page, show, value } from '../page.js';
+import { closeSheet } from '../seats/dock.js';
 import { weeksChoice } from './several.js';
 import { daysAfter } from './slots.js';
-import { canStartNow, endsToChoose, lengthName, possibleStarts, someLengths, startAt } from './wish.js';
+import {
+  canHave, canStartNow, endAt, endsToChoose, lengthName, lengths, possibleStarts, someLengths, startAt,
+} from './wish.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
 /** @typedef {Map<string, Date[]>} Days the allowed start times by date */
@@ -23,28 +26,42 @@ function startOn(day, days) {
   startAt((isToday ? undefined : all.find((each) => each >= wish)) ?? all[0]);
 }
 
-/** @param {Wish} wish */
-export function timeChoice(wish) {
+/** @param {Wish} wish @param {import('../../room.js').Shown} [chosen] the selected seat */
+export function timeChoice(wish, chosen) {
+  if (!document.querySelector('.asks')) { // focus the sheet after this render has created it
+    queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.asks'))?.focus());
+  }
+  const now = chosen && canHave(chosen, wish) ? chosen.now : undefined;
+  const until = now ? endAt(wish, now) : wish.until;
   const days = possibleStarts();
   const today = date(libraryNow());
   const quick = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
     <button class=${`chip ${name}`} aria-pressed=${!!page.start && date(page.start) === day} ?disabled=${!days.has(day)}
       @click=${() => startOn(day, days)}>${say(`when.${name}`)}</button>`;
   return html`
-    <div class="asks" role="group" aria-label=${say('when.title')}>
-      <div class="lengths">
+    <div class="asks" role="dialog" aria-labelledby="when-title" tabindex="-1">
+      <div class="row"><h2 class="grow" id="when-title">${say('when.title')}</h2>
+        <button class="quiet finish" @click=${closeSheet}>${say('when.done')}</button></div>
+      <div class="days-near">
         <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
           @click=${() => startAt(undefined)}>${say('when.now')}</button>
         ${quick('today', today)}${quick('tomorrow', daysAfter(today, 1))}
       </div>
-      ${wish.closing > wish.from ? dayBar(undefined, wish.from, wish.until) : nothing}
-      ${lists(wish, days)}
-      <div class="lengths">
-        ${someLengths(wish, 4).map((each) => html`
-          <button class="chip" aria-pressed=${each.end.getTime() === wish.until.getTime()}
-            @click=${() => { page.minutes = each.minutes; show(); }}>${lengthName(each)}</button>`)}
-      </div>
+      ${lists({ ...wish, until }, days)}
+      ${wish.closing > wish.from ? daySlider(chosen?.seat, wish.from, until) : nothing}
+      ${lengthChips(wish, now)}
       ${weeksChoice()}
+    </div>`;
+}
+
+/** @param {Wish} wish @param {import('../../standing.js').Standing} [now] the state of the selected seat */
+export function lengthChips(wish, now) {
+  const end = now ? endAt(wish, now) : wish.until;
+  return html`
+    <div class="lengths" role="group" aria-label=${say('when.length')}>
+      ${(now ? lengths(wish, now) : someLengths(wish, 4)).map((each) => html`
+        <button class="chip" aria-pressed=${each.end.getTime() === end.getTime()}
+          @click=${() => { page.minutes = each.minutes; show(); }}>${lengthName(each)}</button>`)}
     </div>`;
 }
 

@@ -105,7 +105,6 @@ export function endsToChoose({ from, until, closing }) {
 /** @param {Date | undefined} start undefined for now */
 export function startAt(start) {
   page.start = start;
-  page.chosen = undefined;
   show();
 }
 
@@ -125,6 +124,9 @@ export const canStartNow = () => !page.rules.reserve_before_minutes && !page.rul
  * @type {Date | undefined}
  */
 let proposed;
+
+/** Whether the user has chosen a later start. */
+export const isPlanningAhead = () => Boolean(page.start) && page.start !== proposed;
 
 /** Whether the reservation being changed still has its original start time, which is never rounded. */
 const keepsStart = () => page.changing && page.start?.getTime() === time(page.changing.start_time).getTime();

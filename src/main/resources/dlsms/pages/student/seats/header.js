@@ -1,22 +1,19 @@
 /** The header in which users choose the branch, area, time and seat features. */
 
-import { html, nothing } from '../../lib/lit-html.js';
+import { html } from '../../lib/lit-html.js';
+import { isRoom } from '../../standing.js';
 import { ending, when } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { watch, watchArea } from '../data.js';
 import { favourites } from './choice.js';
-import { lazily, page, show, value } from '../page.js';
+import { page, show, value } from '../page.js';
 import { sizeFilter } from './rooms.js';
 import { togetherFilter } from '../reservations/several.js';
 
 const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room']);
 
-const panel = lazily(() => import('../reservations/when.js'));
-
-// Toggles the time picker. Closes the seat's sheet, because both together would leave no room for the plan.
-function ask() {
+export function toggleTimePicker() {
   page.isAsking = !page.isAsking;
-  page.chosen = undefined;
   show();
 }
 
@@ -43,10 +40,15 @@ export function areas() {
     .sort((one, other) => byName(one.name, other.name));
 }
 
-/** @param {import('../../standing.js').Wish} wish */
-export function header(wish, showsSeats = true) {
+/**
+ * @param {import('../../standing.js').Wish} wish
+ * @param {'desks' | 'rooms'} kind what the page shows
+ */
+export function header(wish, kind, showsSeats = true) {
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
-  const there = featuresIn(seats);
+  // A selected filter stays visible in an area without that feature, so that it can be turned off.
+  const useful = featuresIn(seats).filter((each) => each !== 'group_room' || !seats.every(isRoom));
+  const there = features.filter((each) => useful.includes(each) || page.features.has(each));
   const liked = favourites();
   const hasLiked = page.features.has('favourite') || seats.some((seat) => liked.includes(seat.id ?? 0));
   return html`
@@ -65,19 +67,19 @@ export function header(wish, showsSeats = true) {
               <option value=${id} ?selected=${id === page.area}>${name}</option>`)}
           </select>
         </div>
-        <button class="quiet view" ?hidden=${!showsSeats} @click=${() => { page.isList = !page.isList; show(); }}>
-          ${page.isList ? say('seats.as-plan') : say('seats.as-list')}</button>
+        <button class="quiet view" ?hidden=${!showsSeats}
+            @click=${() => { page.isList[kind] = !page.isList[kind]; show(); }}>
+          ${page.isList[kind] ? say('seats.as-plan') : say('seats.as-list')}</button>
       </div>
       <div class="filters" role="group" aria-label=${say('seats.filters')}>
-        <button class="chip when" aria-expanded=${page.isAsking} @click=${ask}>
+        <button class="chip when" aria-expanded=${page.isAsking} aria-haspopup="dialog" @click=${toggleTimePicker}>
           ${page.start ? when(wish.from) : say('when.now')} –
           ${ending(wish.until, wish.from)}</button>
         ${sizeFilter(seats)}
-        ${togetherFilter(seats)}
         ${[...there, ...(hasLiked ? ['favourite'] : [])].map((each) => html`
           <button class="chip" aria-pressed=${page.features.has(each)} @click=${() => toggle(each)}>
             ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`)}
+        ${togetherFilter(seats)}
       </div>
-      ${page.isAsking ? panel()?.timeChoice(wish) : nothing}
     </header>`;
 }

@@ -1,12 +1,18 @@
-/** Shows an area's seats as a list, as a text alternative to the plan. */
+/** Shows an area's seats as a list, as a text alternative to the plan. Each group room has a timeline. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
 import { isRoom, nameOf } from '../../standing.js';
-import { byName, say } from '../../words.js';
+import { byName, count, say } from '../../words.js';
 import { featureName } from './header.js';
-import { page, show } from '../page.js';
+import { called, show } from '../page.js';
+import { dayAxis, dayBar } from '../reservations/day.js';
+import { openSheet } from '../reservations/sheet.js';
+import { canHave, endAt, rulesThen } from '../reservations/wish.js';
 import { featuresOf } from './rooms.js';
+
+/** @typedef {import('../../room.js').Shown} Shown */
+/** @typedef {import('../../standing.js').Wish} Wish */
 
 /** The number of rows shown initially, and added each time the user asks for more. */
 const rowsMore = 60;
@@ -14,26 +20,37 @@ let rows = rowsMore;
 
 const order = { yours: 0, free: 1, short: 2, offered: 3, taken: 4, lent: 5, closed: 6 };
 
-/** @param {import('../../room.js').Shown[]} seats @param {import('../../room.js').Shown[]} chosen */
-export function list(seats, chosen) {
+/** @param {Shown[]} seats @param {Shown[]} chosen @param {Wish} wish */
+export function list(seats, chosen, wish) {
   const fitting = seats.filter((each) => each.fits)
     .sort((one, other) => order[one.now.kind] - order[other.now.kind] || byName(nameOf(one.seat), nameOf(other.seat)));
+  const hasAxis = wish.closing > wish.from && fitting.some(({ seat }) => isRoom(seat));
   return html`
-    <div class="list"><ul class="rows" aria-label=${say('seats.list')}>
-      ${fitting.slice(0, rows).map((each) => row(each, chosen.includes(each)))}
+    <div class="list">${hasAxis ? html`<div class="hours">${dayAxis(wish.from)}</div>` : nothing}
+    <ul class="rows" aria-label=${say('seats.list')}>
+      ${fitting.slice(0, rows).map((each) => (isRoom(each.seat) ? roomRow : row)(each, chosen.includes(each), wish))}
     </ul>
     ${fitting.length > rows ? html`
       <button class="further" @click=${() => { rows += rowsMore; show(); }}>
         ${say('seats.more-rows')}</button>` : nothing}</div>`;
 }
 
-/** @param {import('../page.js').Seat} seat */
-const about = (seat) =>
-  [...(isRoom(seat) ? [say('room.for', { people: seat.people ?? 1 })] : []), ...featuresOf(seat).map(featureName)];
-
-/** @param {import('../../room.js').Shown} shown @param {boolean} isChosen */
+/** @param {Shown} shown @param {boolean} isChosen */
 const row = ({ seat, now }, isChosen) => html`
-  <li><button aria-pressed=${isChosen} @click=${() => { page.chosen = seat.id; show(); }}>
+  <li data-seat=${seat.id}><button aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
     <i class=${now.kind}></i><b>${nameOf(seat)}</b>
-    <span class="grow">${words(now)}<small>${about(seat).join(' · ')}</small></span>
+    <span class="grow">${words(now)}<small>${featuresOf(seat).map(featureName).join(' · ')}</small></span>
   </button></li>`;
+
+/** @param {Shown} shown @param {boolean} isChosen @param {Wish} wish */
+function roomRow({ seat, now }, isChosen, wish) {
+  const about = [count('room.up-to', seat.people), ...featuresOf(seat).map(featureName),
+    ...(rulesThen().approval_hours ? [say('room.needs-approval')] : [])];
+  const until = isChosen && canHave({ now }, wish) ? endAt(wish, now) : wish.from;
+  return html`
+    <li data-seat=${seat.id}><button class="group-room" aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
+      <span class="grow"><b>${say('seats.seat', called(seat.id))}</b><small>${about.join(' · ')}</small></span>
+      <small class="state ${now.kind}">${now.kind === 'free' ? say('seats.free') : words(now)}</small>
+      ${now.kind === 'closed' && !now.until ? nothing : dayBar(seat, wish.from, until)}
+    </button></li>`;
+}

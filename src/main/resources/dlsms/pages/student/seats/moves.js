@@ -4,16 +4,21 @@ const zoomMost = 3;
 const step = 1.25;
 const sharpAfter = 200;
 
-/** The minimum initial zoom, which keeps seats 44 pixels wide. A plan that doesn't fit is scrolled. */
-const smallest = 0.96;
+/** The minimum zoom at which a plan is fitted. Seats are then 30 pixels apart; WCAG 2.2 requires 24. */
+const smallest = 0.6;
+
+/** The initial zoom of a plan that is too wide to fit. Seats are then 44 pixels wide. */
+const comfortable = 0.96;
+
+const paddingPixels = 4;
 
 /** The maximum initial zoom, which lets a plan with few seats fill its viewport. */
 const largest = 2.4;
 
 /** Pans and zooms one plan in its viewport. */
 export class Moves {
-  /** @param {HTMLElement} hall the viewport */
-  constructor(hall) {
+  /** @param {HTMLElement} hall the viewport @param {() => boolean} isSheetOpen */
+  constructor(hall, isSheetOpen) {
     this.hall = hall;
     this.zoom = 1;
     /** @type {{width: number, height: number} | undefined} */
@@ -23,8 +28,9 @@ export class Moves {
     hall.addEventListener('touchmove', (event) => this.pinch(event), { passive: false });
     hall.addEventListener('pointerdown', (event) => this.drag(event));
     hall.addEventListener('keydown', (event) => this.key(event));
-    // Refit only when the width changes. The sheet changes the height, and seats must not move under the finger.
-    new ResizeObserver(() => hall.offsetWidth !== this.width && this.fit()).observe(hall);
+    // A sheet changes the height, but seats must not move under the finger that opened it.
+    new ResizeObserver(() => hall.isConnected && (hall.offsetWidth !== this.width || !isSheetOpen()) && this.fit())
+      .observe(hall, { box: 'border-box' });
   }
 
   /**
@@ -40,9 +46,9 @@ export class Moves {
   fit() {
     this.width = this.hall.offsetWidth;
     if (this.size && this.isFitted) {
-      const wide = (this.hall.clientWidth - 16) / this.size.width;
-      const high = (this.hall.clientHeight - 16) / this.size.height;
-      this.apply(Math.max(Math.min(wide, high >= smallest ? high : step, largest), smallest));
+      const wide = (this.hall.clientWidth - 2 * paddingPixels) / this.size.width;
+      const high = (this.hall.clientHeight - 2 * paddingPixels) / this.size.height;
+      this.apply(wide < smallest ? comfortable : Math.min(wide, high >= smallest ? high : step, largest));
     } else if (!this.size) {
       this.floor.removeAttribute('style');
       this.seats.style.transform = '';

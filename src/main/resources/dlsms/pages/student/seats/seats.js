@@ -1,16 +1,16 @@
 /** The seat page, which opens first. It shows an area's seats as a plan or a list, and suggests the best match. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { noticeCard, unseen } from '../../notices.js';
 import { arrange, room } from '../../room.js';
-import { isRoom, opensNext, overlaps, standing } from '../../standing.js';
-import { clock, date, day, libraryNow, period, time } from '../../times.js';
+import { isRoom, nameOf, opensNext, overlaps, standing } from '../../standing.js';
+import { clock, date, day } from '../../times.js';
 import { count, say } from '../../words.js';
-import { asOf, cardsOf } from '../reservations/card.js';
+import { asOf } from '../reservations/card.js';
 import { best, favourites, nearestTo, together } from './choice.js';
+import { dock, drawEntries } from './dock.js';
 import { header } from './header.js';
 import { Moves } from './moves.js';
-import { drawEntryOn, go, lazily, page, seatAndArea, seatName, show } from '../page.js';
+import { drawEntryOn, lazily, page, show } from '../page.js';
 import { sizeWanted } from './rooms.js';
 import { asksForPeople } from '../reservations/party.js';
 import { seatsWanted, weeksWanted } from '../reservations/several.js';
@@ -21,13 +21,7 @@ import { drawThen, fitStart, rulesThen, wanted } from '../reservations/wish.js';
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 const listed = lazily(() => import('./list.js'));
-const waiting = lazily(() => import('../reservations/waits.js'));
-const loans = lazily(() => import('../loans/loan-data.js'));
 const dailyDraw = lazily(() => import('../daily-draw/enter.js'), false);
-const entries = lazily(() => import('../daily-draw/entries.js'), false);
-
-/** Returns the module for the user's entries in the daily draw, if they have any. */
-export const drawEntries = () => (page.overview?.draw_entries?.length ? entries() : undefined);
 
 /** Returns the user's reservations, excluding the reservation being changed. */
 const kept = () => page.mine.filter((each) => each !== page.changing);
@@ -151,8 +145,14 @@ export function seatsTab() {
   drawEntries()?.awaitResults();
   const isDrawn = drawTime && !dailyDraw()?.isOver(wish);
   return html`
-    ${header(wish, !isDrawn)}
+    ${header(wish, kindOf(seats), !isDrawn)}
     ${isDrawn ? dailyDraw()?.drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.isOld())}`;
+}
+
+/** Returns `rooms` if the area, or what the filters leave of it, has only group rooms. @param {Shown[]} seats */
+function kindOf(seats) {
+  const fitting = seats.filter((each) => each.fits);
+  return (fitting.length ? fitting : seats).every(({ seat }) => isRoom(seat)) ? 'rooms' : 'desks';
 }
 
 /** @param {Wish} wish @param {Shown[]} seats @param {boolean} isOld whether the seats may be outdated */
@@ -162,59 +162,36 @@ function seatsPage(wish, seats, isOld) {
   const any = anySeats(wish, seats, found ?? []);
   const group = any.length ? [] : found ?? [];
   leading = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
+  const alternatives = isOld || group.length ? nothing
+    : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
+    : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats, !any.length) : nothing;
+  const isList = page.isList[kindOf(seats)];
   // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
   lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet()
     : any.length ? anySheet(any, wish, free) : group.length ? sheet(group, wish, seats) : nothing;
   return html`
     <main class=${isOld ? 'find old' : 'find'}>
-      <div class="own">${page.changing ? changing(page.changing) : cards(wish)}</div>
-      ${page.isList ? listed()?.list(seats, group) : html`
+      ${isList ? listed()?.list(seats, group, wish) : html`
         <div class="map"><div class="hall" @click=${choose}>${room(seats, group, planOf())}</div></div>`}
       <div class="under">
-        ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, free.length, seats)}
+        ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, free.length, isList ? [] : seats)}
         <div class="zoom">
           <button aria-label=${say('seats.further')} @click=${() => moves?.further()}>−</button>
           <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>
         </div>
       </div>
-      ${isOld || group.length ? nothing
-    : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
-    : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats) : nothing}
-      ${lastSheet}
+      ${dock(wish, seats, html`${alternatives}${lastSheet}`)}
     </main>`;
 }
 
 const planOf = () => page.areas.find((each) => each.id === page.area)?.plan;
-
-/** Renders the cards that need the user's attention: the current reservation, offers and notices. */
-function cards(/** @type {Wish} */ wish) {
-  const news = unseen(page.told);
-  const soon = new Date(libraryNow().getTime() + 3.6e6);
-  return html`
-    ${page.outcome?.isTrue() ? html`<p class="card outcome">${page.outcome.text}</p>` : nothing}
-    ${page.start ? drawEntries()?.cardFor(wish.from) : nothing}
-    ${page.waiting.length ? waiting()?.waits() : nothing}
-    ${cardsOf(page.mine.filter((each) => overlaps(each, libraryNow(), soon)
-      || (page.start && overlaps(each, wish.from, wish.until))))}
-    ${news.length ? noticeCard(news, seatAndArea, show) : nothing}
-    ${page.isSettled ? loans()?.loanHint() : nothing}`;
-}
-
-/** @param {import('../page.js').Reservation} old */
-const changing = ({ seat_id: seat, start_time: start, end_time: end }) => html`
-  <section class="card changing" aria-label=${say('change.act')}>
-    <p class="grow">
-      ${say('change.title', { seat: seatName(seat), when: period(time(start), time(end)) })}
-    </p>
-    <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
-  </section>`;
 
 /** The free-seat count for screen readers. It is announced when the user changes a filter, not on every live update. */
 const announced = { choice: '', text: '' };
 
 /** @param {Wish} wish @param {number} free @param {Shown[]} seats */
 function legend({ from, until, closing }, free, seats) {
-  const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed', 'yours']);
+  const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed']);
   const there = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
   const isOpen = closing >= until;
   const text = isOpen ? count('seats.free-count', free) : closedUntil(from, closing);
@@ -268,10 +245,12 @@ function layOutIfChanged(hall) {
   if (moves?.hall === hall && arranged === place) {
     return false;
   }
-  moves = moves?.hall === hall ? moves : new Moves(hall);
+  moves = moves?.hall === hall ? moves : new Moves(hall, () => Boolean(document.querySelector('.raised, .dock .open')));
   arranged = place;
   const floor = /** @type {HTMLElement} */ (hall.querySelector('.floor'));
-  const size = arrange(floor, areaSeats(wanted()).map((each) => each.seat), plan);
+  const seats = areaSeats(wanted()).map((each) => each.seat);
+  const size = arrange(floor, seats, plan);
+  hall.classList.toggle('short-names', seats.every((seat) => /^[ -~]{1,3}$/.test(nameOf(seat))));
   hall.parentElement?.classList.toggle('is-plan', size !== undefined);
   moves.show(size);
   return true;

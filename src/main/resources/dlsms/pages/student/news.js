@@ -1,0 +1,108 @@
+/** Decides which notices are still true, and which of those the user has not read. */
+
+import { overlaps } from '../standing.js';
+import { date, libraryNow, time } from '../times.js';
+import { page } from './page.js';
+
+/** @typedef {import('./page.js').Notice} Notice */
+/** @typedef {(notice: Notice, later: Notice[]) => unknown} Check */
+
+/** How long a notice about a past event is listed. */
+const recentMillis = 14 * 24 * 3_600_000;
+
+/** @param {string | undefined} end */
+const isAhead = (end) => time(end) > libraryNow();
+
+/** @param {Notice} notice */
+const isRecent = (notice) => +libraryNow() - +time(notice.create_time) < recentMillis;
+
+/** Returns the reservation or invitation, if it still has the notice's times. @param {Notice} notice */
+const stayOf = (notice) => [...page.mine, ...page.invitations].find((each) => each.id === notice.reservation_id
+  && each.start_time === notice.start_time && each.end_time === notice.end_time);
+
+/** @param {Notice} notice */
+const isWaiting = ({ start_time: start }) => page.waiting.some((each) => !start || each.desired_time === start);
+
+/** Whether no later notice is about the same allocation or loan. @type {Check} */
+const isLatest = (notice, later) => isRecent(notice) && !later.some((each) => (notice.loan_id
+  ? each.loan_id === notice.loan_id : each.allocation_id === notice.allocation_id));
+
+/** @param {string[]} statuses @returns {Check} */
+const hasApplication = (...statuses) => (notice, later) => isLatest(notice, later) && (page.loans?.applications
+  .some((each) => each.allocation_id === notice.allocation_id && statuses.includes(each.status)) ?? true);
+
+/** @param {Notice} notice */
+const loanOf = (notice) => page.loans?.loans.find(({ id }) => id === notice.loan_id);
+
+const user = () => page.overview?.user;
+
+/**
+ * What must hold for each kind of notice to be listed. Other kinds report a past event, and are listed while recent.
+ * @type {[Notice['kind'][], Check][]}
+ */
+const checks = [
+  // These have a card with buttons for as long as they apply. Approvals are on the staff's pages.
+  [['SEAT_FREE', 'INVITED', 'PLACE_OFFERED', 'KEY_OVERDUE', 'APPROVAL_REQUESTED'], () => false],
+  [['RESERVED', 'MOVED', 'CHANGED', 'SEAT_RESTORED', 'DRAW_WON', 'MEETING_MOVED', 'MEETING_CHANGED'], stayOf],
+  [['REPORTED_EMPTY'], (notice) => stayOf(notice)?.reported_empty],
+  [['APPROVED'], (notice) => stayOf(notice)?.party?.approved],
+  [['GUESTS_CONFIRMED', 'MEETING_CONFIRMED'], (notice) => stayOf(notice) && !stayOf(notice)?.party?.confirm_deadline],
+  [['GUEST_DECLINED'], (notice) => stayOf(notice)?.party?.guests.some((each) => each.answer === 'DECLINED')],
+  [['CANCELLED', 'NOT_CONFIRMED', 'APPROVAL_REFUSED', 'NOT_APPROVED', 'DRAW_REFUSED'], (notice) =>
+    isAhead(notice.end_time) && !page.mine.some((each) => time(each.create_time) > time(notice.create_time)
+      && overlaps(each, time(notice.start_time), time(notice.end_time)))],
+  [['MEETING_CANCELLED'], (notice) => isAhead(notice.end_time)
+    && !page.invitations.some((each) => each.seat_id === notice.seat_id && each.end_time === notice.end_time)],
+  [['NO_SHOW', 'STAYED_AWAY'], (notice, later) => isRecent(notice) && !later.some((each) =>
+    ['SEAT_RESTORED', 'NO_SHOW_WITHDRAWN'].includes(each.kind) && each.end_time === notice.end_time)],
+  [['WAITS_ON', 'CLOSED_THEN', 'DRAW_LOST'], isWaiting],
+  [['WAIT_ENDED', 'TAKEN_OFF_WAITLIST'], (notice) => isRecent(notice)
+    && !page.waiting.some((each) => time(each.create_time) > time(notice.create_time))],
+  [['DRAW_STOPPED'], (notice) => isRecent(notice)
+    && !page.overview?.draw_entries?.some((each) => each.weekdays.length)],
+  [['PAUSED'], ({ end_time: end }) => isAhead(end) && isAhead(user()?.paused_until_time)],
+  [['PAUSED_HERE'], ({ end_time: end }) => isAhead(end)
+    && user()?.local_suspensions.some((each) => each.end_time === end)],
+  [['BLOCKED'], () => user()?.blocked],
+  [['UNBLOCKED', 'PAUSE_LIFTED'], (notice) =>
+    isRecent(notice) && !user()?.blocked && !isAhead(user()?.paused_until_time)],
+  [['LENT_SEAT_CLOSED'], (notice) => isAhead(notice.end_time)],
+  [['APPLICATION_WAITS', 'PLACE_LOST'], hasApplication('WAITING')],
+  [['PLACE_REPLACED'], hasApplication('OFFERED')],
+  [['PLACE_IMPROVED'], hasApplication('OFFERED', 'ACCEPTED')],
+  [['LOAN_MADE'], (notice, later) => isLatest(notice, later) && loanOf(notice)?.state !== 'OVER'],
+  [['LOAN_ENDS_SOON'], (notice) => isAhead(notice.end_time) && loanOf(notice)?.state !== 'OVER'
+    && (loanOf(notice)?.last_day ?? '') <= date(time(notice.end_time))],
+  [['KEY_LOST'], (notice) => isRecent(notice) && (loanOf(notice)?.key_state ?? 'LOST') === 'LOST'],
+];
+
+/** @param {Notice} notice */
+const subjectOf = (notice) => [notice.kind, notice.reservation_id, notice.seat_id, notice.loan_id,
+  notice.allocation_id, notice.end_time].join();
+
+/** Returns the notices that are still true, newest first and without repetitions. */
+export const news = () => page.told.filter((notice, at) => {
+  const later = page.told.slice(0, at);
+  const holds = checks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
+  return holds(notice, later) && !later.some((each) => subjectOf(each) === subjectOf(notice));
+});
+
+const readKey = () => `dlsms.seen.${page.user?.id}`;
+
+/** Returns the time of the newest notice that the user has read on this device. */
+export const readUntil = () => Number(localStorage.getItem(readKey()));
+
+export const unread = (since = readUntil()) => news().filter((each) => +time(each.create_time) > since);
+
+export function markRead() {
+  if (page.told.length) {
+    localStorage.setItem(readKey(), String(+time(page.told[0].create_time)));
+  }
+}
+
+/** @param {import('./page.js').Reservation} invitation */
+export const isUnanswered = ({ party }) => party?.guests[0]?.answer === 'INVITED';
+
+/** Counts the unread notices, the offers and the unanswered invitations. A series counts once. */
+export const newsCount = () => unread().length + page.waiting.filter((each) => each.held).length
+  + new Set(page.invitations.filter(isUnanswered).map((each) => each.series_id || each.id)).size;

@@ -1,0 +1,97 @@
+/** The bar below the plan. It holds only the user's next action, and grows into a sheet for a seat or the time. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { overlaps } from '../../standing.js';
+import { date, period, time } from '../../times.js';
+import { say } from '../../words.js';
+import { called, drawEntryOn, go, lazily, page, show } from '../page.js';
+import { card, closeOptions, isDue } from '../reservations/card.js';
+import { seatsWanted } from '../reservations/several.js';
+import { isPlanningAhead } from '../reservations/wish.js';
+
+/** @typedef {import('../../room.js').Shown} Shown */
+/** @typedef {import('../../standing.js').Wish} Wish */
+
+const picker = lazily(() => import('../reservations/when.js'));
+const waiting = lazily(() => import('../reservations/waits.js'));
+const entries = lazily(() => import('../daily-draw/entries.js'), false);
+
+/** Returns the module for the user's entries in the daily draw, if they have any. */
+export const drawEntries = () => (page.overview?.draw_entries?.length ? entries() : undefined);
+
+/** @param {Wish} wish @param {Shown} [chosen] */
+export const timePicker = (wish, chosen) => (page.isAsking ? picker()?.timeChoice(wish, chosen) : nothing);
+
+/** Closes the topmost sheet, and returns the focus to the control that opens it. */
+export function closeSheet() {
+  const opener = document.querySelector(page.isAsking ? '.when' : `[data-seat="${page.chosen}"] button`);
+  Object.assign(page, page.isAsking ? { isAsking: false } : { chosen: undefined });
+  closeOptions();
+  /** @type {HTMLElement | null} */ (opener)?.focus();
+  show();
+}
+
+/**
+ * @param {Wish} wish
+ * @param {Shown[]} area all seats of the area
+ * @param {unknown} reserving the controls for reserving, which are shown unless something else comes first
+ */
+export function dock(wish, area, reserving) {
+  const chosen = area.find(({ seat }) => seat.id === page.chosen);
+  const own = page.changing || chosen ? undefined : ownCard(wish, area);
+  const held = chosen?.now.kind === 'yours' && !page.changing
+    && page.mine.find((each) => each.seat_id === page.chosen && overlaps(each, wish.from, wish.until));
+  return html`
+    <div class="dock ${chosen || page.isAsking ? 'raised' : ''}">
+      ${page.changing ? changing(page.changing) : nothing}
+      ${timePicker(wish, chosen)}
+      ${page.outcome?.isTrue() && !chosen ? html`<p class="outcome">${page.outcome.text}</p>` : nothing}
+      ${own ?? reserving}
+      ${held ? card(held) : nothing}
+    </div>`;
+}
+
+/**
+ * Renders the most pressing of the user's cards: one that needs an answer, or else the one for the selected time.
+ * @param {Wish} wish
+ * @param {Shown[]} area
+ */
+function ownCard(wish, area) {
+  const reported = page.mine.find((each) => each.reported_empty);
+  const offer = page.waiting.find((each) => each.held);
+  const stay = page.mine.find((each) => isDue(each) && !isPlanningAhead())
+    ?? page.mine.find((each) => overlaps(each, wish.from, wish.until));
+  const entry = page.waiting.find((each) => isWaitingFor(each, wish));
+  if (reported) {
+    return card(reported);
+  }
+  if (offer) {
+    return waiting()?.waits([offer]) ?? nothing;
+  }
+  if (seatsWanted(area.map(({ seat }) => seat)) > 1) { // the user is looking for further seats
+    return undefined;
+  }
+  if (stay) {
+    return card(stay);
+  }
+  if (page.start && drawEntryOn(date(wish.from))) {
+    return drawEntries()?.cardFor(wish.from);
+  }
+  return entry && (waiting()?.waits([entry]) ?? nothing);
+}
+
+/**
+ * Whether a waitlist entry is for the area and time on the page.
+ * @param {import('../page.js').WaitlistEntry} entry @param {Wish} wish
+ */
+function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desired_end_time: end }, { from, until }) {
+  return branch === page.branch && (page.live?.seats.get(seat)?.area || area || page.area) === page.area
+    && (end ? overlaps({ start_time: start, end_time: end }, from, until) : !page.start);
+}
+
+/** @param {import('../page.js').Reservation} old */
+const changing = ({ seat_id: seat, start_time: start, end_time: end }) => html`
+  <section class="row changing" aria-label=${say('change.act')}>
+    <p class="grow">${say('change.title', { ...called(seat), when: period(time(start), time(end)) })}</p>
+    <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
+  </section>`;

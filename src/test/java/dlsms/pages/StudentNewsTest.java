@@ -1,0 +1,142 @@
+package dlsms.pages;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.feature.loans.TermLibrary;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that what the student pages say is accurate, and disappears when it is no longer true. */
+@NeedsBrowser
+class StudentNewsTest {
+
+    /** A group room outside the branch that the page shows first. */
+    private static final int ROOM = 1;
+
+    private StudentAtPage alice;
+    private Browser browser;
+    private TermLibrary library;
+    private Instant midnight;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        alice = new StudentAtPage(folder, 390);
+        browser = alice.browser;
+        midnight = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1));
+        alice.travelTo(at(1));
+        library = new TermLibrary(alice.node);
+        alice.changeSeat(ROOM, "{\"label\":\"G4\",\"people\":6,\"group_room\":true}");
+    }
+
+    @AfterEach
+    void stop() {
+        alice.close();
+    }
+
+    private Instant at(int hour) {
+        return midnight.plus(Duration.ofHours(hour));
+    }
+
+    private String stay(int seat, int hour) {
+        return "'seat_id':%d,'start_time':'%s','end_time':'%s'".formatted(seat, at(hour), at(hour + 2));
+    }
+
+    private String reserve(int user, int seat, int hour) {
+        String body = "{'user':'%d',%s}".formatted(user, stay(seat, hour));
+        return "/v1/reservations/" + library.staff("/v1/reservations", body).get("id");
+    }
+
+    @Test
+    void newsFollowsWhatHappensToARoomInAnotherBranch() {
+        alice.signIn("/");
+        browser.find(".seat");
+        String room = reserve(ALICE, ROOM, 24 + 14);
+        browser.await(".badge", "1");
+        browser.press(".to-mine");
+        browser.await(".told", "room G4");
+        browser.awaitNo(".badge");
+        browser.await(".mine", "Starts tomorrow");
+        browser.await(".mine h2", "Room G4");
+
+        library.staff(room + ":cancel", "{'reason':'Painting'}");
+        browser.await(".past", "Room G4: cancelled by the library");
+        assertThat(browser.texts(".news li")).singleElement().asString().contains("cancelled", "Painting");
+
+        reserve(BOB, ROOM, 1);
+        library.by(ALICE, "/v1/waitlist", "{'seat_id':%d}".formatted(ROOM));
+        library.by(ALICE, "/v1/reservations", "{%s}".formatted(stay(40, 24 + 14)));
+        browser.ask("dispatchEvent(new Event('online'))");
+        browser.await(".waits h2", "Waiting for room G4");
+        browser.awaitNo(".news");
+        assertThat(browser.text()).doesNotContainIgnoringCase("seat G4");
+    }
+
+    @Test
+    void seriesOfInvitationsStaysOneCardAndEachDateCanBeDeclined() {
+        String series = "{'user':'%d','guests':['S2021001'],'reservations':[{%s},{%s},{%s}]}";
+        library.staff(
+                "/v1/reservations:batchCreate",
+                series.formatted(BOB, stay(ROOM, 10), stay(ROOM, 178), stay(ROOM, 346)));
+        alice.signIn("/#mine");
+        browser.await(".badge", "1");
+        browser.press(".invitation .main");
+        browser.awaitNo(".badge");
+        assertThat(browser.texts(".invitation")).singleElement().asString().contains("2 more dates");
+        browser.press(".dates summary");
+        browser.press(".dates li:last-child a");
+        browser.awaitNo(".dates");
+        browser.press(".decline");
+        browser.find(".invitation .main");
+        browser.back();
+        browser.press(".dates summary");
+        browser.await(".dates li:last-child", "declined");
+        alice.check("invitation-series");
+    }
+
+    @Test
+    void midnightDeadlineIsShownAsTheLastMinuteOfTheDayBefore() {
+        String terms = library.announcement(library.lockers("1-3"), "")
+                .replaceFirst("(?<='apply_until_time':')[^']+", at(24).toString());
+        String draw = "/draw/" + library.staff("/v1/allocations", terms).get("id");
+        alice.signIn("/#mine");
+        browser.await(".loan-entry", ":59");
+        browser.press(".loan-entry a");
+        browser.await(".headline", ":59");
+        alice.open(draw);
+        browser.await("#terms", ":59");
+        browser.await("#history", ":59");
+    }
+
+    @Test
+    void connectionErrorDisappearsWhenTheServerRespondsAgain() {
+        String cut = "{ window.isCut = true; const send = fetch;"
+                + " window.fetch = (...all) => (isCut ? Promise.reject(new TypeError()) : send(...all)); }";
+        alice.signIn("/");
+        browser.find(".any");
+        browser.press(".to-scan");
+        browser.fill("[name=seat]", "G4");
+        browser.ask(cut);
+        browser.press("form button");
+        reconnect();
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", cut));
+        alice.open("/draw");
+        reconnect();
+    }
+
+    private void reconnect() {
+        browser.find("[role=alert]");
+        browser.ask("window.isCut = false");
+        browser.awaitNo("[role=alert]");
+    }
+}
