@@ -16,7 +16,7 @@ import { say } from './words.js';
 /** @typedef {{kind?: string, x?: number, y?: number, width?: number, height?: number, text?: string}} Shape */
 /** @typedef {{shapes?: Shape[]}} Plan in ten-thousandths of its width and height */
 
-/** The centre-to-centre distance of the two closest seats in pixels, large enough to tap a single seat. */
+/** The centre-to-centre distance of neighbouring seats in pixels, large enough to tap a single seat. */
 const seatDistance = 50;
 
 /** The number of characters that fit on a seat. The seat's detail sheet shows the full name. */
@@ -25,8 +25,11 @@ const letters = 5;
 /** The maximum seat count at which a row layout uses large seats. */
 const few = 12;
 
-/** The maximum width of a plan in pixels, so that two almost overlapping seats can't stretch it without limit. */
-const widthMax = 4_000;
+/** The size of a seat in the plan editor, unless the seats are closer together. */
+export const cellMax = 400;
+
+/** A plan with few seats is at most this many seats wide, however close together they are. */
+const columnsMax = 80;
 
 /** Times more than one day ahead are shown with their date. */
 const dayMillis = 86_400_000;
@@ -125,13 +128,16 @@ export function arrange(floor, area, plan) {
     items.forEach((item) => item.removeAttribute('style'));
     return undefined;
   }
-  const seats = area.map(place);
+  const given = area.map(place);
   const corners = (plan?.shapes ?? []).flatMap(({ x = 0, y = 0, width = 0, height = 0 }) =>
     [{ x, y }, { x: x + width, y: y + height }]);
+  const [first, last] = ends([...given, ...corners].map((each) => each.x));
+  const cell = Math.max(typicalDistance(given) ?? cellMax, (last - first) / Math.max(columnsMax, given.length));
+  const seats = separate(given, cell);
   const points = [...seats, ...corners];
   const [left, right] = ends(points.map((each) => each.x));
   const [top, bottom] = ends(points.map((each) => each.y));
-  const scale = Math.min(seatDistance / nearest(seats), widthMax / Math.max(right - left, 1));
+  const scale = seatDistance / cell;
   seats.forEach(({ x, y }, at) => {
     items[at].style.left = `${(x - left) * scale}px`;
     items[at].style.top = `${(y - top) * scale}px`;
@@ -156,17 +162,59 @@ const ends = (numbers) => numbers.reduce(([least, most], each) => [Math.min(leas
 /** @param {Seat} seat */
 export const place = (seat) => ({ x: seat.position?.x ?? 0, y: seat.position?.y ?? 0 });
 
+/** @param {Point} one @param {Point} other */
+const distance = (one, other) => Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y));
+
 /**
+ * Returns the distance between neighbours in the densest part of a plan. It ignores seats that are much closer than
+ * the median, and up to three more, so that a misplaced seat doesn't change the scale.
  * @param {Point[]} points
- * @returns {number} the distance between the two closest points
+ * @returns {number | undefined} undefined if there are too few points to tell
  */
-export function nearest(points) {
-  const sorted = [...points].sort((one, other) => one.x - other.x);
-  let least = Infinity;
-  sorted.forEach((one, at) => {
-    for (let next = at + 1; next < sorted.length && sorted[next].x - one.x < least; next += 1) {
-      least = Math.min(least, Math.max(sorted[next].x - one.x, Math.abs(sorted[next].y - one.y)));
+export function typicalDistance(points) {
+  const gaps = [...points].sort((one, other) => one.x - other.x).map((one, at, sorted) => {
+    let least = Infinity;
+    for (const step of [-1, 1]) {
+      for (let next = at + step; sorted[next] && Math.abs(sorted[next].x - one.x) < least; next += step) {
+        least = Math.min(least, distance(one, sorted[next]) || least);
+      }
     }
-  });
-  return Math.max(least, 1);
+    return least;
+  }).filter(Number.isFinite).sort((one, other) => one - other);
+  const median = gaps[Math.ceil(gaps.length / 2)];
+  const usual = gaps.filter((gap) => gap >= 0.75 * Math.min(median, cellMax));
+  return usual[Math.min(usual.length >> 1, 3)];
+}
+
+/**
+ * Moves each seat that overlaps an earlier one to the nearest free spot. The other points are returned as they are.
+ * @param {Point[]} points
+ * @param {number} cell the size of a seat, including its spacing
+ * @param {number} [limit] keeps the coordinates between 0 and this value, as long as there is room
+ */
+export function separate(points, cell, limit = 0) {
+  const size = 0.9 * cell;
+  /** @type {Map<number, Point>} a grid whose squares hold at most one seat each */
+  const taken = new Map();
+  /** @type {Map<number, number>} the radius at which the last search from a square ended */
+  const searched = new Map();
+  const square = (/** @type {Point} */ { x, y }) => Math.floor(x / size) * 1e6 + Math.floor(y / size);
+  const claim = (/** @type {Point} */ point) => [-1e6, 0, 1e6].every((x) => [-1, 0, 1].every((y) => {
+    const other = taken.get(square(point) + x + y);
+    return !other || distance(point, other) >= size;
+  })) && taken.set(square(point), point);
+  const moved = (/** @type {Point} */ point) => {
+    for (let far = searched.get(square(point)) ?? cell / 2; ; far += cell / 2) {
+      searched.set(square(point), far);
+      for (let aside = 0; aside <= far; aside = aside > 0 ? -aside : cell / 2 - aside) {
+        const spot = [[far, aside], [-far, aside], [aside, far], [aside, -far]]
+          .map(([x, y]) => ({ x: point.x + x, y: point.y + y }))
+          .find((each) => (far > limit || distance(each, { x: limit / 2, y: limit / 2 }) <= limit / 2) && claim(each));
+        if (spot) {
+          return spot;
+        }
+      }
+    }
+  };
+  return points.map(claim).map((stays, at) => (stays ? points[at] : moved(points[at])));
 }

@@ -76,6 +76,7 @@ class StaffFirstDayTest {
         checkLayout("first-steps-empty");
         browser.find("[data-step=seats] a").sendKeys(Keys.ENTER);
         browser.await("h1", "Seats and plans");
+        browser.find("dialog [name=branch]");
 
         addSeats();
         lane.staff(

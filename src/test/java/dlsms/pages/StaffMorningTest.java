@@ -60,11 +60,6 @@ class StaffMorningTest {
     void everyStaffPageWorksWithoutSeats() {
         StaffPagesTest.signIn(node, browser);
         for (String page : StaffPagesTest.PAGES) {
-            if (page.equals("approvals")) {
-                // The menu shows this page only if a rule requires approval.
-                browser.awaitNo("nav a[href='#approvals']");
-                continue;
-            }
             openPage(page);
             browser.find("#content h1");
             browser.picture(StaffPagesTest.PICTURES.resolve("empty-" + page + ".png"));
@@ -125,13 +120,13 @@ class StaffMorningTest {
         assertThat(browser.barriers()).isEmpty();
         browser.pressText("Add");
         browser.await(".area-card h2", "20 seats");
-        browser.pressText("Add seats");
+        browser.pressText("Add group rooms");
         browser.fill("dialog [name=area]", "Group Study");
         browser.fill("dialog [name=label]", "G1");
         browser.fill("dialog [name=count]", "4");
         browser.fill("dialog [name=people]", "6");
         browser.pressText("Add");
-        browser.await(".area-card h2", "4 seats");
+        browser.await(".area-card h2", "4 rooms");
         browser.await(".seat-chip", "G4"); // the seats load after the heading and push later areas down
     }
 
@@ -160,8 +155,7 @@ class StaffMorningTest {
     private void openingHours() {
         openPage("hours");
         browser.find(".calendar .day");
-        browser.pressText("Change");
-        browser.press(".week-form button[aria-label='Monday: Add hours']");
+        browser.pressText("Set hours");
         browser.set("input[aria-label='Monday: Opens']", "09:00");
         browser.set("input[aria-label='Monday: Closes']", "20:00");
         browser.pressText("Copy Monday to all weekdays");
@@ -169,7 +163,7 @@ class StaffMorningTest {
         assertThat(browser.barriers()).isEmpty();
         browser.pressText("Save");
         browser.awaitNo("dialog");
-        browser.await(".week dd", "09:00 – 20:00");
+        browser.await(".week dd", "9:00");
         browser.await(".calendar .day.shut", "Closed");
     }
 

@@ -118,7 +118,7 @@ class StaffOfficeTest {
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.chord(Keys.CONTROL, "z"));
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.chord(Keys.CONTROL, "z"));
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 2']").sendKeys(Keys.ARROW_RIGHT);
-        browser.pressText("Room");
+        browser.pressText("Walls");
         browser.pressText("Table");
         browser.press(".tools button:nth-last-child(2)");
         browser.fill("dialog [name=text]", "<i>Maps</i>");

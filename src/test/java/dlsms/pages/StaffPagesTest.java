@@ -31,7 +31,7 @@ public class StaffPagesTest {
             "rules",
             "people",
             "waiting",
-            "approvals",
+            "screens",
             "loans",
             "reports",
             "library",

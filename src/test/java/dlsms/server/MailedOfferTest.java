@@ -138,6 +138,7 @@ class MailedOfferTest {
             browser.press("nav a[href='#" + page + "']");
             browser.find("nav a[aria-current][href='#" + page + "']");
             browser.await(".announced", "2 of 3 people");
+            assertThat(browser.texts(".announced h2")).containsExactly("Notifications about recent changes");
             browser.picture(Path.of("target/pictures/staff-told-" + page + ".png"));
             assertThat(browser.barriers()).isEmpty();
         }

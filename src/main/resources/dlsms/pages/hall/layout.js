@@ -1,6 +1,6 @@
 /** Scales and arranges an area's seats, tables and walls to fill the screen. */
 
-import { nearest, place } from '../room.js';
+import { cellMax, place, separate, typicalDistance } from '../room.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {{x: number, y: number}} Point */
@@ -14,9 +14,8 @@ export const apart = 100;
 /** The margin around a plan, so that its walls are not clipped. */
 const margin = 6;
 
-/** The range of seat sizes that the plan editor uses, in API units. */
+/** The smallest seat size that the plan editor uses, in API units. */
 const cellMin = 40;
-const cellMax = 400;
 
 /** A plan is rotated by 90 degrees only if that enlarges it by at least this factor. */
 const turnGain = 1.3;
@@ -63,8 +62,8 @@ function inRows(seats, room) {
 function asDrawn(seats, given) {
   const shapes = given.map(({ x = 0, y = 0, width = 0, height = 0, kind, text }) =>
     ({ x, y, width, height, kind, text }));
-  const points = seats.map(place);
-  const cell = seatSize(points, shapes);
+  const cell = seatSize(seats.map(place), shapes);
+  const points = separate(seats.map(place), cell);
   const boxes = [...shapes,
     ...points.map(({ x, y }) => ({ x: x - cell / 2, y: y - cell / 2, width: cell, height: cell }))];
   const scale = apart / cell;
@@ -80,7 +79,7 @@ function asDrawn(seats, given) {
 }
 
 /**
- * Returns the largest size at which seats don't overlap each other, a table or a wall.
+ * Returns the largest size at which typical seats don't overlap each other, a table or a wall.
  * @param {Point[]} points
  * @param {Shape[]} shapes
  */
@@ -91,8 +90,8 @@ function seatSize(points, shapes) {
       free = Math.min(free, 2 * Math.abs(Math.max(x - at.x, at.x - x - width, y - at.y, at.y - y - height)));
     }
   }
-  const size = Math.min(nearest(points), Math.max(free, cellMax));
-  return size === Infinity ? cellMax : Math.max(size, cellMin);
+  const size = Math.min(typicalDistance(points) ?? cellMax, Math.max(free, cellMax));
+  return shapes.length ? Math.max(size, cellMin) : size;
 }
 
 /**

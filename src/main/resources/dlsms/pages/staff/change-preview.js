@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { datedPeriod } from '../times.js';
 import { say } from '../words.js';
-import { desk } from './desk.js';
+import { desk, sayOfSeat, seatName } from './desk.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {Schemas['ChangePreview']} Preview */
@@ -18,11 +18,18 @@ const sum = (previews, name) => previews.reduce((total, each) => total + (each[`
 export const affectedCount = (previews) =>
   sum(previews, 'shortened') + sum(previews, 'moved') + sum(previews, 'cancelled');
 
+/**
+ * Returns a text about a seat of which the preview gives only the name.
+ * @param {'staff.will-move' | 'staff.seat-named'} text
+ */
+const named = (text, seat = '') =>
+  sayOfSeat(text, [...desk.live?.seats.values() ?? []].find((each) => seatName(each) === seat)?.id, { seat });
+
 /** @param {Schemas['AffectedReservation']} each */
 function effect(each) {
   switch (each.effect) {
     case 'SHORTENED': return say('staff.will-keep', { when: datedPeriod(each.new_start_time, each.new_end_time) });
-    case 'MOVED': return say('staff.will-move', { seat: each.new_seat ?? '' });
+    case 'MOVED': return named('staff.will-move', each.new_seat);
     default: return say('staff.will-lose');
   }
 }
@@ -33,8 +40,9 @@ export const effects = (previews) => html`
     .map((name) => say(`staff.preview-${name}`, { count: sum(previews, name) })).join(' · ')}</p>
   ${affectedCount(previews) ? html`
     <ul class="hit" tabindex="0">${previews.flatMap((preview) => preview.reservations ?? []).map((each) => html`
-      <li>${each.user_name} <small>${say('staff.seat-named', { seat: each.seat ?? '' })},
-        ${datedPeriod(each.start_time, each.end_time)}</small> → ${effect(each)}</li>`)}</ul>` : nothing}`;
+      <li>${each.user_name} <small>${named('staff.seat-named', each.seat)},
+        ${datedPeriod(each.start_time, each.end_time)}</small>
+        <span class="turns">→</span> ${effect(each)}</li>`)}</ul>` : nothing}`;
 
 /**
  * Returns a function that changes opening hours, and a view of the reservations that made the API refuse the change.

@@ -3,9 +3,9 @@
 import { ask, Problem } from '../api.js';
 import { LiveSeats } from '../live.js';
 import { sessionBegins, sessionEnds } from '../session.js';
-import { nameOf } from '../standing.js';
-import { useZone } from '../times.js';
-import { byName } from '../words.js';
+import { contextOf, isRoom, nameOf } from '../standing.js';
+import { useZone, zoneNow } from '../times.js';
+import { byName, count, say } from '../words.js';
 import { closeDialog } from './dialog.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
@@ -41,6 +41,8 @@ export const desk = {
   /** @type {Schemas['Branch'][]} */
   branches: [],
   branch: '',
+  /** Whether the branch uses UTC because nobody has chosen a time zone. */
+  lacksZone: false,
   /** @type {Schemas['Area'][]} */
   areas: [],
   /** @type {LiveSeats | undefined} */
@@ -306,15 +308,27 @@ export async function refreshAreas() {
   desk.areas = desk.branch ? (await ask(`${path(desk.branch)}/areas`)).areas : [];
 }
 
+/** @returns {Promise<Schemas['OpeningHours'][]>} */
+export const allHours = async () => (await ask('/v1/openingHours')).opening_hours;
+
+/**
+ * Returns the time zone that is set for a branch or for all branches, if any.
+ * @param {Schemas['OpeningHours'][]} hours
+ */
+export const zoneOf = (hours, branch = '') => [branch, '']
+  .map((id) => hours.find((each) => (each.branch ?? '') === id && !each.area)?.time_zone).find(Boolean);
+
 /** @param {string} branch the branch id, or empty if no branch exists yet */
 export async function choose(branch) {
   desk.live?.close();
   desk.live = undefined;
   desk.branch = branch;
   desk.waiting = 0;
+  desk.lacksZone = false;
   if (branch) {
     localStorage.setItem(lastBranch, branch);
     useZone((await ask(`${path(branch)}/openDays?day_count=1`)).time_zone);
+    desk.lacksZone = zoneNow() === 'UTC' && may('manage') && !zoneOf(await allHours(), branch);
     await refreshAreas();
     desk.live = new LiveSeats(branch, () => {
       desk.page?.seatsChanged?.();
@@ -331,6 +345,25 @@ export const seatName = (seat) => (seat ? nameOf(seat) : '');
 
 /** @param {number | undefined} id */
 export const seatNameOf = (id) => seatName(desk.live?.seats.get(id ?? 0) ?? { id: id ?? 0 });
+
+/**
+ * Returns a text that names a seat, or its variant for a group room.
+ * @param {import('../words.js').Text} text
+ * @param {number | undefined} id
+ * @param {import('../words.js').Values} [values]
+ */
+export const sayOfSeat = (text, id, values) =>
+  say(text, { seat: seatNameOf(id), context: contextOf(isRoom(desk.live?.seats.get(id ?? 0))), ...values });
+
+/** @param {number | undefined} id */
+export const seatKind = (id) => say(isRoom(desk.live?.seats.get(id ?? 0)) ? 'staff.has-group_room' : 'staff.seat');
+
+/**
+ * Returns a count such as "4 seats", or "4 rooms" if all of them are group rooms.
+ * @param {Seat[]} those
+ */
+export const seatCount = (those) =>
+  count(those.length && those.every(isRoom) ? 'staff.room-count' : 'staff.seat-count', those.length);
 
 /** @param {string | undefined} id */
 export const areaName = (id) => desk.areas.find((each) => each.id === id)?.name || id || '';

@@ -13,9 +13,10 @@ import {
   attempt, branchName, choose, close, desk, drawWith, enter, isStaff, looked, may, show, signedOut,
 } from './desk.js';
 import { openDialog } from './dialog.js';
-import { firstSteps, refreshSteps, stepList, stepsLink } from './settings/first-steps.js';
+import { firstSteps, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
 import { problem, value } from './parts.js';
 import { today } from './reservations/today.js';
+import { zoneNotice } from './settings/time-zone.js';
 
 /** @typedef {import('./desk.js').Page} Page */
 
@@ -24,6 +25,8 @@ const patienceMillis = 1_500;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
+const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
+
 /**
  * A menu entry. Its page is loaded when it is first opened.
  * @typedef {object} Entry
@@ -31,38 +34,40 @@ const root = /** @type {HTMLElement} */ (document.getElementById('app'));
  * @property {() => Page | Promise<Page>} page
  * @property {import('./desk.js').Permission[]} needs the permissions of which the user must have one
  * @property {boolean} [isOfLibrary] whether the page needs at least one branch
- * @property {() => boolean} [isNeeded] whether the menu lists it; always listed if omitted
+ * @property {boolean} [isUnlisted] whether the menu lists it only while it is open
+ * @property {typeof groups[number]} [group] its section of the menu, by default `setup`
  * @property {() => number | undefined} [count]
  */
 
 /** @type {Record<string, Entry>} */
 const pages = {
   start: { title: 'steps.title', page: () => firstSteps, needs: ['administer'] },
-  today: { title: 'staff.today', page: () => today, needs: ['desk'], isOfLibrary: true },
-  seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, needs: ['manage'],
-    count: () => desk.live?.seats.size },
+  today: { title: 'staff.today', page: () => today, needs: ['desk'], isOfLibrary: true, group: 'desk',
+    count: () => attention().approvals?.length },
+  seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, needs: ['manage'] },
   hours: { title: 'staff.hours', page: async () => (await import('./settings/hours.js')).hours, needs: ['manage'],
     isOfLibrary: true },
   rules: { title: 'staff.rules', page: async () => (await import('./settings/rules.js')).rules, needs: ['manage'],
     isOfLibrary: true },
-  people: { title: 'staff.people', page: async () => (await import('./account/people.js')).people, needs: ['manage'] },
-  accounts: { title: 'ends.title', page: async () => (await import('./account/account-ends.js')).accountEnds,
-    needs: ['administer'], isNeeded: () => false },
+  screens: { title: 'screens.title', page: async () => (await import('./presence/screens.js')).screens,
+    needs: ['manage'], isOfLibrary: true },
   waiting: { title: 'staff.waiting', page: async () => (await import('./reservations/waiting.js')).waiting,
-    needs: ['desk'], isOfLibrary: true, count: () => desk.waiting },
-  approvals: { title: 'staff.approvals', page: async () => (await import('./reservations/approvals.js')).approvals,
-    needs: ['manage'], isOfLibrary: true, isNeeded: () => attention().needsApproval,
-    count: () => attention().approvals?.length },
+    needs: ['desk'], isOfLibrary: true, group: 'desk', count: () => desk.waiting },
   loans: { title: 'lending.title', page: async () => (await import('./loans/lending.js')).lending, needs: ['desk'],
-    isOfLibrary: true },
+    isOfLibrary: true, group: 'desk' },
+  people: { title: 'staff.people', page: async () => (await import('./account/people.js')).people, needs: ['manage'],
+    group: 'desk' },
+  accounts: { title: 'ends.title', page: async () => (await import('./account/account-ends.js')).accountEnds,
+    needs: ['administer'], isUnlisted: true, group: 'desk' },
   reports: { title: 'staff.reports', page: async () => (await import('./reports/reports.js')).reports,
-    needs: ['reports'], isOfLibrary: true },
+    needs: ['reports'], isOfLibrary: true, group: 'insights' },
   library: { title: 'staff.library', page: async () => (await import('./settings/library.js')).library,
     needs: ['administer'] },
   terms: { title: 'staff.terms', page: async () => (await import('./settings/terms.js')).terms, needs: ['administer'] },
   messages: { title: 'staff.messages', page: async () => (await import('./messages/messages.js')).messages,
     needs: ['operate'] },
-  log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, needs: ['administer', 'operate'] },
+  log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, needs: ['administer', 'operate'],
+    group: 'insights' },
   cluster: { title: 'staff.cluster', page: async () => (await import('./cluster/cluster.js')).cluster,
     needs: ['operate'] },
 };
@@ -70,6 +75,7 @@ const pages = {
 /** @param {Entry} page */
 const isOpen = (page) => page.needs.some(may);
 
+/** Returns the page in the address. Any other address, such as `#approvals`, leads to the user's start page. */
 function chosen() {
   const name = location.hash.slice(1).split('/')[0];
   const isThere = name in pages && (isOpen(pages[name]) || !desk.user);
@@ -106,6 +112,7 @@ drawWith(() => {
     : desk.isSlow ? waits() : nothing, root);
   openDialog(root.querySelector('dialog'));
   desk.page?.drawn?.();
+  refreshStepsAfterAction();
 });
 
 const waits = () => html`
@@ -144,25 +151,51 @@ const chooseBranch = (event) => attempt(async () => {
   await refreshAttention();
 });
 
+/** Whether the menu is expanded. This matters only on narrow screens, because wide ones always show it. */
+let isMenuOpen = false;
+
+function toggleMenu() {
+  isMenuOpen = !isMenuOpen;
+  show();
+}
+
+/** @param {MouseEvent | KeyboardEvent} event */
+function collapseMenu(event) {
+  const isDone = 'key' in event ? event.key === 'Escape' : /** @type {Element} */ (event.target).closest('a');
+  if (isMenuOpen && isDone) {
+    toggleMenu();
+    document.getElementById('menu-button')?.focus();
+  }
+}
+
+/** @param {typeof groups[number]} group */
+function menuGroup(group) {
+  const entries = Object.entries(pages).filter(([name, page]) => (page.group ?? 'setup') === group
+    && name !== 'start' && isOpen(page) && (name === shown || !page.isUnlisted));
+  return entries.length ? html`
+    <div role="group" aria-labelledby="menu-${group}"><p id="menu-${group}">${say(`staff.menu-${group}`)}</p>
+      ${entries.map(([name, page]) => html`
+        <a href="#${name}" aria-current=${name === shown ? 'page' : nothing}>${say(page.title)}
+          <small>${page.count?.() || nothing}</small></a>`)}</div>` : nothing;
+}
+
 const work = () => html`
   <a class="skip" href="#content" @click=${(/** @type {Event} */ event) => {
     event.preventDefault();
     document.getElementById('content')?.focus();
   }}>${say('staff.skip')}</a>
-  <aside class="menu">
+  <aside class="menu ${isMenuOpen ? '' : 'collapsed'}" @click=${collapseMenu} @keydown=${collapseMenu}>
     ${desk.branches.length > 1 ? html`
       <div class="place several"><span aria-hidden="true">${branchName()}</span>
       <select class="branch" aria-label=${say('staff.branch')} @change=${chooseBranch}>
         ${desk.branches.map((each) => html`
           <option value=${each.id} .selected=${each.id === desk.branch}>${each.name || each.id}</option>`)}
       </select></div>` : html`<p class="place">${branchName() || say('staff.desk')}</p>`}
-    <nav aria-label=${say('staff.menu')}>${Object.entries(pages)
-      .filter(([name, page]) => name !== 'start' && isOpen(page) && (name === shown || (page.isNeeded?.() ?? true)))
-      .map(([name, page]) => html`
-        <a href="#${name}" aria-current=${name === shown ? 'page' : nothing}>${say(page.title)}
-          <small>${page.count?.() || nothing}</small></a>`)}</nav>
+    <button id="menu-button" aria-expanded=${isMenuOpen} @click=${toggleMenu}>${say('staff.menu')}</button>
+    <nav aria-label=${say('staff.menu')}>${groups.map(menuGroup)}</nav>
     <footer>
       ${isOpen(pages.start) ? stepsLink(shown === 'start') : nothing}
+      <a class="to-students" href="/">${say('staff.student-view')}</a>
       <select aria-label=${say('staff.language')} lang=${language}
           @change=${(/** @type {Event} */ event) => speak(value(event))}>
         ${Object.entries(languages).map(([id, name]) => html`
@@ -174,6 +207,7 @@ const work = () => html`
     ${desk.dialog ? nothing : desk.live?.isOld() ? html`<p class="alert" role="status">
       ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>` : problem()}
     ${capacityNotice()}
+    ${['start', 'today', 'seats', 'hours'].includes(shown) ? zoneNotice() : nothing}
     ${!desk.branch && pages[shown].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
   <p class="said" role="status">${desk.dialog || desk.isReturning ? '' : desk.said}</p>

@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { saveFile } from '../save-file.js';
-import { language, say } from '../words.js';
+import { locale, say } from '../words.js';
 import { csv } from './imports/csv.js';
 import { areaName, attempt, close, desk, seatName, seats } from './desk.js';
 import { xlsx } from './imports/xlsx.js';
@@ -56,13 +56,14 @@ export const form = (title, content, does, others) => html`
  * @param {string} label
  * @param {string} name
  * @param {string | number | undefined} [text]
- * @param {{type?: string, isNeeded?: boolean, max?: number, hint?: string, least?: number, focus?: boolean}} [how]
+ * @param {{type?: string, isNeeded?: boolean, max?: number, hint?: string, least?: number, most?: number,
+ *     focus?: boolean}} [how]
  */
 export const field = (label, name, text = '', how = {}) => html`
   <label class="field">${label}
     <input name=${name} type=${how.type ?? 'text'} .value=${String(text)} ?required=${how.isNeeded}
       maxlength=${how.max ?? 200} placeholder=${how.hint ?? nothing} min=${how.least ?? nothing}
-      autocomplete="off" ?autofocus=${how.focus}></label>`;
+      max=${how.most ?? nothing} autocomplete="off" ?autofocus=${how.focus}></label>`;
 
 const foundMax = 8;
 
@@ -104,6 +105,9 @@ export const cancelBox = () => (desk.refusal === 'CLOSING_HITS_RESERVATIONS'
 /** Renders the reason field. Its hint says whether the reason is shown to the affected user or only audit-logged. */
 export const reason = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });
 
+/** Spreadsheets expect semicolons between the cells of a CSV file where the comma is the decimal sign. */
+const separator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
+
 /**
  * Saves a table as an XLSX or CSV file. A byte order mark tells spreadsheets that the CSV is UTF-8.
  * @param {string} name
@@ -111,7 +115,7 @@ export const reason = (hint = say('staff.reason-hint')) => field(say('staff.reas
  */
 export function save(name, rows) {
   saveFile(name, name.endsWith('.xlsx') ? xlsx(rows)
-    : new Blob([`\uFEFF${csv(rows, language === 'de' ? ';' : ',')}`], { type: 'text/csv' }));
+    : new Blob([`\uFEFF${csv(rows, separator)}`], { type: 'text/csv' }));
 }
 
 /**

@@ -1,4 +1,4 @@
-/** The weekdays as API constants and as localised names. */
+/** The weekdays as API constants, and the localised names of weekdays and times of day. */
 
 import { locale } from '../words.js';
 
@@ -12,3 +12,7 @@ export const weekdays = /** @type {const} */ (
  */
 export const weekdayName = (at, how = 'long') =>
   new Date(Date.UTC(2026, 11, 21 + at)).toLocaleDateString(locale, { weekday: how, timeZone: 'UTC' });
+
+/** @param {string} time such as `08:30` or `24:00` */
+export const clockName = (time) =>
+  new Date(`2026-12-21T${time.padStart(5, '0')}Z`).toLocaleTimeString(locale, { timeStyle: 'short', timeZone: 'UTC' });

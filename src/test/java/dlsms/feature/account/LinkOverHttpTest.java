@@ -173,6 +173,7 @@ class LinkOverHttpTest {
             browser.await("[role=alert]", "Incorrect ID or password");
             browser.fill("form.link input", "password123");
             browser.press("form.link button");
+            browser.press("#menu-button");
             browser.press("nav a[href='#people']");
             browser.pressText("First Administrator");
             browser.pressText("Edit");

@@ -115,7 +115,7 @@ class UniversitySignInIT {
     void librarianSignsInToTheStaffPages() {
         browser.open(node.uri("/staff"));
         signIn("l7");
-        browser.find("nav a[href='#people']");
+        browser.find("nav a[href='#today']");
         assertThat(account("l7").get("role").getAsString()).isEqualTo("STAFF");
     }
 
@@ -155,10 +155,10 @@ class UniversitySignInIT {
                 }
                 """;
         browser.ask(signIn, Keycloak.PASSWORD);
-        browser.find("nav a[href='#people']");
+        browser.find("nav a[href='#today']");
         browser.awaitNo("[role=alert]");
         browser.back(); // to the university's page, which redirects back to the library
-        browser.find("nav a[href='#people']");
+        browser.find("nav a[href='#today']");
         browser.awaitNo("[role=alert]");
     }
 

@@ -271,6 +271,7 @@ class StaffLoansTest {
         browser.await(".group-choice", "Schließfächer");
         assertThat(browser.ask("return innerWidth")).isEqualTo(320L);
         checkLayout("de-announce");
+        browser.press("#menu-button");
         browser.set(".menu footer select", "zh");
         browser.await("h1", "发布抽签");
         browser.resize(320, 1_200);

@@ -269,6 +269,7 @@ class MyDataTest {
 
     private static void staffSave(Browser browser, Path folder) throws Exception {
         StaffPagesTest.signIn(node, browser);
+        browser.press("#menu-button");
         browser.press("nav a[href='#people']");
         browser.pressText("Alice Johnson");
         browser.find("dialog .seats-of li");

@@ -105,8 +105,7 @@ class StaffHoursTest {
         set("set", "{\"time_zone\":\"Asia/Tokyo\"}");
         set("set", "{\"branch\":\"Main Library\"}");
         open();
-        browser.pressText("Change");
-        browser.press("button[aria-label='Monday: Add hours']");
+        browser.pressText("Set hours");
         browser.pressText("Save");
         browser.awaitNo("dialog");
         String saved = day(inDays(2));

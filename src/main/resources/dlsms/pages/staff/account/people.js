@@ -112,16 +112,20 @@ const standing = (each) => [
 
 // Opens the form that adds a user via a one-row import. The user gets a sign-in code, so staff never see a password.
 const add = (roles = roleFields()) => open(() => form(say('staff.add-person'), html`
+  <p>${say('staff.add-person-how')}</p>
   ${field(say('staff.name'), 'name', '', { isNeeded: true, focus: true })}
   <div class="pair">${field(say('staff.id'), 'student_id', '', { isNeeded: true, max: 64 })}
     ${field(say('staff.card'), 'card', '', { max: 64 })}</div>
+  ${field(say('staff.email'), 'email', '', { type: 'email' })}
   ${field(say('staff.group'), 'group', '', { max: 50, hint: say('staff.group-hint') })}
   ${roles.view()}`, {
   text: say('staff.add'),
   send: async (values) => {
-    const columns = ['student_id', 'name', 'card', 'group'].filter((each) => values[each]);
+    const columns = ['student_id', 'name', 'card', 'email', 'group'].filter((each) => values[each]);
     const body = importOf([columns, columns.map((each) => values[each])]);
-    const report = await ask('/v1/users:import', { verb: 'POST', body });
+    // An import would overwrite the account of somebody who already has this ID.
+    const trial = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
+    const report = trial.added ? await ask('/v1/users:import', { verb: 'POST', body }) : trial;
     if (!report.new_accounts?.length) {
       desk.problem = report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id });
       return;

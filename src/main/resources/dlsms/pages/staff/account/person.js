@@ -7,7 +7,7 @@ import { personalData, saveData } from '../../personal-file.js';
 import { day, libraryNow, time } from '../../times.js';
 import { count, languages, say } from '../../words.js';
 import { bookFor } from '../reservations/booking.js';
-import { attempt, close, desk, glance, look, open, seatNameOf } from '../desk.js';
+import { attempt, close, desk, glance, look, open, seatKind, seatNameOf } from '../desk.js';
 import { box, field, form, reason, select } from '../parts.js';
 import { mayChange, roleFields } from './roles.js';
 import { lentLists, loadLent } from '../loans/person-loans.js';
@@ -37,7 +37,7 @@ export function openPerson(user) {
     <h3>${say('staff.seats-of')}</h3>
     ${reservations === undefined ? html`<ul class="seats-of waits"></ul>`
       : reservations.length ? html`<ul class="seats-of">${reservations.map((each) => html`<li>
-        <b id="seat-${each.id}"><span class="unseen">${say('staff.seat')} </span>${seatNameOf(each.seat_id)}</b>
+        <b id="seat-${each.id}"><span class="unseen">${seatKind(each.seat_id)} </span>${seatNameOf(each.seat_id)}</b>
         <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}</small></span>
         ${isOpen(each) ? html`${each.status === 'CONFIRMED' || each.away ? html`
           <button type="button" aria-describedby="seat-${each.id} when-${each.id}"

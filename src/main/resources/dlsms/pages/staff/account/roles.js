@@ -47,6 +47,7 @@ export function roleFields(user = {}) {
     view: () => html`
       ${select(say('staff.role'), 'role', choices.map((id) => ({ id, text: roleName(id) })), role,
         (event) => { role = value(event); show(); })}
+      <p class="small">${say(/** @type {'staff.may-desk'} */ (`staff.may-${role.toLowerCase()}`))}</p>
       ${inBranches.includes(role) ? branches() : nothing}`,
     /** @param {Record<string, string>} values */
     changes: (values) => ({

@@ -1,6 +1,6 @@
 /** Turns audit log entries into sentences. */
 
-import { calendarDay, clock, date, shortDay, time } from '../../times.js';
+import { calendarDay, clock, date, deadline, shortDay, time } from '../../times.js';
 import { languages, say } from '../../words.js';
 import { seatName } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueText } from '../settings/rule-catalogue.js';
@@ -173,7 +173,7 @@ function loanValues(entry, row) {
     title: entry.allocation_title ?? '',
     days: row.last_day ? `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}` : '',
     last: row.last_day ? calendarDay(row.last_day) : '',
-    deadline: row.answer_by_at ? dayAndTime(row.answer_by_at) : '',
+    deadline: row.answer_by_at ? dayAndTime(deadline(time(row.answer_by_at)).toISOString()) : '',
   };
 }
 
@@ -268,7 +268,7 @@ export function tell(entry, placeName) {
   const sentence = (isByOther && optional(`did.${name}-by`)) || optional(`did.${name}`)
     || optional(`did.some-${kind}`) || say('did.something');
   const whole = entry.reason && !movingUp.includes(event) ? say('did.because', { what: sentence }) : sentence;
-  const parts = whole.split(/\{(\w+)\}/).map((text, at) => (at % 2
+  const parts = whole.split(/\{\{(\w+)\}\}/).map((text, at) => (at % 2
     ? { text: text === 'reason' ? entry.reason ?? '' : values[text], isName: names.includes(text) }
     : { text, isName: false }));
   const details = [

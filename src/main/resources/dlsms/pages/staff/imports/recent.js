@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { language, say } from '../../words.js';
+import { locale, say } from '../../words.js';
 import { attempt, desk, show } from '../desk.js';
 import { isRunning, pause, progressBar, progressOf } from './upload.js';
 
@@ -70,7 +70,7 @@ export function recentImports(kind, showCodes) {
   return () => (imports.length ? html`
     <section class="recent-imports"><h3>${say('staff.import-recent')}</h3>
       ${imports.map((each) => html`<div><b>${each.name}</b>
-        <small>${new Date(each.time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}</small>
+        <small>${new Date(each.time).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })}</small>
         ${unasked.has(each) ? nothing : isRunning(each.progress) ? progressBar(each.progress) : result(each)}</div>`)}
     </section>` : nothing);
 }

@@ -3,10 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { key } from '../../api.js';
 import { count, say } from '../../words.js';
-import { attempt, close, desk, open, refreshAreas, refreshBranches, show } from '../desk.js';
+import { attempt, close, desk, open, refreshBranches, show, worksEverywhere } from '../desk.js';
 import { box, form, select, value } from '../parts.js';
 import { recentImports, recordEnd, recordStart, summary } from './recent.js';
 import { progressBar, readTable, upload } from './upload.js';
+import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours'} Kind */
@@ -47,6 +48,8 @@ export function importTable(kind, done) {
   let said = {};
   /** Whether to cancel reservations that conflict with new closures. Otherwise they block the import. */
   let cancels = false;
+  /** The time zone to propose, if the file may create branches. */
+  let zone = '';
   const recent = recentImports(kind, (accounts) => {
     close();
     done({ new_accounts: accounts });
@@ -67,6 +70,7 @@ export function importTable(kind, done) {
       importId = key();
       fileName = input.files[0].name;
       file = await readTable(input.files[0]);
+      zone = kind === 'seats' && worksEverywhere() ? await proposedZone() : '';
       report = await send(true);
     }
   });
@@ -88,11 +92,15 @@ export function importTable(kind, done) {
     ${file ? progressBar() : recent()}
     ${report?.columns?.length ? columnChoices(report, choose) : nothing}
     ${report ? preview(report) : nothing}
+    ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}
     ${kind === 'openingHours' && report
       ? box(say('staff.cancel-those'), 'cancel_reservations', cancels, chooseCancels) : nothing}`,
   report && !report.problem_count && hasWork(report) ? {
     text: say('staff.import'),
-    send: async () => {
+    send: async (values) => {
+      if (zone) {
+        await refreshBranches(); // a branch that a colleague has added must not count as new
+      }
       const previewed = report;
       recordStart(kind, importId, fileName);
       const made = await send(false, importId);
@@ -106,10 +114,10 @@ export function importTable(kind, done) {
       recordEnd(kind, importId, whole);
       desk.said = summary(whole);
       if (kind === 'seats') {
-        await refreshBranches();
-        await refreshAreas();
+        await setUpNewBranches(values.time_zone);
+      } else {
+        close();
       }
-      close();
       done(made);
     },
   } : undefined));

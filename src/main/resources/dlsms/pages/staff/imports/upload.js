@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, key, Problem } from '../../api.js';
 import { write } from '../../taps.js';
-import { language, say } from '../../words.js';
+import { locale, say } from '../../words.js';
 import { desk, show } from '../desk.js';
 import { inBase64 } from '../parts.js';
 
@@ -124,7 +124,7 @@ export function progressBar(progress = current) {
     return nothing;
   }
   const { step = '', rows_done: done = 0, rows_total: total = 0 } = progress;
-  const rows = { done: done.toLocaleString(language), total: total.toLocaleString(language) };
+  const rows = { done: done.toLocaleString(locale), total: total.toLocaleString(locale) };
   return html`
     <label class="field import-progress">${say(steps[step] ?? 'staff.import-sending', rows)}
       <progress max=${total || 1} value=${total ? done : nothing}></progress></label>

@@ -9,8 +9,7 @@ import { acceptAction, applicationState, removeAction } from './application.js';
 import { areaName, choose, desk, glance, look, open } from '../desk.js';
 import { actionButton } from './loan.js';
 import {
-  change, facts, filters, holderName, inGroups, Listing, momentName, placeInArea, placeName, publicReason, table,
-  wordFor,
+  change, deadlineName, facts, filters, holderName, inGroups, Listing, momentName, placeInArea, placeName, publicReason, table, wordFor,
 } from './loan-parts.js';
 import { numberEntry } from './number-entry.js';
 import { form, select } from '../parts.js';
@@ -104,7 +103,7 @@ const view = (allocation) => html`<div class="allocation" data-stage=${allocatio
 function standing(allocation) {
   const { terms } = allocation;
   const times = {
-    deadline: momentName(terms.apply_until_time), number: momentName(terms.number.time),
+    deadline: deadlineName(terms.apply_until_time), number: momentName(terms.number.time),
     cancelled: momentName(allocation.cancel_time), reason: allocation.cancel_reason,
   };
   const drawn = (/** @type {number} */ count) => (allocation.stage === 'DRAWN' ? String(count) : '');

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { count, say } from '../../words.js';
 import { desk, look } from '../desk.js';
-import { momentName, table, termName, wordFor } from './loan-parts.js';
+import { deadlineName, table, termName, wordFor } from './loan-parts.js';
 import { sourceFact } from './number-source.js';
 
 /** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
@@ -44,7 +44,7 @@ const row = (each) => html`<tr>
  */
 export const termFacts = (terms) => [
   ['lending.term', termName(terms)],
-  ['lending.deadline', momentName(terms.apply_until_time)],
+  ['lending.deadline', deadlineName(terms.apply_until_time)],
   ['lending.accounts', say(terms.unconfirmed_accounts ? 'lending.all-accounts' : 'lending.confirmed-only')],
   ['lending.groups', terms.groups.join(', ') || say('lending.everybody')],
   ['lending.weights', terms.weights.map((each) => `${each.group} × ${each.weight}`).join(', ') || say('lending.equal')],

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { open } from '../desk.js';
-import { change, holderName, momentName, placeInArea, placeName, publicReason, wordFor } from './loan-parts.js';
+import { change, deadlineName, holderName, placeInArea, placeName, publicReason, wordFor } from './loan-parts.js';
 import { form } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Application']} Application */
@@ -14,7 +14,7 @@ export function applicationState({ status, leaving, answer_by_time: answerBy }) 
   if (leaving) {
     return [wordFor('left', leaving.why), leaving.reason].filter(Boolean).join(': ');
   }
-  return status === 'OFFERED' ? say('lending.offered-until', { time: momentName(answerBy) })
+  return status === 'OFFERED' ? say('lending.offered-until', { time: deadlineName(answerBy) })
     : wordFor('ticket', status);
 }
 

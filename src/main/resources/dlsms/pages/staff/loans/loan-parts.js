@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { calendarDay, clock, date, time } from '../../times.js';
+import { calendarDay, clock, date, deadline, time } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, close, desk, look, show } from '../desk.js';
@@ -32,6 +32,9 @@ export const termName = (term) => `${calendarDay(term.first_day)} – ${calendar
 
 /** @param {string | undefined} text a timestamp from the API */
 export const momentName = (text) => `${calendarDay(date(time(text)))}, ${clock(time(text))}`;
+
+/** @param {string | undefined} text a deadline from the API */
+export const deadlineName = (text) => momentName(deadline(time(text)).toISOString());
 
 /**
  * Returns the translated label of an API enum constant.

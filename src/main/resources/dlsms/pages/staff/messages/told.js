@@ -49,7 +49,9 @@ function later(page) {
 }
 
 export const whoWasTold = () => (steps.length ? html`
-  <section class="card announced" aria-live="polite">${steps.slice(0, shownMax).map(step)}</section>` : nothing);
+  <section class="card announced" aria-live="polite"><h2>${say('staff.notified-title')}</h2>
+    <p class="small">${say('staff.notified-how')}</p>
+    ${steps.slice(0, shownMax).map(step)}</section>` : nothing);
 
 /** @param {number} value */
 const number = (value) => value.toLocaleString(locale);
@@ -59,7 +61,7 @@ function step({ time: at, reason, people = 0, told = 0, waiting = 0 }) {
   const rest = people - told - waiting;
   return html`
     <p><small>${shortDay(time(at))} ${clock(time(at))}${reason ? html` · <bdi>${reason}</bdi>` : nothing}</small><br>
-      <b>${say('staff.told-count', { told: number(told), people: number(people) })}</b>
+      <b>${say('staff.notified', { told: number(told), count: people })}</b>
       ${waiting ? say('staff.told-soon', { people: number(waiting) }) : nothing}
       ${rest ? say('staff.told-not', { people: number(rest) }) : nothing}</p>`;
 }

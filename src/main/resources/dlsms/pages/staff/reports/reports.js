@@ -14,7 +14,7 @@ import { onLoan } from './report-loans.js';
 import { picture } from './report-picture.js';
 import { board } from './report-year.js';
 import { proofs } from '../reservations/reservation.js';
-import { weekdayName } from '../weekdays.js';
+import { clockName, weekdayName } from '../weekdays.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {import('./report-figures.js').Report} Report */
@@ -187,7 +187,7 @@ function area(each) {
   const [busiest] = fullestFirst(hours);
   const isUsed = busiest && use(busiest) > 0;
   const said = isUsed ? say('staff.busiest',
-    { day: weekdayName(busiest.weekday - 1), hour: busiest.hour, share: percent(use(busiest)) })
+    { day: weekdayName(busiest.weekday - 1), time: clockName(`${busiest.hour}:00`), share: percent(use(busiest)) })
     : say('staff.not-used');
   return html`
     <section class="card chart"><h3>${areaName(each.area)}</h3><p class="small">${said}

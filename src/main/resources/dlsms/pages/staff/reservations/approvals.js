@@ -2,41 +2,22 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { attention, loadAttention } from '../attention.js';
-import { areaName, close, look, open, seatNameOf } from '../desk.js';
+import { attention } from '../attention.js';
+import { areaName, close, open, sayOfSeat } from '../desk.js';
 import { field, form } from '../parts.js';
-import { dayAndTime, decide, openReservation, people, span } from './reservation.js';
+import { dayAndDeadline, decide, openReservation, people, span } from './reservation.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
-const restMillis = 500;
-
-/** @type {ReturnType<typeof setTimeout> | undefined} */
-let next;
-
-function refresh() {
-  clearTimeout(next);
-  next = undefined;
-  look(loadAttention);
+export function approvals() {
+  const those = attention().approvals ?? [];
+  return those.length ? html`
+    <section class="approvals has-rows"><h2>${say('staff.approvals')} <b>${those.length}</b></h2>
+      <div>${requests(those).map(request)}<p class="small">${say('staff.approvals-how')}</p></div></section>` : nothing;
 }
 
-/** @type {import('../desk.js').Page} */
-export const approvals = {
-  enter: refresh,
-  seatsChanged() {
-    next ??= setTimeout(refresh, restMillis);
-  },
-  view() {
-    const those = attention().approvals;
-    return html`
-      <div class="title"><h1>${say('staff.approvals')}</h1></div>
-      <p class="lead">${say('staff.approvals-how')}</p>
-      ${!those ? nothing : those.length ? table(those) : html`<p>${say('staff.no-approvals')}</p>`}`;
-  },
-};
-
 /** @param {Reservation} each */
-const seatOf = (each) => say('staff.seat-in', { seat: seatNameOf(each.seat_id), area: areaName(each.area) });
+const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) });
 
 /**
  * Groups the reservations by series. Each group is ordered by start.
@@ -48,21 +29,16 @@ function requests(those) {
     .sort((one, other) => Date.parse(one.start_time ?? '') - Date.parse(other.start_time ?? '')));
 }
 
-/** @param {Reservation[]} those */
-const table = (those) => html`
-  <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.approvals')}><table class="table approvals">
-    <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.wanted')}</th>
-      <th scope="col">${say('staff.people')}</th><th scope="col">${say('staff.decide-by')}</th>
-      <th scope="col"><span class="unseen">${say('staff.what-to-do')}</span></th></tr></thead>
-    <tbody>${requests(those).map(([each, ...more]) => html`<tr>
-      <td><button class="name" @click=${() => openReservation(each)}>${each.user_name}</button><br>
-        <small>${each.student_id}</small></td>
-      <td>${seatOf(each)}<br>${span(each)}${more.map((next) => html`<br>
-        <button class="name" @click=${() => openReservation(next)}>${dateOf(next, each)}</button>`)}</td>
-      <td>${people(each)}</td>
-      <td>${dayAndTime(each.party?.approval_deadline)}</td>
-      <td class="number">${button(each, more, true)} ${button(each, more, false)}</td></tr>`)}</tbody>
-  </table></div>`;
+/** @param {Reservation[]} series */
+const request = ([each, ...more]) => html`
+  <article>
+    <button class="name" @click=${() => openReservation(each)}><b>${each.user_name}</b></button>
+    <p>${seatOf(each)}<br>${span(each)}</p>
+    ${more.map((next) => html`
+      <button class="name" @click=${() => openReservation(next)}>${dateOf(next, each)}</button>`)}
+    ${people(each)}
+    <p class="small">${say('staff.decide-until', { time: dayAndDeadline(each.party?.approval_deadline) })}</p>
+    <div class="row">${button(each, more, true)}${button(each, more, false)}</div></article>`;
 
 /** @param {Reservation} next @param {Reservation} first */
 const dateOf = (next, first) => (next.seat_id === first.seat_id ? span(next) : `${seatOf(next)}, ${span(next)}`);

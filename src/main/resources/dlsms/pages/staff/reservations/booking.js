@@ -5,7 +5,7 @@ import { ask } from '../../api.js';
 import { isClosed, overlaps } from '../../standing.js';
 import { date, ending, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
-import { areaName, close, desk, open, seatName, seats, show } from '../desk.js';
+import { areaName, close, desk, open, sayOfSeat, seatKind, seatName, seats, show } from '../desk.js';
 import { box, field, form, reason, select, value } from '../parts.js';
 import { choosePerson, chosenPerson, who } from '../who.js';
 
@@ -80,7 +80,7 @@ function view() {
   const shown = isTaken ? [chosen, ...choices] : choices;
   return form(say('staff.book-for'), html`
     ${who()}
-    ${select(say('staff.seat'), 'seat', shown.map((seat) => ({
+    ${select(seatKind(state.seat), 'seat', shown.map((seat) => ({
       id: seat.id ?? 0,
       text: [seatName(seat), areaName(seat.area), ...(isTaken && seat === chosen ? [say('staff.taken-then')] : [])]
         .join(' · '),
@@ -118,8 +118,7 @@ async function send(values) {
     };
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
   }
-  desk.said = say('staff.said-booked', {
-    name: user.name ?? '', seat: seatName(desk.live?.seats.get(seat)), time: ending(end()) });
+  desk.said = sayOfSeat('staff.said-booked', seat, { name: user.name ?? '', time: ending(end()) });
   close();
   desk.page?.seatsChanged?.();
 }

@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, overlaps } from '../../standing.js';
-import { clock, date, ending, lastDay, libraryNow, time } from '../../times.js';
-import { count, say } from '../../words.js';
+import { clock, date, deadline, ending, lastDay, libraryNow, time } from '../../times.js';
+import { say } from '../../words.js';
 import { bookFor } from './booking.js';
-import { areaName, desk, seatName, seats, show } from '../desk.js';
+import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show } from '../desk.js';
 import { keep, kept } from '../kept.js';
 import { openOn } from './open-times.js';
 import { openReservation } from './reservation.js';
@@ -126,9 +126,8 @@ export function dayGrid(day, reservations) {
         <section class="area ${isFolded(id) ? 'folded' : ''}">${heading(id, day, reservations)}
           ${isFolded(id) ? nothing : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
             <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`}</section>`)}
-      <p class="unseen" role="status">${moved ? say('staff.moving', {
-        name: moved.reservation.user_name ?? '', seat: seatName(desk.live?.seats.get(moved.seat)),
-        time: ending(new Date(moved.until)) }) : ''}</p>
+      <p class="unseen" role="status">${moved ? sayOfSeat('staff.moving', moved.seat, {
+        name: moved.reservation.user_name ?? '', time: ending(new Date(moved.until)) }) : ''}</p>
     </section>`;
 }
 
@@ -156,7 +155,7 @@ function heading(area, day, reservations) {
   return html`
     <h2><button aria-expanded=${!isFolded(area)} @click=${fold}><span>${areaName(area)}</span>
       <small>${!openOn(day, area).length ? say('staff.closed') : day.date === date(libraryNow())
-        ? say('staff.in-use', { used, all }) : count('staff.seat-count', all)}</small></button></h2>`;
+        ? say('staff.in-use', { used, all }) : seatCount(seats(area))}</small></button></h2>`;
 }
 
 /**
@@ -176,7 +175,7 @@ function closedHours(area, day) {
 /** @param {Seat} seat @param {Reservation[]} reservations */
 const line = (seat, reservations) => html`
   <li class="line" data-seat=${seat.id}>
-    <button class="seat-name" aria-label=${say('staff.book-seat', { seat: seatName(seat) })}
+    <button class="seat-name" aria-label=${sayOfSeat('staff.book-seat', seat.id)}
       @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${seat.people && seat.people > 1
         ? say('staff.people-at', { count: seat.people }) : seat.features?.includes('power') ? '⚡' : ''}</small>
     </button>
@@ -221,10 +220,10 @@ function block(each, others, seat) {
   const until = Math.min(end, ...next);
   const [kind, mark, standing] = each.away
     ? /** @type {const} */ (['out', '◷ ', 'staff.is-away']) : kinds[/** @type {keyof kinds} */ (each.status)];
-  const by = each.check_in_deadline ? clock(time(each.check_in_deadline)) : '';
+  const by = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
   const said = say(each.status === 'CONFIRMED' && !by ? 'staff.needs-no-check-in' : standing, { time: by });
   const times = `${clock(new Date(from))} – ${ending(new Date(end), new Date(from))}`;
-  const where = say('staff.seat-named', { seat: seatName(seat) });
+  const where = sayOfSeat('staff.seat-named', seat.id);
   return html`
     <button class="block ${kind} ${isMoved ? 'moved' : isLeft ? 'left' : ''}"
       data-reservation=${each.id} .reservation=${each}

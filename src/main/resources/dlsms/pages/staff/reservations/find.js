@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { count, plain, say } from '../../words.js';
 import { bookFor } from './booking.js';
-import { areaName, attempt, desk, look, may, seatName, seats, show } from '../desk.js';
+import { areaName, attempt, desk, look, may, sayOfSeat, seatName, seats, show } from '../desk.js';
 import { findPeople, value } from '../parts.js';
 import { openPerson } from '../account/person.js';
 
@@ -58,7 +58,7 @@ const found = () => [
     key: `p${each.id}`, name: each.name ?? '', more: each.student_id ?? '',
     go: () => { clear(); openPerson(each); } })),
   ...state.seats.map((each) => ({
-    key: `s${each.id}`, name: say('staff.seat-named', { seat: seatName(each) }), more: areaName(each.area),
+    key: `s${each.id}`, name: sayOfSeat('staff.seat-named', each.id), more: areaName(each.area),
     go: () => { clear(); bookFor({ seat: each.id }); } })),
 ];
 

@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, date, datedPeriod, moment, shortDay, time, timeOfDay } from '../../times.js';
+import { clock, date, datedPeriod, deadline, moment, shortDay, time, timeOfDay } from '../../times.js';
 import { count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
-import { areaName, attempt, close, desk, open, seatNameOf } from '../desk.js';
+import { areaName, attempt, close, desk, open, sayOfSeat, seatKind } from '../desk.js';
 import { field, form, reason, seatChoices, select } from '../parts.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -20,13 +20,16 @@ const act = (each, what, body = {}) => ask(`/v1/reservations/${each.id}:${what}`
 export const checkIn = (each) => attempt(async () => {
   await act(each, 'checkIn');
   desk.page?.seatsChanged?.();
-}, say('staff.said-here', { name: each.user_name ?? '', seat: seatNameOf(each.seat_id) }));
+}, sayOfSeat('staff.said-here', each.seat_id, { name: each.user_name ?? '' }));
 
 /** @param {Reservation} each */
 export const isOpen = (each) => each.status === 'CONFIRMED' || each.status === 'CHECKED_IN';
 
 /** @param {string | undefined} text a time from the API */
 export const dayAndTime = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
+
+/** @param {string | undefined} text a deadline from the API */
+export const dayAndDeadline = (text) => dayAndTime(deadline(time(text)).toISOString());
 
 /** @param {Reservation} each */
 const awaitsApproval = (each) => isOpen(each) && Boolean(each.party?.approval_deadline);
@@ -58,7 +61,7 @@ export function people(each) {
           : guest.answer === 'DECLINED' ? 'staff.guest-declined' : 'staff.guest-invited')}</span></li>`)}</ul>`
       : nothing}
     ${by && isOpen(each) ? html`<p class="small">
-      ${count('staff.confirm', needed, { time: dayAndTime(by) })}</p>` : nothing}`;
+      ${count('staff.confirm', needed, { time: dayAndDeadline(by) })}</p>` : nothing}`;
 }
 
 /** The API names of the proof-of-presence methods. */
@@ -77,12 +80,12 @@ function particulars(each) {
 /** @param {Reservation} each */
 export function standing(each) {
   if (awaitsApproval(each)) {
-    return say('staff.awaits-approval', { time: dayAndTime(each.party?.approval_deadline) });
+    return say('staff.awaits-approval', { time: dayAndDeadline(each.party?.approval_deadline) });
   }
   if (each.status === 'CONFIRMED' && !each.check_in_deadline) {
     return say('staff.needs-no-check-in');
   }
-  const by = each.check_in_deadline ? clock(time(each.check_in_deadline)) : '';
+  const by = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
   const text = each.reported_empty && isOpen(each) ? 'staff.is-reported'
     : each.away ? 'staff.is-away' : /** @type {const} */ ({
       CONFIRMED: 'staff.is-due', CHECKED_IN: 'staff.is-here', COMPLETED: 'staff.is-over',
@@ -120,7 +123,7 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
   };
   const why = () => /** @type {HTMLInputElement} */ (document.querySelector('dialog [name=reason]')).value;
   const press = (/** @type {() => Promise<unknown>} */ work, /** @type {import('../../words.js').Text} */ said) =>
-    attempt(() => done(work()), say(said, { name: each.user_name ?? '', seat: seatNameOf(each.seat_id) }));
+    attempt(() => done(work()), sayOfSeat(said, each.seat_id, { name: each.user_name ?? '' }));
   const first = !isOpen(each) ? nothing : awaitsApproval(each) ? html`
     <button type="button" @click=${() => press(() => decide(each, true, why()), 'staff.said-approved')}>
       ${say('staff.approve')}</button>
@@ -133,11 +136,11 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
     <button type="button" autofocus @click=${() => press(() => act(each, 'checkIn'), 'staff.said-here')}>
       ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
   open(() => form(each.user_name ?? '', html`
-    <p>${say('staff.seat-in', { seat: seatNameOf(each.seat_id), area: areaName(each.area) })}<br>
+    <p>${sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) })}<br>
       ${span(each)}<br><span class="small">${standing(each)} · ${each.student_id}</span></p>
     ${particulars(each)}
     ${isOpen(each) ? html`<div class="pair">
-      ${select(say('staff.seat'), 'seat', seatChoices(), wanted.seat)}
+      ${select(seatKind(wanted.seat), 'seat', seatChoices(), wanted.seat)}
       ${field(say('staff.until'), 'until', timeOfDay(wanted.until), { type: 'time', isNeeded: true })}</div>
       ${reason()}` : nothing}`,
   isOpen(each) ? {

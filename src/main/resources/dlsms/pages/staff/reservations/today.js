@@ -3,12 +3,13 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { isClosed, lentAt } from '../../standing.js';
-import { clock, date, libraryNow, moment, shortDay, time } from '../../times.js';
+import { clock, date, deadline, libraryNow, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
-import { attention, lendingNotices } from '../attention.js';
+import { attention, lendingNotices, loadAttention } from '../attention.js';
+import { approvals } from './approvals.js';
 import { bookFor } from './booking.js';
 import { dayGrid, keepNearNow, returnToNow } from './day.js';
-import { all, areaName, desk, look, path, seatNameOf, seats } from '../desk.js';
+import { all, areaName, desk, look, path, seatKind, seatNameOf, seats } from '../desk.js';
 import { finder } from './find.js';
 import { closedNotice, forgetOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, dayAndTime, openReservation } from './reservation.js';
@@ -77,6 +78,7 @@ async function refresh() {
       all(`${branch}/waitlist?`, 'entries'),
       isToday ? undefined : all(`${branch}/reservations?${soonest}`, 'reservations'),
       loadOpenTimes(day),
+      attention().needsApproval ? loadAttention() : undefined,
     ]);
     if (asked === [desk.branch, state.date].join()) {
       const waiting = waitlist.filter(isWaiting);
@@ -122,7 +124,7 @@ export const today = {
       <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
     <div class="work">
-      <div class="todo" @focusin=${keepFocus}>${problems()}${due()}${away()}${waiting()}</div>
+      <div class="todo" @focusin=${keepFocus}>${approvals()}${problems()}${due()}${away()}${waiting()}</div>
       <div class="day-sheet"><div role="status">${state.day ? closedNotice(state.day) : nothing}</div>
         ${state.day ? dayGrid(state.day, state.reservations) : html`<div class="grid empty"></div>`}</div>
     </div>`,
@@ -205,14 +207,14 @@ function person(each, action) {
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     <small id="row-${each.id}">${seatOf(each.seat_id)}
       <time class=${isLate ? 'late' : ''}><span class="unseen">${say(each.away ? 'staff.back-by' : 'staff.here-by')}
-        </span>${clock(by)}</time></small>
+        </span>${clock(deadline(by))}</time></small>
     <button aria-label="${say(action)}: ${each.user_name}" aria-describedby="row-${each.id}"
       @click=${() => checkIn(each)}>${say(action)}</button></li>`;
 }
 
 /** @param {number | undefined} id */
 const seatOf = (id) => html`
-  <b><span class="unseen">${say('staff.seat')} </span>${id ? seatNameOf(id) : say('staff.any')}</b>`;
+  <b><span class="unseen">${seatKind(id)} </span>${id ? seatNameOf(id) : say('staff.any')}</b>`;
 
 /** @param {Reservation} one @param {Reservation} other */
 const byDeadline = (one, other) => time(one.check_in_deadline ?? one.start_time).getTime()

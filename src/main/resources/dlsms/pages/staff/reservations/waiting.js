@@ -2,11 +2,11 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, ending, shortDay, time } from '../../times.js';
+import { clock, deadline, ending, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { bookFor } from './booking.js';
 import { dailyDraws, loadDraws } from './daily-draws.js';
-import { all, attempt, desk, look, path, seatNameOf } from '../desk.js';
+import { all, areaName, attempt, desk, look, path, sayOfSeat, seatNameOf } from '../desk.js';
 
 const restMillis = 500;
 
@@ -59,8 +59,8 @@ const wanted = (each) => (!each.desired_time ? say('staff.any-time')
 
 /** @param {any} each */
 const stands = (each) => (!each.notify_time ? say('staff.waits-since', { time: when(each.create_time) })
-  : each.offer_end_time ? say(each.held ? 'staff.holds-until' : 'staff.told-until', {
-    seat: seatNameOf(each.offered_seat_id), time: clock(time(each.offer_end_time)) })
+  : each.offer_end_time ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.told-until', each.offered_seat_id,
+    { time: clock(deadline(time(each.offer_end_time))) })
     : say('staff.told', { time: when(each.notify_time) }));
 
 const table = () => html`
@@ -70,7 +70,7 @@ const table = () => html`
       <th scope="col"><span class="unseen">${say('staff.what-to-do')}</span></th></tr></thead>
     <tbody>${state.entries.map((each) => html`<tr>
       <td><b>${each.user_name}</b><br><small>${each.student_id}</small></td>
-      <td>${each.seat_id ? seatNameOf(each.seat_id) : each.area || say('staff.any')}</td>
+      <td>${each.seat_id ? seatNameOf(each.seat_id) : areaName(each.area) || say('staff.any')}</td>
       <td>${wanted(each)}</td><td>${stands(each)}</td>
       <td class="number">
         <button @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },

@@ -1,5 +1,6 @@
 /** A plan that is being edited, with its selection and undo history. Positions are in API units. */
 
+import { cellMax, place, separate, typicalDistance } from '../../room.js';
 import { labelAfter } from './labels.js';
 
 /**
@@ -20,8 +21,6 @@ import { labelAfter } from './labels.js';
 /** The plan's width and height. */
 export const whole = 10_000;
 
-/** The maximum size of a seat, including its spacing. */
-const cellMax = 400;
 const undoMax = 200;
 
 const byNumber = new Intl.Collator(undefined, { numeric: true });
@@ -53,7 +52,8 @@ export class Draft {
     this.chosen = new Set();
     const others = seats.filter((seat) => !seat.position);
     this.addedCount = others.length;
-    this.items = [...this.items, ...this.inRows(others.map((seat) => this.seat(seat, 0, 0)), 10)];
+    const columns = Math.max(10, Math.min(Math.ceil(Math.sqrt(others.length)), Math.floor(whole / this.cell) - 1));
+    this.items = [...this.items, ...this.inRows(others.map((seat) => this.seat(seat, 0, 0)), columns)];
   }
 
   key() {
@@ -96,6 +96,19 @@ export class Draft {
     const gap = this.cell / 2;
     const roof = this.cell; // space for the room's name
     return { x: x - gap, y: y - roof, width: right - x + 2 * gap, height: bottom - y + gap + roof };
+  }
+
+  /** Returns a free position for each seat that covers another. Of two such seats, the selected one has to move. */
+  overlaps() {
+    const seats = this.items.filter((each) => each.kind === 'SEAT')
+      .sort((one, other) => Number(this.chosen.has(one.key)) - Number(this.chosen.has(other.key)));
+    return new Map(separate(seats, this.cell, whole - this.cell)
+      .flatMap((spot, at) => (spot === seats[at] ? [] : [/** @type {const} */ ([seats[at], spot])])));
+  }
+
+  moveApart() {
+    const spots = this.overlaps();
+    this.change(this.items.map((each) => (spots.has(each) ? this.inside({ ...each, ...spots.get(each) }) : each)));
   }
 
   get isChanged() {
@@ -286,17 +299,10 @@ export class Draft {
 const kindOf = (kind) => (kind === 'TABLE' || kind === 'LABEL' ? kind : 'WALL');
 
 /**
- * Returns the seat size: the distance between the two closest seats, or else a size at which all seats fit.
+ * Returns the seat size: the typical distance between seats, or else a size at which all seats fit.
  * @param {any[]} placed
  */
 function cellOf(placed, /** @type {number} */ count) {
-  const at = placed.map((seat) => seat.position).sort((one, other) => one.x - other.x);
-  let least = Infinity;
-  at.forEach((one, index) => {
-    for (let next = index + 1; next < at.length && at[next].x - one.x < least; next++) {
-      least = Math.min(least, Math.max(at[next].x - one.x, Math.abs(at[next].y - one.y)) || least);
-    }
-  });
   const room = Math.floor(whole / Math.ceil(Math.sqrt(count * 2) + 2) / 20) * 20;
-  return Math.max(40, Math.min(cellMax, least < Infinity ? least : room));
+  return Math.max(40, Math.min(cellMax, typicalDistance(placed.map(place)) ?? room));
 }

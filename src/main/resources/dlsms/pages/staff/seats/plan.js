@@ -2,6 +2,7 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
+import { contextOf } from '../../standing.js';
 import { count, say } from '../../words.js';
 import { areaName, attempt, close, desk, open, path, refreshAreas, seats, show } from '../desk.js';
 import { Draft, whole } from './draft.js';
@@ -94,7 +95,8 @@ const write = () => open(() => form(say('staff.text'), html`
 }));
 
 /** @param {Item} each */
-const positionOf = (each) => ({ x: Math.max(1, each.x + each.width / 2), y: Math.max(1, each.y + each.height / 2) });
+const positionOf = (each) => (
+  { x: Math.max(1, Math.round(each.x + each.width / 2)), y: Math.max(1, Math.round(each.y + each.height / 2)) });
 
 /** Saves the plan. Only changes are sent. */
 const save = () => attempt(async () => {
@@ -138,6 +140,7 @@ export function planEditor() {
   const { those } = draft;
   const one = those.length === 1 ? those[0] : undefined;
   const few = those.length < 2;
+  const overlapping = [...draft.overlaps().keys()];
   return html`
     <div class="title"><a class="button" href="#seats">${say('staff.back')}</a>
       <h1>${say('staff.plan-of', { area: areaName(area) })}</h1>
@@ -154,13 +157,24 @@ export function planEditor() {
       ${tool('staff.one-row', () => draft.align('y'), few)}${tool('staff.one-column', () => draft.align('x'), few)}
       ${tool('staff.spread', () => draft.spread(), those.length < 3)}
       <button @click=${number}>${say('staff.number')}</button>
-      <button ?disabled=${!one} @click=${write}>${say('staff.text')}</button>
+      <button ?disabled=${!one} @click=${write}>${say('staff.edit-text')}</button>
       ${tool('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}</div>
-    <div class="canvas">${drawing()}</div>
+    <div class="canvas">${drawing(new Set(overlapping))}</div>
+    <div class="overlaps" role="status">${overlapping.length ? overlapWarning(overlapping) : nothing}</div>
     <p class="small">${say('staff.plan-keys')}</p>`;
 }
 
-function drawing() {
+/** @param {Item[]} those */
+const overlapWarning = (those) => html`
+  <div class="warning row"><span class="grow">
+    ${count('staff.overlap', those.length, { seat: those[0].text || String(those[0].id ?? '') })}</span>
+    ${tool('staff.move-apart', () => {
+      draft.moveApart();
+      /** @type {SVGElement | null} */ (document.querySelector(`[data-key=${those[0].key}]`))?.focus();
+    })}</div>`;
+
+/** @param {Set<Item>} overlapping */
+function drawing(overlapping) {
   const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
   const height = Math.min(whole, Math.max(bottom, whole * 0.45));
   // All seat labels use one font size, chosen so that the longest label fits.
@@ -175,22 +189,24 @@ function drawing() {
       <defs><pattern id="dots" width=${draft.cell} height=${draft.cell} patternUnits="userSpaceOnUse">
         <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
       <rect class="ground" width=${whole} height=${height} fill="url(#dots)"></rect>
-      ${items.map((each) => itemPicture(each, draft.cell * Math.min(0.34, 1 / longest)))}</svg>`;
+      ${items.map((each) => itemPicture(each, draft.cell * Math.min(0.34, 1 / longest), overlapping.has(each)))}</svg>`;
 }
 
-/** @param {Item} item @param {number} labelSize */
-function itemPicture(item, labelSize) {
+/** @param {Item} item @param {number} labelSize @param {boolean} overlaps */
+function itemPicture(item, labelSize, overlaps) {
   const { key: id, kind, width, height, text } = item;
   const gap = draft.cell * 0.07;
   const isChosen = draft.chosen.has(id);
-  const name = kind === 'SEAT' ? say('staff.seat-named', { seat: text || String(item.id ?? '') })
+  const context = contextOf(Boolean(item.features?.includes('group_room')));
+  const name = kind === 'SEAT' ? say('staff.seat-named', { seat: text || String(item.id ?? ''), context })
     : `${say({ WALL: /** @type {const} */ ('staff.room'), TABLE: /** @type {const} */ ('staff.table'),
       LABEL: /** @type {const} */ ('staff.text') }[kind])} ${text}`;
   // A room's name goes at the top, because seats occupy the middle.
   const [left, top] = kind === 'WALL' ? [draft.cell * 0.2, draft.cell * 0.3] : [width / 2, height / 2];
   const [column, row] = [item.x, item.y].map((each) => Math.round(each / draft.cell) + 1);
   return svg`
-    <g class="item ${kind.toLowerCase()}" data-key=${id} role="button" tabindex="0" aria-pressed=${isChosen}
+    <g class="item ${kind.toLowerCase()} ${overlaps ? 'overlapping' : ''}" data-key=${id}
+        role="button" tabindex="0" aria-pressed=${isChosen}
         aria-label=${say('staff.stands-at', { name, column, row })} transform="translate(${item.x} ${item.y})">
       <rect x=${gap} y=${gap} width=${width - 2 * gap} height=${height - 2 * gap} rx=${draft.cell / 6}></rect>
       <text x=${left} y=${top} font-size=${kind === 'SEAT' ? labelSize : draft.cell * 0.36}>

@@ -6,11 +6,13 @@ import { clock, date, libraryNow, moment, shortDay, time, timeOfDay } from '../.
 import { count, languages, say } from '../../words.js';
 import { affectedCount, effects } from '../change-preview.js';
 import {
-  areaName, attempt, choose, close, desk, look, open, path, refreshAreas, refreshBranches, seatName,
+  areaName, attempt, close, desk, look, open, path, refreshAreas, refreshBranches, sayOfSeat, seatCount, seats,
 } from '../desk.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
 import { box, field, form, reason } from '../parts.js';
+import { isRoom } from '../../standing.js';
+import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
 
@@ -20,10 +22,10 @@ export const features = /** @type {const} */ ([
 const seatsAtOnceMax = 500;
 const hour = 3_600_000;
 
-/** @param {string[]} [has] */
-export const featureBoxes = (has = []) => html`
+/** @param {string[]} [has] @param {readonly typeof features[number][]} [offered] */
+export const featureBoxes = (has = [], offered = features) => html`
   <fieldset class="features"><legend>${say('staff.features')}</legend>
-    ${features.map((each) => box(say(`staff.has-${each}`), each, has.includes(each)))}</fieldset>`;
+    ${offered.map((each) => box(say(`staff.has-${each}`), each, has.includes(each)))}</fieldset>`;
 
 /** @param {{id?: number}} seat @param {object} body */
 export const change = (seat, body) => ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body });
@@ -56,38 +58,67 @@ const localNames = (place) => html`
         <input name="name_${code}" maxlength="100" autocomplete="off"
           .value=${place?.[/** @type {'name_en'} */ (`name_${code}`)] ?? ''}></label>`)}</fieldset>`;
 
-/**
- * @param {string} area the area id, or empty to let staff enter a name
- * @param {boolean} [isNewBranch]
- */
-export const addSeats = (area, isNewBranch = false) => open(() => form(
-  say(isNewBranch ? 'staff.add-branch' : 'staff.add-seats'), html`
-    ${isNewBranch ? field(say('staff.branch-name'), 'branch', '', { isNeeded: true, max: 100, focus: true }) : nothing}
-    ${fieldOfAreas(isNewBranch ? '' : areaName(area))}
-    <div class="pair">${field(say('staff.first-label'), 'label', 'A1', { max: 20, isNeeded: true })}
-      ${field(say('staff.how-many'), 'count', 10, { type: 'number', least: 1, isNeeded: true })}</div>
-    ${featureBoxes()}
-    ${field(say('staff.people-each'), 'people', 1, { type: 'number', least: 1 })}`, {
+/** @param {string} area the area's name @param {string} label */
+const newSeatFields = (area, label, areRooms = false) => html`
+  ${fieldOfAreas(area)}
+  ${area ? html`<p class="small">${say('staff.new-area-how')}</p>` : nothing}
+  <div class="pair">
+    ${field(say(areRooms ? 'staff.how-many-rooms' : 'staff.how-many'), 'count', areRooms ? 1 : 10,
+      { type: 'number', least: 1, most: seatsAtOnceMax, isNeeded: true })}
+    ${field(say('staff.first-label'), 'label', label, { max: 20, isNeeded: true })}</div>
+  <p class="small">${say('staff.labels-how')}</p>
+  ${featureBoxes([], features.filter((each) => each !== 'group_room'))}`;
+
+/** @param {{branch: string, area: string}} place @param {Record<string, string>} values */
+async function create(place, values) {
+  const labels = Array.from({ length: Number(values.count) }, (_, at) => labelAfter(values.label, at));
+  await createSeats(place, labels, () => ({
+    ...Object.fromEntries(features.filter((each) => values[each]).map((each) => [each, true])),
+    ...(values.people ? { people: Number(values.people), group_room: true } : {}),
+  }));
+  desk.said = count(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length);
+}
+
+export const addBranch = () => attempt(async () => {
+  const zone = await proposedZone();
+  open(() => form(say('staff.add-branch'), html`
+    ${field(say('staff.branch-name'), 'branch', '', { isNeeded: true, max: 100, focus: true })}
+    ${zoneField(zone)}
+    <p>${say('staff.first-area')}</p>
+    ${newSeatFields('', 'A1')}`, {
     text: say('staff.add'),
     send: async (values) => {
-      const branch = isNewBranch ? values.branch : desk.branch;
-      const area = isNewBranch ? values.area : areaId(values.area);
-      const wanted = Math.min(Number(values.count), seatsAtOnceMax);
-      const labels = Array.from({ length: wanted }, (_, at) => labelAfter(values.label, at));
-      const [seat] = await createSeats({ branch, area }, labels, () => ({
-        ...Object.fromEntries(features.filter((each) => values[each]).map((each) => [each, true])),
-        ...(Number(values.people) > 1 ? { people: Number(values.people) } : {}),
-      }));
-      desk.said = count('staff.said-added', wanted);
       await refreshBranches();
-      if (isNewBranch) {
-        await choose(seat.branch ?? '');
-      } else {
-        await refreshAreas();
+      const names = desk.branches.flatMap((each) => [each.id, usualName(each)]);
+      if (names.some((name) => name?.toLowerCase() === values.branch.toLowerCase())) {
+        desk.problem = say('staff.branch-exists');
+        return;
       }
+      await create({ branch: values.branch, area: values.area }, values);
+      await setUpNewBranches(values.time_zone);
+    },
+  }));
+});
+
+/**
+ * Opens the form for new seats or group rooms. It proposes to continue after the last one of that kind.
+ * @param {boolean} areRooms
+ */
+export function addSeats(areRooms) {
+  const last = seats().filter((seat) => isRoom(seat) === areRooms).pop();
+  const area = last ? areaName(last.area) : areRooms ? say('staff.rooms-area') : '';
+  const label = last?.label ? labelAfter(last.label, 1) : areRooms ? 'G1' : 'A1';
+  open(() => form(say(areRooms ? 'staff.add-rooms' : 'staff.add-seats'), html`
+    ${areRooms ? field(say('staff.room-size'), 'people', 6, { type: 'number', least: 2, isNeeded: true }) : nothing}
+    ${newSeatFields(area, label, areRooms)}`, {
+    text: say('staff.add'),
+    send: async (values) => {
+      await create({ branch: desk.branch, area: areaId(values.area) }, values);
+      await refreshAreas();
       close();
     },
   }));
+}
 
 /** @param {Seat[]} those @param {() => void} done */
 export function editSeats(those, done) {
@@ -137,8 +168,7 @@ export function editSeats(those, done) {
 }
 
 /** @param {Seat[]} those */
-const titleOf = (those) => (those.length === 1 ? say('staff.seat-named', { seat: seatName(those[0]) })
-  : count('staff.seat-count', those.length));
+const titleOf = (those) => (those.length === 1 ? sayOfSeat('staff.seat-named', those[0].id) : seatCount(those));
 
 /**
  * Keeps the preview of a change of seats, and the staff's choice of whether reservations may move.

@@ -5,8 +5,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, lentAt } from '../../standing.js';
 import { fullDate, lastDay, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
-import { addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats } from './seat-forms.js';
-import { areaName, desk, seatName, seats, show, worksEverywhere } from '../desk.js';
+import {
+  addBranch, addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats,
+} from './seat-forms.js';
+import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show, worksEverywhere } from '../desk.js';
 import { openPlan, planEditor } from './plan.js';
 import { whoSatHere } from '../audit/stays.js';
 import { importTable } from '../imports/tables.js';
@@ -32,6 +34,10 @@ export const seatsPage = {
   enter() {
     watchTold();
     chosen.clear();
+    if (!desk.branch && location.hash === '#seats/new') { // the link in the setup checklist
+      history.replaceState(null, '', '#seats');
+      addBranch();
+    }
   },
   view() {
     const area = drawnArea();
@@ -42,16 +48,17 @@ export const seatsPage = {
     return html`
       <div class="title"><h1>${say('staff.seats')}</h1>
         ${desk.branch ? html`
-          <button @click=${() => importTable('seats', show)}>${say('staff.import')}</button>
+          <button @click=${() => addSeats(true)}>${say('staff.add-rooms')}</button>
+          <button class="main" @click=${() => addSeats(false)}>${say('staff.add-seats')}</button>` : nothing}</div>
+      <div class="tools">
+        ${worksEverywhere() ? html`
+          <button class=${desk.branch ? '' : 'main'} @click=${addBranch}>${say('staff.add-branch')}</button>` : nothing}
+        ${desk.branch ? html`<button @click=${editBranch}>${say('staff.edit-branch')}</button>` : nothing}
+        <button @click=${() => importTable('seats', show)}>${say('staff.import')}</button>
+        ${desk.branch ? html`
           <a class="button" href="/v1/seats:export?format=XLSX" download>${say('staff.export')}</a>
           <a class="button" href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}">
-            ${say('staff.desk-codes')}</a>
-          <button @click=${editBranch}>${say('staff.edit-branch')}</button>
-          <button @click=${() => addSeats(desk.areas[desk.areas.length - 1]?.id ?? '')}>${say('staff.add-seats')}
-            </button>` : nothing}
-        ${worksEverywhere() ? html`
-          <button class=${desk.branch ? '' : 'main'} @click=${() => addSeats('', true)}>${say('staff.add-branch')}
-            </button>` : nothing}</div>
+            ${say('staff.desk-codes')}</a>` : nothing}</div>
       ${desk.branch ? html`<p class="lead">${say('staff.seats-how')}</p>`
         : html`<p class="lead">${say('staff.branch-how')}</p>`}
       ${whoWasTold()}
@@ -76,7 +83,7 @@ function section({ id: area = '', floor = '', seat_count: size = 0 }) {
   return html`
     <section class="card area-card" aria-label=${areaName(area)}>
       <div class="row"><h2 class="grow">${areaName(area)}
-        <small>${count('staff.seat-count', all.length || size)}
+        <small>${all.length ? seatCount(all) : count('staff.seat-count', size)}
           ${floor && `· ${floorName(floor)}`}</small></h2>
         <button class="quiet" @click=${() => {
           all.forEach((seat) => chosen[isAll ? 'delete' : 'add'](seat.id ?? 0));
@@ -93,7 +100,7 @@ function section({ id: area = '', floor = '', seat_count: size = 0 }) {
 
 /** @param {Seat} seat */
 const described = (seat) => [
-  say('staff.seat-named', { seat: seatName(seat) }),
+  sayOfSeat('staff.seat-named', seat.id),
   ...(seat.features ?? []).map((each) => say(/** @type {import('../../words.js').Text} */ (`staff.has-${each}`))),
   ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
   ...(isClosed(seat) ? [say('staff.closed')] : []),
@@ -116,7 +123,7 @@ function actions() {
   };
   return html`
     <section class="actions row" aria-label=${say('staff.chosen')}>
-      <b class="grow">${count('staff.seat-count', those.length)}:
+      <b class="grow">${seatCount(those)}:
         ${those.slice(0, 5).map(seatName).join(', ')}${those.length > 5 ? ' …' : ''}</b>
       ${those.length === 1 ? html`<button @click=${() => whoSatHere(those[0])}>${say('sat.ask')}</button>` : nothing}
       <button @click=${() => editSeats(those, done)}>${say('staff.edit')}</button>

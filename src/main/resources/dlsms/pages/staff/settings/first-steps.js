@@ -95,8 +95,18 @@ export function refreshSteps() {
   }
 }
 
+let lastConfirmation = '';
+
+/** Reloads the progress when a new confirmation appears, because the action may have completed a step. */
+export function refreshStepsAfterAction() {
+  if (desk.said && desk.said !== lastConfirmation) {
+    refreshSteps();
+  }
+  lastConfirmation = desk.said;
+}
+
 setInterval(() => !document.hidden && refreshSteps(), everyMillis);
-addEventListener('focus', refreshSteps); // the codes and the hall screen open in another tab
+addEventListener('focus', refreshSteps); // a screen may have been set up in another tab
 
 /** @type {import('../desk.js').Page} */
 export const firstSteps = {
@@ -169,10 +179,12 @@ function stepButton(step) {
   if (step === 'sign-in') {
     return html`<button class=${look} @click=${explainSignIn}>${text}</button>`;
   }
-  const page = step === 'codes' ? '/hall/codes.html' : step === 'screen' ? '/hall' : '';
-  return page ? html`<a class=${look} href="${page}?branch=${encodeURIComponent(desk.branch)}" target="_blank"
-    rel="noopener">${text}<span class="unseen"> ${say('steps.new-tab')}</span></a>`
-    : html`<a class=${look} href="#${step}">${text}</a>`;
+  if (step === 'seats' && !desk.branch) {
+    return html`<a class=${look} href="#seats/new">${say('staff.add-branch')}</a>`;
+  }
+  return step === 'codes' ? html`<a class=${look} href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}"
+    target="_blank" rel="noopener">${text}<span class="unseen"> ${say('steps.new-tab')}</span></a>`
+    : html`<a class=${look} href="#${step === 'screen' ? 'screens' : step}">${text}</a>`;
 }
 
 // Shows the enabled sign-in methods. They are server options, so they can't be changed here.

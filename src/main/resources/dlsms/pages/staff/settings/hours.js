@@ -2,17 +2,18 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, date, day, moment, shortDay, time, timeOfDay, useZone } from '../../times.js';
+import { clock, date, day, moment, shortDay, time, timeOfDay, useZone, zoneNow } from '../../times.js';
 import { locale, say } from '../../words.js';
 import { previewedHours } from '../change-preview.js';
-import { areaName, close, desk, look, open, path, show } from '../desk.js';
+import { areaName, close, desk, look, open, path, show, zoneOf } from '../desk.js';
 import { importHolidays } from './holidays.js';
 import { areaChoices, cancelBox, field, form, select, value } from '../parts.js';
 import { addButton, spanFields } from './spans.js';
 import { importTable } from '../imports/tables.js';
 import { watchTold, whoWasTold } from '../messages/told.js';
-import { editWeek } from './week.js';
-import { weekdayName, weekdays } from '../weekdays.js';
+import { editWeek, proposedWeek } from './week.js';
+import { clockName, weekdayName, weekdays } from '../weekdays.js';
+import { browserZone } from './time-zone.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -49,6 +50,7 @@ const refresh = () => look(async () => {
   useZone(calendar.time_zone);
   state.days = calendar.days;
   state.all = all.opening_hours;
+  desk.lacksZone = !zoneOf(state.all, desk.branch);
 });
 
 /** @type {import('../desk.js').Page} */
@@ -68,9 +70,9 @@ export const hours = {
       <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
     ${whoWasTold()}
     <section class="card week"><div class="row"><h2 class="grow">${say('staff.usual-week')}</h2>
-      <button @click=${() => editWeek({ ...place(), time_zone: zone() }, own(), wider(), refresh)}>
-        ${say('staff.change')}</button></div>
-      ${week()}</section>
+      ${state.days.length ? weekButton() : nothing}</div>
+      ${week()}
+      <p class="small">${say('zone.named', { zone: zoneNow() ?? '' })}</p></section>
     ${state.days.length ? calendar() : html`<div class="calendar"></div>`}`,
 };
 
@@ -89,7 +91,14 @@ const wider = () => say(state.area ? 'staff.as-library' : hasWeek(ofAll()) ? 'st
 
 /** Returns the time zone to prefill: the configured zone, an empty string if inherited, or else the browser's zone. */
 const zone = () => own()?.time_zone
-  || (state.area || ofAll()?.time_zone ? '' : Intl.DateTimeFormat().resolvedOptions().timeZone);
+  || (state.area || ofAll()?.time_zone ? '' : browserZone());
+
+function weekButton() {
+  const isFirst = !state.area && !hasWeek(own()) && !hasWeek(ofAll());
+  const edit = () => editWeek({ ...place(), time_zone: zone() }, isFirst ? proposedWeek : own(), wider(), refresh);
+  return html`
+    <button class=${isFirst ? 'main' : ''} @click=${edit}>${say(isFirst ? 'steps.hours-go' : 'staff.change')}</button>`;
+}
 
 function week() {
   if (!hasWeek(own())) {
@@ -99,7 +108,8 @@ function week() {
   return html`<dl>${weekdays.map((weekday, at) => {
     const times = set.filter((each) => each.days?.includes(weekday));
     return html`<div><dt>${weekdayName(at)}</dt>
-      <dd>${times.map((each) => `${each.opens} – ${each.closes}`).join(', ') || say('staff.closed')}</dd></div>`;
+      <dd>${times.map((each) => `${clockName(each.opens)} – ${clockName(each.closes)}`).join(', ')
+        || say('staff.closed')}</dd></div>`;
   })}</dl>`;
 }
 
@@ -149,7 +159,8 @@ function cell(each, today) {
   return html`
     <button class="day ${kind}" aria-current=${id === today ? 'date' : nothing} @click=${() => editDay(each, isSpecial)}
       aria-label="${day(moment(id, '12:00'))}: ${times(each)}${each.reason ? `, ${each.reason}` : ''}">
-      <b>${Number(id.slice(8))}</b><span>${times(each)}</span><small>${each.reason}</small></button>`;
+      <b>${Number(id.slice(8)).toLocaleString(locale)}</b><b class="dated">${shortDay(moment(id, '12:00'))}</b>
+      <span>${times(each)}</span><small>${each.reason}</small></button>`;
 }
 
 /** @param {Schemas['OpenDay']} each @param {boolean} isSpecial */

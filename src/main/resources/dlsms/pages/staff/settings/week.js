@@ -4,22 +4,23 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { zoneNow } from '../../times.js';
 import { say } from '../../words.js';
 import { previewedHours } from '../change-preview.js';
-import { close, open, show } from '../desk.js';
+import { close, desk, open, show } from '../desk.js';
 import { cancelBox, form, reason } from '../parts.js';
 import { addButton, span, spanFields } from './spans.js';
 import { weekdayName, weekdays } from '../weekdays.js';
+import { zoneField } from './time-zone.js';
 
 /** @typedef {import('../desk.js').Schemas['OpeningHours']} OpeningHours */
 /** @typedef {import('./spans.js').Span} Span */
 
 const usual = { opens: '08:00', closes: '20:00' };
 
-/** Returns time zone suggestions if the browser provides any. Staff can also type a zone. */
-const timeZones = () => ('supportedValuesOf' in Intl ? Intl.supportedValuesOf('timeZone') : []);
+/** The hours that the form proposes to a library that has none. */
+export const proposedWeek = { week: [{ days: weekdays.slice(0, 5), ...usual }] };
 
 /**
  * @param {{branch: string, area: string, time_zone: string}} place
- * @param {OpeningHours | undefined} set the hours currently set for the place
+ * @param {Partial<OpeningHours> | undefined} set the hours to start from
  * @param {string} wider a description of the inherited hours
  * @param {() => Promise<void>} done reloads the page, so that the form never reopens with the old hours
  */
@@ -56,12 +57,8 @@ export function editWeek(place, set, wider, done) {
       week.slice(1, 5).forEach((spans) => spans.splice(0, spans.length, ...week[0].map((each) => ({ ...each }))));
       show();
     }}>${say('staff.like-monday')}</button></div>
-    <label class="field">${say('staff.time-zone')}
-      <input name="time_zone" list="zones" autocomplete="off" placeholder=${zoneNow() ?? ''}
-        .value=${place.time_zone}></label>
-    <datalist id="zones">${timeZones().map((each) => html`<option value=${each}></option>`)}
-      </datalist>
-    ${reason()}${change.view()}${cancelBox()}`, {
+    ${zoneField(place.time_zone, { inherited: zoneNow() })}
+    ${set === proposedWeek && !desk.refusal ? nothing : reason()}${change.view()}${cancelBox()}`, {
     text: say('staff.save'),
     said: say('staff.said-hours'),
     send: async (values) => {

@@ -1,0 +1,96 @@
+/** Sets the time zone of new branches, and points out a branch that has none. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { say } from '../../words.js';
+import { previewedHours } from '../change-preview.js';
+import { allHours, choose, close, desk, open, refreshAreas, refreshBranches, zoneOf } from '../desk.js';
+import { cancelBox, form } from '../parts.js';
+
+export const browserZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/** Returns the zone to propose for a new branch: the one that is set for all branches, or else the browser's. */
+export const proposedZone = async () => zoneOf(await allHours()) ?? browserZone();
+
+/** Time zone suggestions, if the browser provides any. Staff can also type a zone. */
+const suggestions = 'supportedValuesOf' in Intl ? Intl.supportedValuesOf('timeZone') : [];
+
+/**
+ * Keeps a form with an unknown zone from being submitted, and corrects the case of a known one.
+ * @param {Event} event
+ */
+function validate(event) {
+  const input = /** @type {HTMLInputElement} */ (event.target);
+  const typed = input.value.trim();
+  try {
+    const { timeZone } = Intl.DateTimeFormat(undefined, { timeZone: typed || undefined }).resolvedOptions();
+    if (timeZone.toLowerCase() === typed.toLowerCase()) {
+      input.value = timeZone;
+    }
+    input.setCustomValidity('');
+  } catch {
+    input.setCustomValidity(say('zone.unknown'));
+  }
+}
+
+/**
+ * @param {string} zone
+ * @param {{label?: string, inherited?: string}} [how] with an inherited zone, the field may stay empty
+ */
+export const zoneField = (zone, { label = say('staff.time-zone'), inherited } = {}) => html`
+  <label class="field">${label}
+    <input name="time_zone" list="zones" autocomplete="off" dir="ltr" ?required=${!inherited}
+      placeholder=${inherited ?? nothing} .value=${zone} @input=${validate}></label>
+  <datalist id="zones">${suggestions.map((each) => html`<option value=${each}></option>`)}</datalist>`;
+
+/**
+ * Returns the request that sets a branch's zone. It repeats the weekly hours, which the API would otherwise remove.
+ * @param {import('../desk.js').Schemas['OpeningHours'][]} hours
+ * @param {string} branch
+ * @param {string} zone
+ */
+function withZone(hours, branch, zone) {
+  const own = hours.find((each) => each.branch === branch && !each.area);
+  return { branch, time_zone: zone, week: own?.week, closed_all_week: own?.closed_all_week };
+}
+
+/**
+ * Reloads the branches after seats were added, gives the new ones the zone, and selects the first of them. Closes the
+ * dialog even if the zone is refused, because the seats exist by then.
+ * @param {string} [zone]
+ */
+export async function setUpNewBranches(zone) {
+  const before = desk.branches.map((each) => each.id);
+  await refreshBranches();
+  const added = desk.branches.map((each) => each.id).filter((id) => !before.includes(id));
+  try {
+    const hours = added.length ? await allHours() : [];
+    for (const branch of added) {
+      if (zone && zoneOf(hours, branch) !== zone) {
+        await ask('/v1/openingHours:set', { verb: 'POST', body: withZone(hours, branch, zone) });
+      }
+    }
+  } finally {
+    await (added.length ? choose(added[0]) : refreshAreas());
+    close();
+  }
+}
+
+export const zoneNotice = () => (desk.lacksZone ? html`
+  <div class="warning row no-zone no-print"><span class="grow">${say('zone.missing')}</span>
+    <button @click=${editZone}>${say('zone.set')}</button></div>` : nothing);
+
+function editZone() {
+  const change = previewedHours('/v1/openingHours:set', '/v1/openingHours:preview');
+  open(() => form(say('zone.set'), html`
+    <p>${say('zone.effect')}</p>${zoneField(browserZone())}${change.view()}${cancelBox()}`, {
+    text: say('staff.save'),
+    said: say('zone.saved'),
+    send: async (values) => {
+      const body = withZone(await allHours(), desk.branch, values.time_zone);
+      await change.send({ ...body, cancel_reservations: Boolean(values.cancel_reservations) });
+      await choose(desk.branch);
+      close();
+    },
+  }));
+}
