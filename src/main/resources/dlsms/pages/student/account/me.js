@@ -154,10 +154,10 @@ export function meTab() {
           <button class="main">${say('me.set-password')}</button>
         </form>
       </details>
-      <details class="card" @toggle=${showCalendar}>
+      <details class="card subscription" @toggle=${showCalendar}>
         <summary>${say('me.calendar')}</summary>
         <p>${say('me.calendar-how')}</p>
-        ${calendar && calendar.user === user.id ? copyable(calendar.address, 'calendar') : nothing}
+        ${calendar && calendar.user === user.id ? copyable(calendar.address) : nothing}
         <p><button @click=${renewCalendar}>${say('me.calendar-renew')}</button></p>
       </details>
       ${termsCard()}
