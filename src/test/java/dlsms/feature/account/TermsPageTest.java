@@ -136,6 +136,6 @@ class TermsPageTest {
         ann.ok("POST /v1/terms:accept", "{'version':2}");
         alice.open("/staff#log");
         browser.await("main", "changed the terms of use");
-        browser.await("main", "accepted the terms of use");
+        browser.await("main", "ann accepted the terms of use");
     }
 }
