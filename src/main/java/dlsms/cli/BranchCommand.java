@@ -11,7 +11,9 @@ import dlsms.wire.v1.SeatServiceGrpc;
 import dlsms.wire.v1.UpdateAreaRequest;
 import dlsms.wire.v1.UpdateBranchRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,6 +78,12 @@ final class BranchCommand {
         @Option(names = "--name", paramLabel = "TEXT", description = "the new name; '' restores the original name")
         private String name;
 
+        @Option(
+                names = "--name-in",
+                paramLabel = "TAG=TEXT",
+                description = "the name in a language, such as cy=Llyfrgell; 'cy=' for the default name")
+        private Map<String, String> names = new TreeMap<>();
+
         @Option(names = "--name-en", paramLabel = "TEXT", description = "the English name; '' for the default name")
         private String english;
 
@@ -113,6 +121,7 @@ final class BranchCommand {
         var request = UpdateBranchRequest.newBuilder().setBranch(branch);
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);
+        request.putAllNames(details.names);
         Optional.ofNullable(details.english).ifPresent(request::setNameEn);
         Optional.ofNullable(details.german).ifPresent(request::setNameDe);
         Optional.ofNullable(details.chinese).ifPresent(request::setNameZh);
@@ -124,6 +133,7 @@ final class BranchCommand {
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);
         Optional.ofNullable(details.floor).ifPresent(request::setFloor);
+        request.putAllNames(details.names);
         Optional.ofNullable(details.english).ifPresent(request::setNameEn);
         Optional.ofNullable(details.german).ifPresent(request::setNameDe);
         Optional.ofNullable(details.chinese).ifPresent(request::setNameZh);

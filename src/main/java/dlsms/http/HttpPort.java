@@ -1,6 +1,7 @@
 package dlsms.http;
 
 import dlsms.feature.account.Access;
+import dlsms.integration.language.Translations;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.Permit;
 import dlsms.service.WallClocks;
@@ -214,10 +215,11 @@ public final class HttpPort implements AutoCloseable {
             Function<DirectCalls, List<Route>> others,
             WallClocks clocks,
             List<String> origins,
-            Access access) {
+            Access access,
+            Supplier<Translations> translations) {
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(new ApiRoutes(calls, clocks).all().stream(), others.apply(calls).stream());
-            Router all = api(routes.toList(), calls, origins);
+            Router all = api(routes.toList(), calls, origins, new PageTexts(translations));
             SignInPages.addTo(all, access, calls);
             return all;
         });
@@ -233,11 +235,11 @@ public final class HttpPort implements AutoCloseable {
         return router.get();
     }
 
-    private Router api(List<Route> routes, DirectCalls calls, List<String> origins) {
+    private Router api(List<Route> routes, DirectCalls calls, List<String> origins, PageTexts texts) {
         Router all = router();
         var table = new RouteTable(routes);
-        new PageTexts().addTo(all);
-        new StaticPages().addTo(all);
+        texts.addTo(all);
+        new StaticPages(texts).addTo(all);
         if (!origins.isEmpty()) {
             handleCalls(all, new CorsPolicy(origins)::look);
         }

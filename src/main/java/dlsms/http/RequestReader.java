@@ -153,7 +153,9 @@ public final class RequestReader {
                 continue;
             }
             given.add(field);
-            if (field.isRepeated()) {
+            if (field.isMapField()) {
+                map(json, into, field, name);
+            } else if (field.isRepeated()) {
                 list(json, into, field, name);
             } else {
                 into.setField(field, value(json, into, field, name));
@@ -161,6 +163,27 @@ public final class RequestReader {
         }
         json.endObject();
         return given;
+    }
+
+    private void map(JsonReader json, Message.Builder into, FieldDescriptor field, String name) throws IOException {
+        if (json.peek() != JsonToken.BEGIN_OBJECT) {
+            throw new BadInputException(name, name + " must be a JSON object");
+        }
+        FieldDescriptor keys = field.getMessageType().findFieldByName("key");
+        FieldDescriptor values = field.getMessageType().findFieldByName("value");
+        Set<String> seen = new HashSet<>();
+        json.beginObject();
+        while (json.hasNext()) {
+            String key = json.nextName();
+            String path = name + "." + key;
+            if (!seen.add(key)) {
+                throw new BadInputException(path, path + " occurs twice");
+            }
+            Message.Builder entry = into.newBuilderForField(field);
+            entry.setField(keys, FieldValues.read(keys, path, key)).setField(values, value(json, entry, values, path));
+            into.addRepeatedField(field, entry.build());
+        }
+        json.endObject();
     }
 
     private void list(JsonReader json, Message.Builder into, FieldDescriptor field, String name) throws IOException {

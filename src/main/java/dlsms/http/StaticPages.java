@@ -56,6 +56,12 @@ final class StaticPages {
 
     private final Map<String, EncodedMessage> read = new ConcurrentHashMap<>();
 
+    private final PageTexts texts;
+
+    StaticPages(PageTexts texts) {
+        this.texts = texts;
+    }
+
     void addTo(Router router) {
         // Match all HTTP methods. If only GET and HEAD matched, other methods would get 405 on every path.
         router.route().order(ORDER).handler(this::handle);
@@ -104,8 +110,12 @@ final class StaticPages {
         context.response()
                 .putHeader("Content-Security-Policy", file.equals("/api.html") ? POLICY_OF_API : POLICY)
                 .putHeader("Referrer-Policy", "same-origin");
-        Responses.cacheable(
-                context, TYPES.get(extension(file)), read.computeIfAbsent(file, StaticPages::read), "no-cache");
+        EncodedMessage content = read.computeIfAbsent(file, StaticPages::read);
+        if (file.endsWith(".html") || file.endsWith(".webmanifest")) {
+            content = texts.filled(context, file, content);
+            context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
+        }
+        Responses.cacheable(context, TYPES.get(extension(file)), content, "no-cache");
     }
 
     private static String extension(String file) {

@@ -116,8 +116,7 @@ final class Furnishing {
         String branch = building.name().english();
         var request = UpdateBranchRequest.newBuilder()
                 .setBranch(branch)
-                .setNameDe(building.name().german())
-                .setNameZh(building.name().chinese())
+                .putAllNames(building.name().translations())
                 .setContact("desk@library.example");
         calls.call(SeatServiceGrpc.getUpdateBranchMethod(), request.build());
         var rules = BookingRules.newBuilder()
@@ -132,8 +131,7 @@ final class Furnishing {
         var request = UpdateAreaRequest.newBuilder()
                 .setBranch(room.branch())
                 .setArea(room.area())
-                .setNameDe(room.name().german())
-                .setNameZh(room.name().chinese())
+                .putAllNames(room.name().translations())
                 .setFloor(room.floor())
                 .setPlan(new FloorPlan(room).shapes());
         calls.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());

@@ -3,6 +3,7 @@ package dlsms.sample;
 import java.time.DayOfWeek;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Map;
 
 /**
  * An area of the sample library.
@@ -12,8 +13,8 @@ import java.util.List;
  */
 record Room(Building building, Name name, String floor, String prefix, Use use, String plan) {
 
-    /** A name in each supported language. The English name is also the id. */
-    record Name(String english, String german, String chinese) {}
+    /** A name and its translations by language tag. The English name is also the id. */
+    record Name(String english, Map<String, String> translations) {}
 
     /** A branch with its weekday opening hours. At weekends it opens two hours later and closes two hours earlier. */
     record Building(Name name, int opens, int closes) {

@@ -4,6 +4,7 @@ import dlsms.sample.Room.Building;
 import dlsms.sample.Room.Name;
 import dlsms.sample.Room.Use;
 import java.util.List;
+import java.util.Map;
 
 /** The buildings and rooms of the sample library. {@link FloorPlan} explains the drawings. */
 final class Rooms {
@@ -12,9 +13,11 @@ final class Rooms {
      * The branch that the pages show first, because it is first in alphabetical order. It never closes, so it shows
      * activity at any hour.
      */
-    static final Building CITY = new Building(new Name("City Campus", "Campus Innenstadt", "市中心校区"), 0, 24);
+    static final Building CITY =
+            new Building(new Name("City Campus", Map.of("de", "Campus Innenstadt", "zh", "市中心校区")), 0, 24);
 
-    static final Building LAW = new Building(new Name("Law Library", "Rechtsbibliothek", "法学图书馆"), 8, 22);
+    static final Building LAW =
+            new Building(new Name("Law Library", Map.of("de", "Rechtsbibliothek", "zh", "法学图书馆")), 8, 22);
 
     static final List<Building> BUILDINGS = List.of(CITY, LAW);
 
@@ -23,7 +26,12 @@ final class Rooms {
      * staff page with the first area in alphabetical order.
      */
     static final Room FIRST = new Room(
-            CITY, new Name("Great Reading Room", "Großer Lesesaal", "大阅览室"), "1", "R", new Use(.92, .47, false), """
+            CITY,
+            new Name("Great Reading Room", Map.of("de", "Großer Lesesaal", "zh", "大阅览室")),
+            "1",
+            "R",
+            new Use(.92, .47, false),
+            """
             [ ~~~~~~~   ~~~~~~~
               p p p p   p p p p
             ! =======   ======= !
@@ -44,7 +52,12 @@ final class Rooms {
             """);
 
     private static final Room SILENT = new Room(
-            CITY, new Name("Silent Study", "Stiller Bereich", "静音自习区"), "2", "S", new Use(.97, .12, true), """
+            CITY,
+            new Name("Silent Study", Map.of("de", "Stiller Bereich", "zh", "静音自习区")),
+            "2",
+            "S",
+            new Use(.97, .12, true),
+            """
             [ ~~~~~~~~~~  ~~~~~~~~~~
               = = = = = = = = = = = =
               p p p p p p p p p p p p
@@ -62,7 +75,12 @@ final class Rooms {
 
     /** An area in which one user can reserve several seats for a group. */
     static final Room COMMONS = new Room(
-            CITY, new Name("Learning Commons", "Lernlandschaft", "学习共享空间"), "0", "L", new Use(.8, .08, false), """
+            CITY,
+            new Name("Learning Commons", Map.of("de", "Lernlandschaft", "zh", "学习共享空间")),
+            "0",
+            "L",
+            new Use(.8, .08, false),
+            """
             [ ~~~~~~~~~~~~~~~~~~~~~~~~~
                 p p      p p      p p
               o === o  o === o  o === o !
@@ -77,8 +95,13 @@ final class Rooms {
                                         ]
             """);
 
-    private static final Room COMPUTERS =
-            new Room(CITY, new Name("Media Lab", "Medienlabor", "多媒体室"), "2", "M", new Use(.7, .06, false), """
+    private static final Room COMPUTERS = new Room(
+            CITY,
+            new Name("Media Lab", Map.of("de", "Medienlabor", "zh", "多媒体室")),
+            "2",
+            "M",
+            new Use(.7, .06, false),
+            """
             [
             ! =======   =======
             ! m m m m   m m m m
@@ -95,8 +118,13 @@ final class Rooms {
                                 ]
             """);
 
-    private static final Room GROUPS =
-            new Room(CITY, new Name("Group Rooms", "Gruppenräume", "研讨室"), "3", "G", new Use(.95, .05, false), """
+    private static final Room GROUPS = new Room(
+            CITY,
+            new Name("Group Rooms", Map.of("de", "Gruppenräume", "zh", "研讨室")),
+            "3",
+            "G",
+            new Use(.95, .05, false),
+            """
             [ ~~~ [ ~~~ [ ~~~ [ ~~~
               ===   ===   ===   ===
                4     4     x     8
@@ -113,7 +141,12 @@ final class Rooms {
             """);
 
     private static final Room LAW_HALL = new Room(
-            LAW, new Name("Law Reading Room", "Juristischer Lesesaal", "法学阅览室"), "1", "J", new Use(.92, 0, true), """
+            LAW,
+            new Name("Law Reading Room", Map.of("de", "Juristischer Lesesaal", "zh", "法学阅览室")),
+            "1",
+            "J",
+            new Use(.92, 0, true),
+            """
             [ ~~~~~~~~~     ~~~~~~~~~
               p p p p p     p p p p p
               =========     ========= !
@@ -128,8 +161,8 @@ final class Rooms {
                                       ]
             """);
 
-    private static final Room GALLERY =
-            new Room(LAW, new Name("Gallery", "Galerie", "楼廊"), "2", "E", new Use(.55, 0, true), """
+    private static final Room GALLERY = new Room(
+            LAW, new Name("Gallery", Map.of("de", "Galerie", "zh", "楼廊")), "2", "E", new Use(.55, 0, true), """
             [ ~~~~~~~~~~~~~~~~~
               = = = = = = = = =
               p p p p p p p p p

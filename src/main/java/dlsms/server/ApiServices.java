@@ -38,7 +38,9 @@ import dlsms.feature.seats.SeatApi;
 import dlsms.feature.seats.SeatFeed;
 import dlsms.feature.settings.BookingRulesApi;
 import dlsms.feature.settings.LibraryApi;
+import dlsms.feature.settings.LibraryTexts;
 import dlsms.feature.settings.OpeningHoursApi;
+import dlsms.feature.settings.TextApi;
 import dlsms.net.gate.Gate;
 import dlsms.original.OriginalApi;
 import dlsms.service.Gateway;
@@ -82,6 +84,7 @@ public record ApiServices(
                 new TermsApi(new Terms(gateway)),
                 new AccountEndApi(gateway, new MissingPeople(imports)),
                 new LibraryApi(useCases.places()),
+                new TextApi(new LibraryTexts(gateway)),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
                 new ReservationApi(
                         gateway,

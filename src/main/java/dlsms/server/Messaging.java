@@ -64,7 +64,7 @@ final class Messaging implements AutoCloseable {
 
     /** Returns the sender of confirmation codes, or empty if email is not configured. */
     Optional<EmailCodeSender> codes() {
-        return mail.map(MailedCodes::new);
+        return mail.map(sender -> new MailedCodes(sender, gateway::translations));
     }
 
     /** Returns the push notification sender, or empty if push is not configured. */
@@ -92,7 +92,8 @@ final class Messaging implements AutoCloseable {
     private BiFunction<User, PersonalNotice, List<Letter.Link>> links() {
         var actions = new ActionLinks(gateway::clusterSecret);
         return config.site()
-                .<BiFunction<User, PersonalNotice, List<Letter.Link>>>map(site -> new MessageLinks(site, actions))
+                .<BiFunction<User, PersonalNotice, List<Letter.Link>>>map(
+                        site -> new MessageLinks(site, actions, gateway::translations))
                 .orElse((user, notice) -> List.of());
     }
 

@@ -17,7 +17,6 @@ import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.Gate;
 import dlsms.service.Gateway;
 import dlsms.service.Readiness;
-import dlsms.service.WallClocks;
 import dlsms.service.grpc.GrpcApi;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -108,7 +107,7 @@ public final class Server implements AutoCloseable {
 
             Optional<HostPort> peerAddress = replica.openPeerPort(api.probe(), doctor);
             publicPort = parts.own(new PublicPort(config.grpcAddress(), api, metrics.calls(), io));
-            httpPort = web.serve(api.directCalls(metrics.calls()), new WallClocks(gateway), access);
+            httpPort = web.serve(api.directCalls(metrics.calls()), gateway, access);
             replica.start();
             tasks.start(replica, useCases.noticeList(), metrics.registry());
             ports = OpenPorts.of(config, publicPort.port(), peerAddress, httpPort);

@@ -4,6 +4,7 @@ import dlsms.feature.account.Access;
 import dlsms.http.HttpPort;
 import dlsms.net.gate.Gate;
 import dlsms.original.OriginalRoutes;
+import dlsms.service.Gateway;
 import dlsms.service.WallClocks;
 import dlsms.service.grpc.DirectCalls;
 import java.util.List;
@@ -37,9 +38,15 @@ final class WebPort {
     }
 
     /** Starts serving the API and the pages. Fails if a port is in use, so call it before joining the cluster. */
-    HttpPort serve(DirectCalls calls, WallClocks clocks, Access access) {
+    HttpPort serve(DirectCalls calls, Gateway gateway, Access access) {
         HttpPort port = opening.opened();
-        port.open(calls, OriginalRoutes::all, clocks, config.access().corsOrigins(), access);
+        port.open(
+                calls,
+                OriginalRoutes::all,
+                new WallClocks(gateway),
+                config.access().corsOrigins(),
+                access,
+                gateway::translations);
         tls.ifPresent(each -> parts.own(
                         new PeriodicChecks(List.of(() -> each.reloadIfChanged(keys -> port.renew(keys.managers())))))
                 .start());

@@ -22,6 +22,7 @@ import dlsms.engine.node.Node;
 import dlsms.engine.node.ProposalOutcome;
 import dlsms.engine.node.ReadLevel;
 import dlsms.engine.node.ReadResult;
+import dlsms.integration.language.Translations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,6 +49,7 @@ public final class Gateway implements AutoCloseable {
     private final SeatMachine machine;
     private final IoThread io;
     private final Readiness readiness;
+    private final CurrentTranslations translations = new CurrentTranslations();
     private final ExecutorService aside = Executors.newVirtualThreadPerTaskExecutor();
 
     public Gateway(Node node, SeatMachine machine) {
@@ -237,6 +239,11 @@ public final class Gateway implements AutoCloseable {
     /** Returns the secrets with which a user's keys may have been signed, including those from before a restore. */
     public List<byte[]> secretsFor(UserId user) {
         return machine.cluster().orElseThrow().secretsFor(user);
+    }
+
+    /** Returns all languages with the library's own texts, as this node has them. Needs no majority. */
+    public Translations translations() {
+        return translations.of(machine.ownTexts());
     }
 
     public Node node() {

@@ -3,7 +3,7 @@
 import { sentence } from './refusals.js';
 import { write } from './taps.js';
 import { setClock } from './times.js';
-import { language } from './words.js';
+import { localName } from './words.js';
 
 /** A request that was refused or got no response. The message can be shown to users. */
 export class Problem extends Error {
@@ -15,6 +15,7 @@ export class Problem extends Error {
     super(sentence(body));
     this.status = status;
     this.reason = body.reason ?? '';
+    this.detail = body.detail ?? '';
     this.details = body.details ?? {};
     this.field = this.details.field ?? '';
   }
@@ -224,7 +225,7 @@ function useLocalNames(answer) {
   const { branches, areas } = answer.place?.branches ? answer.place : answer;
   for (const place of [branches, areas, answer.own_areas].flatMap((all) => all ?? [])) {
     if (place.name) {
-      Object.assign(useLocalNames(place), { usual_name: place.name, name: place[`name_${language}`] || place.name });
+      Object.assign(useLocalNames(place), { usual_name: place.name, name: localName(place.names) || place.name });
     }
   }
   return answer;

@@ -11,13 +11,14 @@
 
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
   const { branch, area, language: wanted = document.documentElement.lang } = script.dataset;
-  const tag = wanted.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,2}/i)?.[0] ?? 'en';
+  const tag = wanted.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}/i)?.[0] ?? 'en';
   /** @type {import('./language.js').Section} */
-  const { language, texts } = (await import(new URL(`/texts/${tag}/widget.js`, script.src).href)).default;
+  const { language, direction, texts } = (await import(new URL(`/texts/${tag}/widget.js`, script.src).href)).default;
 
   const list = document.createElement('ul');
   list.className = 'dlsms-free';
   list.lang = language;
+  list.dir = direction;
   script.after(list);
 
   /**
@@ -39,10 +40,11 @@
 
   /** @param {FreePlace} place */
   function line({ open, free = 0, seats = 0, ...place }) {
-    const name = place[/** @type {'name_en'} */ (`name_${language}`)] || place.name;
+    const tags = language.split('-').map((_, dropped, parts) => parts.slice(0, parts.length - dropped).join('-'));
+    const name = tags.map((each) => place.names?.[each]).find(Boolean) ?? place.name;
     const count = document.createElement('strong');
     count.textContent = open
-      ? texts.free.replace('{{free}}', `${free}`).replace('{{seats}}', `${seats}`) : texts.closed;
+      ? texts.free.replace(/\{\{free\}\}/g, `${free}`).replace(/\{\{seats\}\}/g, `${seats}`) : texts.closed;
     return item(open ? (free ? 'open' : 'full') : 'closed', `${name}: `, count);
   }
 

@@ -10,6 +10,7 @@
  * @property {string} direction `ltr` or `rtl`
  * @property {string} formats the locale for dates and numbers if the language is not used in the browser's region
  * @property {Record<string, string>} languages the native names of all languages, by tag
+ * @property {string[]} englishPlurals the keys of untranslated texts, which need the English plural rules
  * @property {Record<string, string>} texts
  */
 
@@ -18,7 +19,7 @@ const preferencesMax = 10;
 
 /** The language that the user has chosen on this device, followed by the browser's languages. */
 export const preferred = [localStorage.getItem(storageKey) ?? '', ...navigator.languages, 'en']
-  .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,2}$/i.test(tag)).slice(0, preferencesMax);
+  .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag)).slice(0, preferencesMax);
 
 /** @param {string} name @returns {Promise<Section>} */
 export const loadSection = async (name) => (await import(`/texts/${preferred}/${name}.js`)).default;

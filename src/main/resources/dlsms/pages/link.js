@@ -9,7 +9,7 @@ import { brand, links, loadLibrary } from './library.js';
 import { sentence } from './refusals.js';
 import { contextOf } from './standing.js';
 import { ending, time, when } from './times.js';
-import { language, say } from './words.js';
+import { localName, say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
 
@@ -83,7 +83,7 @@ function shown({ action, state, reason, text, details, ...seat }) {
   const values = seat.start_time
     ? { from: when(time(seat.start_time)), until: ending(time(seat.end_time), time(seat.start_time)) } : {};
   values.context = contextOf(seat.group_room);
-  const place = [seat.branch_names?.[language] ?? seat.branch, seat.area_names?.[language] ?? seat.area]
+  const place = [localName(seat.branch_names) ?? seat.branch, localName(seat.area_names) ?? seat.area]
     .filter(Boolean).join(' · ');
   return html`
     ${place ? html`<small>${place}</small>` : nothing}

@@ -43,10 +43,13 @@ function regionalLocale() {
   }
 }
 
-const plural = new Intl.PluralRules(language);
+const englishPlurals = sections.flatMap((each) => each.englishPlurals);
+const ownRules = new Intl.PluralRules(language);
+const englishRules = new Intl.PluralRules('en');
 
 /** @param {Record<string, string>} from @param {string} key @param {Values} values */
-function translate(from, key, values) {
+function translate(from, key, values, inEnglish = englishPlurals) {
+  const plural = inEnglish.includes(key) ? englishRules : ownRules;
   const text = from[`${key}_${values.context}`]
     ?? from[`${key}_${plural.select(Number(values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
   return text.replace(/\{\{(\w+)\}\}/g, (all, name) => String(values[name] ?? all));
@@ -71,8 +74,20 @@ export const count = (text, count, values = {}) => say(text, { count, ...values 
  */
 export async function loadTexts(name) {
   const section = await loadSection(name);
-  return (text, values = {}) => translate(section.texts, String(text), values);
+  return (text, values = {}) => translate(section.texts, String(text), values, section.englishPlurals);
 }
+
+/**
+ * Returns a place's name in the user's language or its base language, if it has one.
+ * @param {Record<string, string>} [names]
+ * @returns {string | undefined}
+ */
+export const localName = (names, tag = language) =>
+  (tag ? names?.[tag] ?? localName(names, tag.replace(/-?[^-]+$/, '')) : undefined);
+
+/** Returns a language's name. Accounts store the tag in lower case. */
+export const languageName = (tag = '') =>
+  Object.entries(languages).find(([each]) => each.toLowerCase() === tag.toLowerCase())?.[1] ?? tag;
 
 /** Compares names in natural order (floor 2 before floor 10), ignoring case and accents. */
 export const byName = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' }).compare;

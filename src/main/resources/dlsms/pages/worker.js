@@ -80,12 +80,12 @@ worker.addEventListener('push', (/** @type {any} */ event) => {
 
 /**
  * Shows a notification, replacing any older one with the same tag. A duplicate message does not alert the user again.
- * @param {{id: string, title: string, body: string, lang: string, tag: string, page: string}} message
+ * @param {{id: string, title: string, body: string, lang: string, dir: string, tag: string, page: string}} message
  */
-async function notify({ id, title, body, lang, tag, page }) {
+async function notify({ id, title, body, lang, dir, tag, page }) {
   const shown = await worker.registration.getNotifications({ tag });
   const isNew = shown.every((/** @type {Notification} */ each) => each.data.id !== id);
-  await worker.registration.showNotification(title, { body, lang, tag, renotify: isNew, data: { id, page } });
+  await worker.registration.showNotification(title, { body, lang, dir, tag, renotify: isNew, data: { id, page } });
 }
 
 worker.addEventListener('notificationclick', (/** @type {any} */ event) => {

@@ -148,7 +148,10 @@ class LibraryCommandsTest {
         assertThat(node.type("log", "tail", "-n", "200").out())
                 .contains("change the details in Main Library: name_de Altbau")
                 .doesNotContain("Optional", "Change[");
-        json("branch", "change", "Main Library", "--name", "", "--name-de", "", "--contact", "");
+        assertThat(json("branch", "change", "Main Library", "--name-in", "cy=Prif")
+                        .toString())
+                .contains("\"cy\":\"Prif\"");
+        json("branch", "change", "Main Library", "--name", "", "--name-in", "cy=", "--name-de", "", "--contact", "");
     }
 
     @Test

@@ -44,9 +44,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,13 +91,20 @@ public final class WebNode implements AutoCloseable {
                 OriginalRoutes::all,
                 new WallClocks(one.gateway),
                 List.of(FRIEND),
-                access);
+                access,
+                one.gateway::translations);
         port.currentRouter().route().order(StaticPages.ORDER - 1).handler(cachedPages);
     }
 
     /** Serves the pages without the shortcuts of {@link CachedPages}. Call this before a browser opens a page. */
     public void servePagesUnchanged() {
         cachedPages.turnOff();
+    }
+
+    /** Uploads a language file as staff. Call this before a browser opens a page. */
+    public void addLanguage(String tag, String json) {
+        String content = Base64.getEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
+        JsonCalls.staff(this).ok("POST /v1/texts/" + tag + "/file", "{'content':'" + content + "'}");
     }
 
     /** Answers further requests for a file with 429, as nginx does in an overload. */

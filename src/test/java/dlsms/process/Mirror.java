@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.seat.DailyDrawRecord;
 import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -129,7 +130,7 @@ record Mirror(List<String> rows, List<String> events, List<String> notifications
             case Reservation reservation -> List.of(line(reservation));
             case WaitlistEntry entry -> List.of(line(entry));
             case PlaceRecord set -> List.of(); // the load sets no places
-            case LoanRecord _, DailyDrawRecord _ -> List.of(); // the load creates no loans or draws
+            case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> List.of(); // the load creates none of these
         };
     }
 

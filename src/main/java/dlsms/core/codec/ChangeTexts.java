@@ -77,7 +77,7 @@ final class ChangeTexts {
         library.computeIfPresent(LibraryDetail.LOGO, (logo, data) -> data.isEmpty() ? "" : "new picture");
         return new ChangeTexts()
                 .add("name", change.name())
-                .add(change.localNames(), LocalName::field)
+                .add(change.localNames(), LocalName::fieldOf)
                 .add("floor", change.floor())
                 .add("contact", change.contact())
                 .add("plan", change.plan().map(shapes -> "with " + shapes.size() + " shapes"))

@@ -103,6 +103,7 @@ final class CommandDecoder {
                     command -> new SeatCommand.SetPassword(
                             new UserId(command.getSetPassword().getUserId()),
                             command.getSetPassword().getPasswordHash())),
+            body(BodyCase.SET_TEXTS, command -> OwnTextCodec.decode(command.getSetTexts())),
             body(BodyCase.CHANGE_PLACE, command -> PlaceCodec.decode(command.getChangePlace())),
             body(BodyCase.SET_BOOKING_RULES, command -> setRules(PlaceCodec.decode(command.getSetBookingRules()))),
             body(BodyCase.CHANGE_USER, command -> UserCodec.decode(command.getChangeUser())),

@@ -105,6 +105,7 @@ final class CommandEncoder {
             case SeatCommand.SetPassword(UserId user, String hash) ->
                 target.setSetPassword(
                         SetPassword.newBuilder().setUserId(user.value()).setPasswordHash(hash));
+            case SeatCommand.SetTexts set -> target.setSetTexts(OwnTextCodec.encode(set));
             case SeatCommand.ChangePlace change -> target.setChangePlace(PlaceCodec.encode(change));
             case SeatCommand.SetBookingRules set -> target.setSetBookingRules(PlaceCodec.encode(set));
             case SeatCommand.ChangeUser change -> target.setChangeUser(UserCodec.encode(change));

@@ -155,6 +155,9 @@ final class CommandTexts {
             case SeatCommand.SetCode code -> "let user " + code.user() + " set a password with a code";
             case SeatCommand.ImportUsers users -> "import " + users.users().size() + " users";
             case SeatCommand.ImportSeats seats -> "import " + seats.seats().size() + " seats";
+            case SeatCommand.SetTexts set ->
+                (set.replace() ? "replace the own texts with " : "change ")
+                        + set.texts().size() + " texts in " + set.language();
             case SeatCommand.ChangePlace change ->
                 "change the details" + place(change.scope()) + ": " + line(ChangeTexts.of(change.change()));
             case SeatCommand.SetBookingRules rules ->

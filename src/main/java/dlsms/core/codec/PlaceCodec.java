@@ -79,7 +79,8 @@ final class PlaceCodec {
                 .setContact(details.contact())
                 .setPlan(encode(details.plan()));
         details.library().forEach((detail, value) -> record.putLibrary(detail.name(), value));
-        NamedFieldCodec.write(details.localNames(), record);
+        NamedFieldCodec.write(LocalName.fields(details.localNames()), record);
+        record.putAllOtherNames(LocalName.others(details.localNames()));
         details.screensOff().ifPresent(off -> {
             record.setScreensOffSince(Micros.of(off.since()));
             off.until().map(Micros::of).ifPresent(record::setScreensOffUntil);
@@ -99,7 +100,7 @@ final class PlaceCodec {
                 ValueCodec.optional(record.hasScreensOffSince(), record.getScreensOffSince())
                         .map(since -> new PlaceDetails.ScreensOff(
                                 since, ValueCodec.optional(record.hasScreensOffUntil(), record.getScreensOffUntil()))),
-                NamedFieldCodec.read(LocalName.values(), record));
+                LocalName.joined(NamedFieldCodec.read(LocalName.values(), record), record.getOtherNamesMap()));
     }
 
     /** @throws CorruptDataException if a detail is unknown */
@@ -149,7 +150,8 @@ final class PlaceCodec {
         command.change().contact().ifPresent(encoded::setContact);
         command.change().plan().map(PlaceCodec::encode).ifPresent(encoded::setPlan);
         command.change().library().forEach((detail, value) -> encoded.putLibrary(detail.name(), value));
-        NamedFieldCodec.write(command.change().localNames(), encoded);
+        NamedFieldCodec.write(LocalName.fields(command.change().localNames()), encoded);
+        encoded.putAllOtherNames(LocalName.others(command.change().localNames()));
         return encoded.build();
     }
 
@@ -160,7 +162,7 @@ final class PlaceCodec {
                 Optional.of(command.getContact()).filter(any -> command.hasContact()),
                 Optional.of(command.getPlan()).filter(any -> command.hasPlan()).map(PlaceCodec::decode),
                 library(command.getLibraryMap()),
-                NamedFieldCodec.read(LocalName.values(), command));
+                LocalName.joined(NamedFieldCodec.read(LocalName.values(), command), command.getOtherNamesMap()));
         return new SeatCommand.ChangePlace(new Scope(command.getBranch(), command.getArea()), change);
     }
 }

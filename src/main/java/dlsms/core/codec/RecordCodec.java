@@ -9,6 +9,7 @@ import dlsms.core.seat.DrawResult;
 import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -24,6 +25,7 @@ import dlsms.wire.command.StoredDrawEntry;
 import dlsms.wire.command.StoredDrawResult;
 import dlsms.wire.command.StoredLoan;
 import dlsms.wire.command.StoredLoanPlace;
+import dlsms.wire.command.StoredTexts;
 import dlsms.wire.command.UserRecord;
 import dlsms.wire.command.WaitlistRecord;
 
@@ -48,6 +50,7 @@ public final class RecordCodec {
             case Application application -> AllocationCodec.encode(application);
             case DrawEntry entry -> WishCodec.encode(entry);
             case DrawResult result -> WishCodec.encode(result);
+            case OwnTexts own -> OwnTextCodec.encode(own);
         };
     }
 
@@ -67,6 +70,7 @@ public final class RecordCodec {
             case StoredApplication application -> AllocationCodec.decode(application);
             case StoredDrawEntry entry -> WishCodec.decode(entry);
             case StoredDrawResult result -> WishCodec.decode(result);
+            case StoredTexts own -> OwnTextCodec.decode(own);
             default -> throw new IllegalArgumentException("no record: " + encoded.getDescriptorForType());
         };
     }
@@ -88,6 +92,7 @@ public final class RecordCodec {
             case Application application -> any.setApplication(AllocationCodec.encode(application));
             case DrawEntry entry -> any.setDrawEntry(WishCodec.encode(entry));
             case DrawResult result -> any.setDrawResult(WishCodec.encode(result));
+            case OwnTexts own -> any.setOwnTexts(OwnTextCodec.encode(own));
         }
         return any.build();
     }

@@ -5,6 +5,7 @@ import dlsms.core.seat.Cause;
 import dlsms.core.seat.DailyDrawRecord;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
@@ -73,7 +74,7 @@ final class HopelessWaits {
                     case WaitlistEntry entry -> false;
                     case User user -> false;
                     case PlaceDetails details -> false;
-                    case LoanRecord _, DailyDrawRecord _ -> false;
+                    case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> false;
                 })
                 .isPresent();
     }

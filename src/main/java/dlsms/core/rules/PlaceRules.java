@@ -29,7 +29,9 @@ final class PlaceRules {
         Optional<PlaceDetails> before = details.get(scope);
         return details.numberFor(scope)
                 .map(number -> change.of(before.orElse(PlaceDetails.none(number, scope))))
-                .map(after -> Decision.set(cause, before, after, after.isEmpty()))
+                .map(after -> after.localNames().size() > PlaceDetails.NAMES_MAX
+                        ? Decision.of(Refusal.limitReached("placeNamesMax", PlaceDetails.NAMES_MAX))
+                        : Decision.set(cause, before, after, after.isEmpty()))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.NUMBERS_MAX)));
     }
 }

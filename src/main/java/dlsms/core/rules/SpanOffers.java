@@ -8,6 +8,7 @@ import dlsms.core.seat.DailyDrawRecord;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Reservation;
@@ -117,7 +118,7 @@ final class SpanOffers {
                                 context.now()));
             case BookingRules rules -> placeChanged(rules, new Slot(context.now(), Instant.MAX));
             case PlaceDetails details -> {}
-            case LoanRecord _, DailyDrawRecord _ -> {}
+            case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> {}
         }
     }
 

@@ -96,6 +96,7 @@ final class StaffRights {
         return command instanceof SeatCommand.OfAccount one
                 ? state.user(one.user()).stream().allMatch(StaffRights::isOrdinary)
                 : command instanceof AccountCommand
+                        || command instanceof SeatCommand.SetTexts
                         || command instanceof ImportReservations
                         || command instanceof PrivacyCommand.SetTerms
                         || command instanceof PrivacyCommand.NoteExport;
@@ -134,6 +135,7 @@ final class StaffRights {
                 Stream.of(named(state, set.scope().branch()));
             case SeatCommand.SetOpeningHours set ->
                 Stream.of(named(state, set.scope().branch()));
+            case SeatCommand.SetTexts _ -> Stream.empty();
             case SeatCommand.ChangePlace change ->
                 Stream.of(named(state, change.scope().branch()));
             case LendingCommand lending -> Stream.of(of(state, lending));

@@ -73,6 +73,8 @@ public enum Cause {
     USE_COUNTED,
     /** Staff changed the details of a branch or an area. */
     PLACE_CHANGED,
+    /** Staff changed the library's own texts in a language. */
+    TEXTS_SET,
     /** A waitlist entry cannot be satisfied. The entry is removed if its seats are permanently gone. */
     WAIT_HOPELESS,
     /** The account was linked to an identity at the university's sign-in service. */

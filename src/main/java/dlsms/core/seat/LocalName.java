@@ -2,26 +2,56 @@ package dlsms.core.seat;
 
 import dlsms.core.seat.value.NamedField;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A language into which the name of a branch or an area can be translated. Needs level 2. */
+/**
+ * The languages whose place names have a field of their own, such as {@code name_de}. Level 2 knows only these, so they
+ * keep their encoding. Never add a constant: all other languages are stored by tag.
+ */
 public enum LocalName implements NamedField {
     EN,
     DE,
     ZH;
 
-    /** Returns the constant for a language tag such as {@code de-AT}, or {@link #EN} for unsupported languages. */
-    public static LocalName forReaderOf(String language) {
-        String code = language.split("-", 2)[0];
-        Optional<LocalName> own = Stream.of(values())
-                .filter(each -> each.language().equalsIgnoreCase(code))
-                .findFirst();
-        return own.orElse(EN);
+    /** Returns the names that have a field of their own. */
+    public static SortedMap<LocalName, String> fields(Map<String, String> names) {
+        var fields = new TreeMap<LocalName, String>();
+        for (LocalName each : values()) {
+            if (names.containsKey(each.language())) {
+                fields.put(each, names.get(each.language()));
+            }
+        }
+        return fields;
     }
 
-    /** Returns the language code, such as {@code de}. */
-    public String language() {
+    /** Returns the names that have no field of their own, and so need level 3. */
+    public static SortedMap<String, String> others(Map<String, String> names) {
+        var others = new TreeMap<>(names);
+        Stream.of(values()).map(LocalName::language).forEach(others::remove);
+        return others;
+    }
+
+    /** Returns the names from both sources by language tag. */
+    public static SortedMap<String, String> joined(Map<LocalName, String> fields, Map<String, String> others) {
+        var names = new TreeMap<String, String>();
+        fields.forEach((field, name) -> names.put(field.language(), name));
+        names.putAll(others);
+        return names;
+    }
+
+    /** Returns the API field for the name in a language, such as {@code name_de} or {@code names.cy}. */
+    public static String fieldOf(String tag) {
+        return Stream.of(values())
+                .filter(each -> each.language().equals(tag))
+                .map(LocalName::field)
+                .findFirst()
+                .orElse("names." + tag);
+    }
+
+    private String language() {
         return name().toLowerCase(Locale.ROOT);
     }
 

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param plan the shapes on an area's floor plan, other than seats
  * @param library the library-wide details; empty for branches and areas
  * @param screensOff the most recent period in which an area needed no code because its screens were offline
- * @param localNames translations of {@code name}
+ * @param localNames translations of {@code name}, by language tag
  */
 public record PlaceDetails(
         int number,
@@ -29,8 +29,11 @@ public record PlaceDetails(
         List<PlanShape> plan,
         SortedMap<LibraryDetail, String> library,
         Optional<ScreensOff> screensOff,
-        SortedMap<LocalName, String> localNames)
+        SortedMap<String, String> localNames)
         implements PlaceRecord {
+
+    /** The maximum number of translated names of one place. */
+    public static final int NAMES_MAX = 50;
 
     public PlaceDetails {
         plan = List.copyOf(plan);
@@ -50,9 +53,10 @@ public record PlaceDetails(
         return name.isEmpty() ? id : name;
     }
 
-    /** Returns the display name in a language such as {@code de}. */
+    /** Returns the display name in a language such as {@code pt-BR}, or else in its base language. */
     public String shown(String language) {
-        return localNames.getOrDefault(LocalName.forReaderOf(language), shown());
+        int baseEnd = language.lastIndexOf('-');
+        return localNames.getOrDefault(language, baseEnd < 0 ? shown() : shown(language.substring(0, baseEnd)));
     }
 
     /**
@@ -88,7 +92,7 @@ public record PlaceDetails(
             Optional<String> contact,
             Optional<List<PlanShape>> plan,
             SortedMap<LibraryDetail, String> library,
-            SortedMap<LocalName, String> localNames) {
+            SortedMap<String, String> localNames) {
 
         public Change {
             library = Collections.unmodifiableSortedMap(new TreeMap<>(library));
@@ -105,7 +109,7 @@ public record PlaceDetails(
         }
 
         /** Returns a copy that also sets the translated names. */
-        public Change with(SortedMap<LocalName, String> names) {
+        public Change with(SortedMap<String, String> names) {
             return new Change(name, floor, contact, plan, library, names);
         }
 

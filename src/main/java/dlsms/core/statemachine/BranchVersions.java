@@ -5,6 +5,7 @@ import dlsms.core.seat.DailyDrawRecord;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -87,7 +88,7 @@ final class BranchVersions {
             case WaitlistEntry entry -> entry.offer().ifPresent(offer -> raise(offer.seat(), index, state));
             case BookingRules rules -> {}
             case PlaceDetails details -> {}
-            case LoanRecord _, DailyDrawRecord _ -> {}
+            case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> {}
             case OpeningHours hours -> raiseAll(index);
         }
     }

@@ -1,6 +1,7 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.seat.Cluster;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.Webhook;
 import dlsms.core.storage.AppliedState;
 import java.time.Instant;
@@ -15,5 +16,6 @@ record Published(
         Optional<Instant> nextHeartbeat,
         Optional<Instant> nextDrop,
         Optional<Cluster> cluster,
+        List<OwnTexts> ownTexts,
         int messages,
         List<Webhook> webhooks) {}

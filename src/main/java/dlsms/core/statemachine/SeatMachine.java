@@ -9,6 +9,7 @@ import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
@@ -254,6 +255,7 @@ public final class SeatMachine implements StateMachine {
                 outages.nextHeartbeat(state, Micros.toInstant(applied.stampMicros())),
                 nextDrop,
                 state.cluster(),
+                state.ownTexts(),
                 state.messages().size(),
                 state.messages().webhooks());
     }
@@ -374,6 +376,11 @@ public final class SeatMachine implements StateMachine {
     /** Returns the cluster's identity, or empty until its first command is applied. Thread-safe. */
     public Optional<Cluster> cluster() {
         return published.cluster();
+    }
+
+    /** Returns {@link SeatState#ownTexts} as of {@link #appliedIndex}. Thread-safe. */
+    public List<OwnTexts> ownTexts() {
+        return published.ownTexts();
     }
 
     /** Returns the number of queued messages. Thread-safe. */

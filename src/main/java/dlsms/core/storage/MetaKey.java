@@ -63,6 +63,7 @@ final class MetaKey {
     static final byte[] APPLICATIONS = text("application/");
     static final byte[] DRAW_ENTRIES = text("draw-entry/");
     static final byte[] DRAW_RESULTS = text("draw-result/");
+    static final byte[] OWN_TEXTS = text("own-texts/");
 
     /** The prefix of outgoing messages. */
     static final byte[] MESSAGES = text("message/");
@@ -85,6 +86,7 @@ final class MetaKey {
             APPLICATIONS,
             DRAW_ENTRIES,
             DRAW_RESULTS,
+            OWN_TEXTS,
             MESSAGES,
             ANNOUNCEMENTS);
 

@@ -12,6 +12,7 @@ import dlsms.core.seat.DrawResult;
 import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -26,6 +27,7 @@ import dlsms.wire.command.StoredDrawEntry;
 import dlsms.wire.command.StoredDrawResult;
 import dlsms.wire.command.StoredLoan;
 import dlsms.wire.command.StoredLoanPlace;
+import dlsms.wire.command.StoredTexts;
 import dlsms.wire.command.UserRecord;
 import dlsms.wire.command.WaitlistRecord;
 import java.nio.ByteBuffer;
@@ -77,6 +79,9 @@ final class RecordKind<R extends StateRecord, M extends Message> {
     static final RecordKind<DrawResult, StoredDrawResult> DRAW_RESULT =
             inMeta(DrawResult.class, MetaKey.DRAW_RESULTS, StoredDrawResult.parser());
 
+    static final RecordKind<OwnTexts, StoredTexts> OWN_TEXTS =
+            inMeta(OwnTexts.class, MetaKey.OWN_TEXTS, StoredTexts.parser());
+
     /** All kinds, ordered so that records refer only to records of earlier kinds. */
     static final List<RecordKind<?, ?>> ALL = List.of(
             USER,
@@ -91,7 +96,8 @@ final class RecordKind<R extends StateRecord, M extends Message> {
             LOAN,
             APPLICATION,
             DRAW_ENTRY,
-            DRAW_RESULT);
+            DRAW_RESULT,
+            OWN_TEXTS);
 
     private final Class<R> type;
     private final ColumnFamily family;
@@ -137,6 +143,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
             case Application application -> APPLICATION;
             case DrawEntry entry -> DRAW_ENTRY;
             case DrawResult result -> DRAW_RESULT;
+            case OwnTexts own -> OWN_TEXTS;
         };
     }
 

@@ -11,6 +11,7 @@ import dlsms.core.seat.DrawResult;
 import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
@@ -109,7 +110,7 @@ final class StateVerification {
             case Reservation reservation -> refersToUserAndSeat(reservation);
             case WaitlistEntry entry -> waiting(entry);
             case DrawEntry entry -> require(isUser(entry.user()), "user " + entry.user() + " is missing");
-            case PlaceRecord _, DrawResult _ -> {}
+            case PlaceRecord _, DrawResult _, OwnTexts _ -> {}
             case LoanRecord lending -> refersToItsPlaces(lending);
         }
         state.restore(record); // fails if the reservation overlaps another one

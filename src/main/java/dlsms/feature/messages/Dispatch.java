@@ -125,7 +125,7 @@ public final class Dispatch implements AutoCloseable {
 
     /** Returns the channel's messages to send now. Runs on the main loop while the courier's thread waits. */
     private Stream<Ready> due(SeatState state, MessageChannel channel, Instant now) {
-        var letters = new Letters(state, site, links);
+        var letters = new Letters(state, gateway.translations(), site, links);
         Set<String> sending = inFlight.get(channel);
         int max = senders.get(channel).atOnceMax();
         return state.messages().due(channel, now, max + sending.size()).stream()

@@ -3,6 +3,7 @@ package dlsms.feature.messages;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.User;
 import dlsms.feature.reservations.CalendarIds;
+import dlsms.integration.language.Translations;
 import java.net.URI;
 import java.time.ZoneId;
 import java.util.List;
@@ -26,13 +27,19 @@ public record Letter(
         Optional<LoanFacts> loan) {
 
     /** The display names of a seat and its location. A missing name is an empty string. */
-    public record SeatLocation(String seat, String area, String floor, String branch) {}
+    public record SeatLocation(String seat, String area, String floor, String branch, boolean isRoom) {
+
+        public SeatLocation(String seat, String area, String floor, String branch) {
+            this(seat, area, floor, branch, false);
+        }
+    }
 
     /** @param address the base URL of the web pages, such as {@code https://seats.uni.example}; empty if not set */
-    public record Library(String name, String address, ZoneId zone, CalendarIds calendarIds) {
+    public record Library(
+            String name, String address, ZoneId zone, CalendarIds calendarIds, Translations translations) {
 
         public Library(String name, String address, ZoneId zone) {
-            this(name, address, zone, CalendarIds.NUMBERED);
+            this(name, address, zone, CalendarIds.NUMBERED, Translations.bundled());
         }
     }
 

@@ -2,7 +2,6 @@ package dlsms.feature.messages;
 
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.PlaceDetails;
-import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
@@ -10,6 +9,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.feature.reservations.CalendarIds;
+import dlsms.integration.language.Translations;
 import java.net.URI;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -23,6 +23,7 @@ import java.util.function.BiFunction;
 final class Letters {
 
     private final SeatState state;
+    private final Translations translations;
     private final Optional<URI> site;
     private final BiFunction<User, PersonalNotice, List<Letter.Link>> links;
 
@@ -30,8 +31,13 @@ final class Letters {
      * @param site the base URL of the web pages
      * @param links creates the links for a notice
      */
-    Letters(SeatState state, Optional<URI> site, BiFunction<User, PersonalNotice, List<Letter.Link>> links) {
+    Letters(
+            SeatState state,
+            Translations translations,
+            Optional<URI> site,
+            BiFunction<User, PersonalNotice, List<Letter.Link>> links) {
         this.state = state;
+        this.translations = translations;
         this.site = site;
         this.links = links;
     }
@@ -68,8 +74,9 @@ final class Letters {
     }
 
     private Addressed addressed(QueuedMessage message, User user, PersonalNotice notice) {
+        String language = MessageWords.of(translations, user).language().tag();
         Optional<Seat> seat = notice.seat().flatMap(state::seat);
-        Optional<LoanFacts> loan = notice.loan().map(news -> LoanFacts.of(state, news, user, notice.time()));
+        Optional<LoanFacts> loan = notice.loan().map(news -> LoanFacts.of(state, news, language, notice.time()));
         var library = new Letter.Library(
                 details(Scope.ALL).map(PlaceDetails::name).orElse(""),
                 site.map(URI::toString).orElse(""),
@@ -77,12 +84,13 @@ final class Letters {
                         .or(() -> loan.map(LoanFacts::scope))
                         .or(() -> waitlistBranch(notice))
                         .orElse(new Scope(notice.branch(), ""))),
-                CalendarIds.in(state));
+                CalendarIds.in(state),
+                translations);
         var letter = new Letter(
                 message.id(),
                 notice,
                 user.withPassword(""),
-                seat.map(each -> place(each, user)),
+                seat.map(each -> place(each, language)),
                 library,
                 site.isEmpty() ? List.of() : links.apply(user, notice),
                 loan);
@@ -99,14 +107,14 @@ final class Letters {
                 .map(entry -> new Scope(entry.branch(), ""));
     }
 
-    private Letter.SeatLocation place(Seat seat, User reader) {
-        String language = reader.standing().profile().get(ProfileField.LANGUAGE);
+    private Letter.SeatLocation place(Seat seat, String language) {
         Scope area = Scope.of(seat);
         return new Letter.SeatLocation(
                 seat.shown(),
                 state.places().detailsOf(area).shown(language),
                 details(area).map(PlaceDetails::floor).orElse(""),
-                state.places().detailsOf(new Scope(seat.branch(), "")).shown(language));
+                state.places().detailsOf(new Scope(seat.branch(), "")).shown(language),
+                seat.isRoom());
     }
 
     private Optional<PlaceDetails> details(Scope place) {

@@ -3,9 +3,7 @@ package dlsms.feature.messages;
 import dlsms.core.seat.Allocation;
 import dlsms.core.seat.LoanNews;
 import dlsms.core.seat.LoanPlace;
-import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.feature.loans.ApplicationView;
 import java.time.Instant;
@@ -27,7 +25,7 @@ public record LoanFacts(
         Optional<ApplicationView.Rank> rank) {
 
     /** Reads the data from the state. Must be called on the main loop. */
-    static LoanFacts of(SeatState state, LoanNews news, User reader, Instant time) {
+    static LoanFacts of(SeatState state, LoanNews news, String language, Instant time) {
         Optional<LoanPlace> place = state.loans().place(news.place());
         Optional<Allocation> allocation = state.loans().allocation(news.allocation());
         Optional<ApplicationView> view = news.application().map(own -> ApplicationView.of(state, own, time));
@@ -38,9 +36,7 @@ public record LoanFacts(
                 "");
         return new LoanFacts(
                 scope,
-                state.places()
-                        .detailsOf(scope)
-                        .shown(reader.standing().profile().get(ProfileField.LANGUAGE)),
+                state.places().detailsOf(scope).shown(language),
                 place,
                 allocation,
                 view.map(ApplicationView::wishes).orElse(List.of()),

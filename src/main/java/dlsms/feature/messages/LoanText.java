@@ -41,7 +41,7 @@ final class LoanText {
     private MessageText write() {
         put("reason", letter.notice().reason());
         put("branch", facts.branch());
-        letter.notice().until().ifPresent(until -> put("until", moment(until)));
+        letter.notice().until().ifPresent(until -> put("until", deadline(until)));
         facts.place().ifPresent(place -> {
             put("place", name(place));
             put("area", place.area());
@@ -77,7 +77,7 @@ final class LoanText {
     private void add(Allocation allocation) {
         AllocationTerms terms = allocation.terms();
         put("title", terms.title());
-        put("closes", moment(terms.applyUntil()));
+        put("closes", deadline(terms.applyUntil()));
         put("days", days(terms.days()));
         boolean isLate = allocation.isFrozenAfter(terms.number());
         values.put("source", source(isLate ? terms.substitute() : terms.number()));
@@ -159,6 +159,10 @@ final class LoanText {
 
     private String days(RuleTerms.Days days) {
         return words.date(days.first()) + " – " + words.date(days.last());
+    }
+
+    private String deadline(Instant moment) {
+        return moment(MessageText.deadline(moment, letter.library().zone()));
     }
 
     private String moment(Instant moment) {

@@ -34,21 +34,29 @@ final class MailPage {
     /** @param footer the library's name, and a link to the page with the message settings */
     static String of(MessageText text, List<Letter.Link> links, List<Letter.Link> footer) {
         Map<String, String> values = Map.of(
-                "language", text.language(),
-                "subject", escaped(text.subject()),
-                "paragraphs", paragraphs(text),
+                "language",
+                text.language().tag(),
+                "direction",
+                text.language().direction(),
+                "start",
+                text.language().isRightToLeft() ? "right" : "left",
+                "own",
+                ownParagraph(text),
+                "subject",
+                escaped(text.subject()),
+                "paragraphs",
+                paragraphs(text),
                 "button",
-                        links.stream().limit(1).map(each -> link(BUTTON, each)).collect(Collectors.joining()),
+                links.stream().limit(1).map(each -> link(BUTTON, each)).collect(Collectors.joining()),
                 "links",
-                        links.stream()
-                                .skip(1)
-                                .map(each -> PARAGRAPH.formatted("ink", "#17202e", link(LINK, each)))
-                                .collect(Collectors.joining()),
+                links.stream()
+                        .skip(1)
+                        .map(each -> PARAGRAPH.formatted("ink", "#17202e", link(LINK, each)))
+                        .collect(Collectors.joining()),
                 "footer",
-                        footer.stream()
-                                .map(each ->
-                                        each.address().toString().isEmpty() ? escaped(each.label()) : link(LINK, each))
-                                .collect(Collectors.joining(" · ")));
+                footer.stream()
+                        .map(each -> each.address().toString().isEmpty() ? escaped(each.label()) : link(LINK, each))
+                        .collect(Collectors.joining(" · ")));
         return VALUE.matcher(TEMPLATE).replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1))));
     }
 
@@ -59,6 +67,11 @@ final class MailPage {
                                 .map(each -> PARAGRAPH.formatted("ink", "#17202e", escaped(each))),
                         text.details().stream().map(each -> PARAGRAPH.formatted("soft", "#566072", escaped(each))))
                 .collect(Collectors.joining());
+    }
+
+    private static String ownParagraph(MessageText text) {
+        String lines = text.paragraph().stream().map(MailPage::escaped).collect(Collectors.joining("<br>"));
+        return lines.isEmpty() ? "" : PARAGRAPH.formatted("soft", "#566072", lines);
     }
 
     private static String link(String form, Letter.Link link) {

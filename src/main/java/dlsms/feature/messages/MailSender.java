@@ -4,6 +4,7 @@ import dlsms.core.seat.value.MessagePriority;
 import dlsms.feature.messages.Delivery.Later;
 import dlsms.feature.messages.Delivery.Never;
 import dlsms.feature.messages.Delivery.Sent;
+import dlsms.integration.language.Translations;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.MimeMessage;
@@ -134,7 +135,7 @@ public final class MailSender implements Sender, AutoCloseable {
 
     /** Sends a test email. */
     public Delivery test(String target) {
-        return say("en", "test", Map.of(), target);
+        return say(new MessageWords(Translations.bundled().choose(), false), "test", Map.of(), target);
     }
 
     /**
@@ -142,15 +143,12 @@ public final class MailSender implements Sender, AutoCloseable {
      *
      * @param text the key of the text in the language files
      */
-    Delivery say(String language, String text, Map<String, String> values, String target) {
+    Delivery say(MessageWords words, String text, Map<String, String> values, String target) {
         String id = text + "-" + System.currentTimeMillis() + "-" + shortMailCount.incrementAndGet();
         // Don't send during an outage: retrying a wrong password would lock the account at the mail server.
         return outage.now()
                 .<Delivery>map(each -> each)
-                .orElseGet(() -> start(
-                        id,
-                        target,
-                        () -> writer.say(id, target, MessageText.of(MessageWords.in(language), text, values))));
+                .orElseGet(() -> start(id, target, () -> writer.say(id, target, MessageText.of(words, text, values))));
     }
 
     /** Counts a short email that strangers can cause against the hourly limit, and returns whether it may be sent. */

@@ -38,7 +38,7 @@ final class MailWriter {
     MimeMessage write(Letter letter, String target) throws MessagingException {
         MessageText text = MessageText.of(letter);
         List<Letter.Link> footer = footer(letter);
-        MimeMessage mail = envelope(letter.id(), target, text.subject());
+        MimeMessage mail = envelope(letter.id(), target, text);
         mail.setFrom(sender(letter.library().name()));
         if (offersChoices(letter)) {
             mail.setHeader("List-Unsubscribe", "<" + choices(letter.library()) + ">");
@@ -61,14 +61,14 @@ final class MailWriter {
      * @param id a unique id for the Message-ID header
      */
     MimeMessage say(String id, String target, MessageText text) throws MessagingException {
-        MimeMessage mail = envelope(id, target, text.subject());
+        MimeMessage mail = envelope(id, target, text);
         mail.setFrom(from);
         mail.setText(plain(text, List.of(), List.of()), UTF_8);
         mail.saveChanges();
         return mail;
     }
 
-    private MimeMessage envelope(String id, String target, String subject) throws MessagingException {
+    private MimeMessage envelope(String id, String target, MessageText text) throws MessagingException {
         String host = from.getAddress().substring(from.getAddress().lastIndexOf('@'));
         var mail = new MimeMessage(session) {
             @Override
@@ -80,7 +80,8 @@ final class MailWriter {
         if (replyTo.isPresent()) {
             mail.setReplyTo(new InternetAddress[] {replyTo.get()});
         }
-        mail.setSubject(subject, UTF_8);
+        mail.setSubject(text.language().directed(text.subject()), UTF_8);
+        mail.setHeader("Content-Language", text.language().tag());
         mail.setSentDate(new Date());
         // Suppress out-of-office replies (RFC 3834). Exchange honours only the second header, in which "All" would
         // suppress bounces too.
@@ -125,6 +126,7 @@ final class MailWriter {
 
     private static String plain(MessageText text, List<Letter.Link> links, List<Letter.Link> footer) {
         String body = Stream.concat(Stream.of(text.subject(), text.advice()), text.details().stream())
+                .map(text.language()::directed)
                 .filter(each -> !each.isEmpty())
                 .collect(Collectors.joining("\n"));
         String linkLines = links.stream()
@@ -134,7 +136,9 @@ final class MailWriter {
         String end = footer.stream()
                 .map(each -> (each.label() + " " + each.address()).strip())
                 .collect(Collectors.joining("\n"));
-        return body + "\n" + linkLines + (end.isEmpty() ? "" : "\n-- \n" + end + "\n");
+        String own = text.paragraph().stream().map(text.language()::directed).collect(Collectors.joining("\n"));
+        return body + "\n" + linkLines + (own.isEmpty() ? "" : "\n" + own + "\n")
+                + (end.isEmpty() ? "" : "\n-- \n" + end + "\n");
     }
 
     private static MimeBodyPart part(String text, String type) throws MessagingException {

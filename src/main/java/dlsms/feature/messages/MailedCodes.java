@@ -3,6 +3,7 @@ package dlsms.feature.messages;
 import dlsms.core.seat.Profile;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
+import dlsms.integration.language.Translations;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,16 +24,19 @@ public final class MailedCodes implements EmailCodeSender {
             task -> Thread.ofVirtual().name("mail-code").start(task);
 
     private final MailSender mails;
+    private final Supplier<Translations> translations;
 
-    public MailedCodes(MailSender mails) {
+    public MailedCodes(MailSender mails, Supplier<Translations> translations) {
         this.mails = mails;
+        this.translations = translations;
     }
 
     @Override
     public CompletableFuture<Result<Inputs.Success>> send(User reader, String email, String code) {
-        String language = reader.standing().profile().get(ProfileField.LANGUAGE);
+
         return CompletableFuture.supplyAsync(
-                () -> switch (mails.say(language, "code", Map.of("code", code), email)) {
+                () -> switch (mails.say(
+                        MessageWords.of(translations.get(), reader), "code", Map.of("code", code), email)) {
                     case Delivery.Sent sent -> Result.ok(new Inputs.Success());
                     case Delivery.Later(String problem, Duration pause) ->
                         Result.failed(new Failure.Busy("mailServer", pause.toMillis()));
@@ -47,7 +52,11 @@ public final class MailedCodes implements EmailCodeSender {
         Profile profile = owner.standing().profile();
         THREADS.execute(() -> {
             boolean isSent = mails.takePermit()
-                    && mails.say(profile.get(ProfileField.LANGUAGE), text, values, profile.get(ProfileField.EMAIL))
+                    && mails.say(
+                                    MessageWords.of(translations.get(), owner),
+                                    text,
+                                    values,
+                                    profile.get(ProfileField.EMAIL))
                             instanceof Delivery.Sent;
             if (!isSent) {
                 LOG.warn("event=account-mail-failed user={} text={}", owner.number(), text);

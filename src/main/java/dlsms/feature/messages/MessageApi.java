@@ -8,7 +8,6 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.account.Accounts;
-import dlsms.feature.seats.SeatMessages;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
@@ -202,8 +201,8 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                         .setGroupRoom(place.isRoom())
                         .setArea(place.area().shown())
                         .setBranch(place.branch().shown())
-                        .putAllAreaNames(SeatMessages.localNames(place.area()))
-                        .putAllBranchNames(SeatMessages.localNames(place.branch())));
+                        .putAllAreaNames(place.area().localNames())
+                        .putAllBranchNames(place.branch().localNames()));
         linked.slot()
                 .ifPresent(slot -> message.setStartTime(Convert.timestamp(slot.start()))
                         .setEndTime(Convert.timestamp(slot.end())));

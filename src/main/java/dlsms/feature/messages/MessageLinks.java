@@ -2,15 +2,16 @@ package dlsms.feature.messages;
 
 import dlsms.core.seat.LoanNews;
 import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.Translations;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates a message's links: the reader's available actions or, failing that, a link to a details page. */
@@ -18,16 +19,18 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
 
     private final String site;
     private final ActionLinks actions;
+    private final Supplier<Translations> translations;
 
     /** @param site the base URL of the web pages */
-    public MessageLinks(URI site, ActionLinks actions) {
+    public MessageLinks(URI site, ActionLinks actions, Supplier<Translations> translations) {
         this.site = site.toString().replaceFirst("/+$", "");
         this.actions = actions;
+        this.translations = translations;
     }
 
     @Override
     public List<Letter.Link> apply(User reader, PersonalNotice notice) {
-        MessageWords words = MessageWords.in(reader.standing().profile().get(ProfileField.LANGUAGE));
+        MessageWords words = MessageWords.of(translations.get(), reader);
         List<ActionLink> possible = ActionLinks.of(notice);
         return possible.isEmpty()
                 ? Stream.concat(

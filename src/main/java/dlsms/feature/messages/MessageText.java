@@ -2,11 +2,12 @@ package dlsms.feature.messages;
 
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.value.Slot;
+import dlsms.integration.language.Language;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * @param advice what the reader should do or expect; may be empty
  * @param details the place, the time and the reason given by staff, unless the subject includes them
  */
-public record MessageText(String language, String subject, String advice, List<String> details) {
+public record MessageText(Language language, String subject, String advice, List<String> details) {
 
     private static final Pattern LINK = Pattern.compile("\\S*(?:://|@|\\w\\w[.。]\\p{L}\\p{L})\\S*");
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
@@ -45,6 +46,15 @@ public record MessageText(String language, String subject, String advice, List<S
                 ? words.say("no-check-in", values).orElseThrow()
                 : text.advice();
         return new MessageText(text.language(), text.subject(), advice, details(letter, words, values, text.subject()));
+    }
+
+    /** Returns the lines of the paragraph that the library adds to every email, if any. */
+    List<String> paragraph() {
+        return language.say("email", "paragraph", Map.of())
+                .orElseThrow()
+                .strip()
+                .lines()
+                .toList();
     }
 
     /** Returns the text for a room that still awaits guests or approval. */
@@ -80,7 +90,8 @@ public record MessageText(String language, String subject, String advice, List<S
     }
 
     static MessageWords words(Letter letter) {
-        return MessageWords.in(letter.reader().standing().profile().get(ProfileField.LANGUAGE));
+        return MessageWords.of(letter.library().translations(), letter.reader())
+                .aboutRoom(letter.place().filter(Letter.SeatLocation::isRoom).isPresent());
     }
 
     private static List<String> details(Letter letter, MessageWords words, Map<String, String> values, String subject) {
@@ -118,12 +129,13 @@ public record MessageText(String language, String subject, String advice, List<S
                 },
                 notice.kind() == PersonalNotice.Kind.INVITED ? withoutLinks(notice.reason()) : notice.reason());
         notice.until().ifPresent(until -> {
-            put(values, "until", near(until, notice.time(), zone, words));
+            put(values, "until", near(deadline(until, zone), notice.time(), zone, words));
             put(values, "day", words.day(until, zone));
         });
         notice.reservation()
                 .flatMap(Reservation::checkInDeadline)
-                .ifPresent(deadline -> put(values, "deadline", near(deadline, notice.time(), zone, words)));
+                .ifPresent(deadline ->
+                        put(values, "deadline", near(deadline(deadline, zone), notice.time(), zone, words)));
         notice.reservation().map(Reservation::slot).or(notice::wanted).ifPresent(slot -> {
             put(values, "when", when(slot, zone, words));
             put(values, "start", near(slot.start(), notice.time(), zone, words));
@@ -157,6 +169,12 @@ public record MessageText(String language, String subject, String advice, List<S
             return start + " – " + moment(slot.end(), zone, words);
         }
         return slot.end().isAfter(slot.start()) ? start + " – " + words.clock(slot.end(), zone) : start;
+    }
+
+    /** Returns 23:59 of the day before for a deadline at midnight, which readers could take for a day later. */
+    static Instant deadline(Instant moment, ZoneId zone) {
+        Instant midnight = LocalDate.ofInstant(moment, zone).atStartOfDay(zone).toInstant();
+        return Duration.between(midnight, moment).toMinutes() == 0 ? midnight.minusSeconds(60) : moment;
     }
 
     /** Formats a time, leaving out the date if it is the day of the message. */

@@ -3,8 +3,7 @@ package dlsms.feature.messages;
 import com.google.gson.JsonObject;
 import dlsms.core.seat.LoanNews;
 import dlsms.core.seat.PersonalNotice;
-import dlsms.core.seat.ProfileField;
-import dlsms.core.seat.User;
+import dlsms.integration.language.Language;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,7 +22,7 @@ import java.util.Map;
 record Notification(String id, Text text, String topic, String page, Instant usefulUntil, boolean isUrgent) {
 
     /** @param detail the notification's body; may be empty */
-    record Text(String language, String title, String detail) {}
+    record Text(Language language, String title, String detail) {}
 
     /**
      * The length limit for both title and body. Together they fit in a push message even with multi-byte characters.
@@ -68,8 +67,7 @@ record Notification(String id, Text text, String topic, String page, Instant use
                 : "allocation-" + news.allocation();
     }
 
-    static Notification test(User reader, Instant now) {
-        MessageWords words = MessageWords.in(reader.standing().profile().get(ProfileField.LANGUAGE));
+    static Notification test(MessageWords words, Instant now) {
         MessageText text = MessageText.of(words, "notification", Map.of());
         return new Notification(
                 "test-" + now,
@@ -88,7 +86,8 @@ record Notification(String id, Text text, String topic, String page, Instant use
     String json() {
         var json = new JsonObject();
         json.addProperty("id", id);
-        json.addProperty("lang", text.language());
+        json.addProperty("lang", text.language().tag());
+        json.addProperty("dir", text.language().direction());
         json.addProperty("title", shortened(text.title()));
         json.addProperty("body", shortened(text.detail()));
         json.addProperty("tag", topic);

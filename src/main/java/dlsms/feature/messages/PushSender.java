@@ -123,8 +123,9 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
 
     @Override
     public CompletableFuture<Result<Inputs.Success>> test(User reader) {
+        MessageWords words = MessageWords.of(gateway.translations(), reader);
         List<CompletableFuture<Delivery>> attempts = reader.standing().subscriptions().stream()
-                .map(browser -> gateway.runAsync(() -> send(reader, browser, Notification.test(reader, gateway.now()))))
+                .map(browser -> gateway.runAsync(() -> send(reader, browser, Notification.test(words, gateway.now()))))
                 .toList();
         return CompletableFuture.allOf(attempts.toArray(CompletableFuture[]::new))
                 .thenApply(done ->

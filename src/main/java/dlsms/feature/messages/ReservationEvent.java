@@ -5,9 +5,9 @@ import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.feature.reservations.PersonalCalendars;
+import dlsms.integration.language.Language;
 import dlsms.integration.sheet.CalendarFile;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /** The calendar update that is attached to a message. Calendar feeds contain the same events. */
@@ -67,24 +67,18 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
     }
 
     private static CalendarFile.Event event(Letter letter, Reservation reservation, Letter.SeatLocation place) {
-        String seat = MessageText.words(letter)
-                .say("seat", Map.of("seat", place.seat()))
-                .orElseThrow();
-        String title = place.area().isEmpty() ? seat : seat + " · " + place.area();
+        Language texts = MessageText.words(letter).language();
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 letter.library().calendarIds().of(reservation),
                 CalendarFile.revision(origin.created(), letter.notice().time()),
                 reservation.slot().start(),
                 reservation.slot().end(),
-                reservation.isPending()
-                        ? MessageText.words(letter)
-                                .say("tentative", Map.of("title", title))
-                                .orElseThrow()
-                        : title,
+                PersonalCalendars.title(texts, place.seat(), place.isRoom(), place.area(), reservation.isPending()),
                 place.branch(),
                 reservation.isPending(),
-                PersonalCalendars.link(letter.library().address(), reservation));
+                PersonalCalendars.link(letter.library().address(), reservation),
+                PersonalCalendars.titleLanguage(texts));
     }
 
     /** Returns the iTIP method (RFC 5546), which the email's calendar part must declare. */

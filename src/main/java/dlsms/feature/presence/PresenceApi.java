@@ -1,6 +1,7 @@
 package dlsms.feature.presence;
 
 import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.seat.LocalName;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.value.SeatId;
 import dlsms.feature.account.Access;
@@ -197,7 +198,8 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                 .setFree(place.free())
                 .setOpen(place.open())
                 .addAllAreas(messages(place.areas()));
-        NamedFieldCodec.write(place.details().localNames(), message);
+        message.putAllNames(place.details().localNames());
+        NamedFieldCodec.write(LocalName.fields(place.details().localNames()), message);
         return message.build();
     }
 }

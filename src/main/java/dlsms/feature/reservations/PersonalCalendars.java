@@ -13,7 +13,6 @@ import dlsms.core.seat.value.UserId;
 import dlsms.feature.settings.Places;
 import dlsms.integration.auth.CalendarAddresses;
 import dlsms.integration.language.Language;
-import dlsms.integration.language.Translations;
 import dlsms.integration.sheet.CalendarFile;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -82,7 +81,7 @@ public final class PersonalCalendars {
      * @param language the language of its texts, such as {@code de}; unsupported languages fall back to English
      */
     public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
-        Language texts = Translations.bundled().choose(language);
+        Language texts = gateway.translations().choose(language);
         return gateway.read(
                         call,
                         state -> CalendarAddresses.user(address)
@@ -143,18 +142,30 @@ public final class PersonalCalendars {
             Reservations.Detail detail, CalendarIds ids, Map<Scope, PlaceDetails> places, Language texts, Instant now) {
         Reservation reservation = detail.reservation();
         Seat seat = detail.seat();
-        String area = name(places, Scope.of(seat), texts);
-        String title = say(texts, "seat", Map.of("seat", seat.shown())) + (area.isEmpty() ? "" : " · " + area);
+
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 ids.of(reservation),
                 CalendarFile.revision(origin.created(), now),
                 reservation.slot().start(),
                 reservation.slot().end(),
-                reservation.isPending() ? say(texts, "tentative", Map.of("title", title)) : title,
+                title(texts, seat.shown(), seat.isRoom(), name(places, Scope.of(seat), texts), reservation.isPending()),
                 name(places, new Scope(seat.branch(), ""), texts),
                 reservation.isPending(),
-                link(site, reservation));
+                link(site, reservation),
+                titleLanguage(texts));
+    }
+
+    /** Returns the title of a stay in a calendar. */
+    public static String title(Language texts, String seat, boolean isRoom, String area, boolean isPending) {
+        String title =
+                say(texts, isRoom ? "seat_room" : "seat", Map.of("seat", seat)) + (area.isEmpty() ? "" : " · " + area);
+        return texts.directed(isPending ? say(texts, "tentative", Map.of("title", title)) : title);
+    }
+
+    /** Returns the tag that a title declares. Left-to-right titles keep the plain form that programs may rely on. */
+    public static String titleLanguage(Language texts) {
+        return texts.isRightToLeft() ? texts.tag() : "";
     }
 
     private static String name(Map<Scope, PlaceDetails> places, Scope place, Language texts) {

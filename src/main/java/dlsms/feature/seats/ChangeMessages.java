@@ -9,6 +9,7 @@ import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.value.Slot;
+import dlsms.integration.language.LanguageTags;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.CreateSeatRequest;
@@ -17,6 +18,7 @@ import dlsms.wire.v1.SeatPosition;
 import dlsms.wire.v1.UpdateAreaRequest;
 import dlsms.wire.v1.UpdateBranchRequest;
 import dlsms.wire.v1.UpdateSeatRequest;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +34,7 @@ final class ChangeMessages {
                         Optional.empty(),
                         Optional.of(request.getContact()).filter(any -> request.hasContact()),
                         Optional.empty())
-                .with(localNames(request));
+                .with(localNames(request, request.getNamesMap()));
     }
 
     static PlaceDetails.Change change(UpdateAreaRequest request) {
@@ -41,12 +43,13 @@ final class ChangeMessages {
                         Optional.of(request.getFloor()).filter(any -> request.hasFloor()),
                         Optional.of(request.getContact()).filter(any -> request.hasContact()),
                         Optional.of(PlanMessages.plan(request.getPlan())).filter(any -> request.hasPlan()))
-                .with(localNames(request));
+                .with(localNames(request, request.getNamesMap()));
     }
 
     /** Reads and trims the translated names, so that a blank name counts as empty. */
-    private static SortedMap<LocalName, String> localNames(Message request) {
-        SortedMap<LocalName, String> names = NamedFieldCodec.read(LocalName.values(), request);
+    private static SortedMap<String, String> localNames(Message request, Map<String, String> byTag) {
+        SortedMap<String, String> names = LocalName.joined(NamedFieldCodec.read(LocalName.values(), request), Map.of());
+        byTag.forEach((tag, name) -> names.put(LanguageTags.standard(tag).orElse(tag), name));
         names.replaceAll((language, name) -> name.strip());
         return names;
     }

@@ -1,6 +1,7 @@
 package dlsms.feature.seats;
 
 import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.seat.LocalName;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatDetails;
@@ -15,7 +16,6 @@ import dlsms.wire.v1.Taken;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Converts seats, areas and branches to API messages. The id of a branch or an area is its original name. */
@@ -106,16 +106,10 @@ public final class SeatMessages {
                 .putFeatureCounts(MONITOR, branch.withMonitor());
         Optional.ofNullable(details.get(new Scope(branch.name(), ""))).ifPresent(known -> {
             message.setName(known.shown()).setContact(known.contact());
-            NamedFieldCodec.write(known.localNames(), message);
+            message.putAllNames(known.localNames());
+            NamedFieldCodec.write(LocalName.fields(known.localNames()), message);
         });
         return message.build();
-    }
-
-    /** Returns the translated names of a place, keyed by language code. */
-    public static Map<String, String> localNames(PlaceDetails place) {
-        var names = new TreeMap<String, String>();
-        place.localNames().forEach((local, name) -> names.put(local.language(), name));
-        return names;
     }
 
     public static Area area(Scope area, long seats, Map<Scope, PlaceDetails> details) {
@@ -126,7 +120,8 @@ public final class SeatMessages {
                 .setSeatCount((int) seats);
         Optional.ofNullable(details.get(area)).ifPresent(known -> {
             message.setName(known.shown()).setFloor(known.floor()).setContact(known.contact());
-            NamedFieldCodec.write(known.localNames(), message);
+            message.putAllNames(known.localNames());
+            NamedFieldCodec.write(LocalName.fields(known.localNames()), message);
             if (!known.plan().isEmpty()) {
                 message.setPlan(PlanMessages.message(known.plan()));
             }

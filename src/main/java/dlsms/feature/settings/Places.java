@@ -8,6 +8,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.TextRule;
+import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -77,17 +78,24 @@ public final class Places {
                 .findFirst();
     }
 
-    private static Optional<Failure> validateNames(Map<LocalName, String> names) {
+    private static Optional<Failure> validateNames(Map<String, String> names) {
+        if (names.size() > PlaceDetails.NAMES_MAX) {
+            return Optional.of(new Failure.Rejected(Refusal.limitReached("placeNamesMax", PlaceDetails.NAMES_MAX)));
+        }
         return names.entrySet().stream()
-                .flatMap(each -> Inputs.text(TextRule.BRANCH, each.getValue()).stream()
-                        .map(failure -> about(each.getKey(), failure)))
+                .flatMap(each -> validateName(each.getKey(), each.getValue()).stream())
                 .findFirst();
     }
 
+    private static Optional<Failure> validateName(String tag, String name) {
+        return Inputs.unless(LanguageTags.standard(tag).isPresent(), "names", "each key of names " + LanguageTags.RULE)
+                .or(() -> Inputs.text(TextRule.BRANCH, name).map(failure -> about(LocalName.fieldOf(tag), failure)));
+    }
+
     /** Makes a validation failure refer to the translated name's field; the validator always reports {@code branch}. */
-    private static Failure about(LocalName name, Failure failure) {
+    private static Failure about(String name, Failure failure) {
         return failure instanceof Failure.Invalid(Failure.Flaw flaw, String field, String text, OptionalLong max)
-                ? new Failure.Invalid(flaw, name.field(), text.replace(field, name.field()), max)
+                ? new Failure.Invalid(flaw, name, text.replace(field, name), max)
                 : failure;
     }
 

@@ -1,44 +1,94 @@
 package dlsms.integration.language;
 
-import com.ibm.icu.text.PluralRules;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/**
- * The texts of one language.
- *
- * @param tag a language tag, such as {@code de} or {@code pt-BR}
- * @param sections the texts by section and key
- */
-public record Language(String tag, Map<String, Map<String, String>> sections) {
+/** The texts that readers of one language see. Immutable. */
+public final class Language {
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
-    private static final Pattern PLURAL_SUFFIX = Pattern.compile("_(zero|one|two|few|many|other)$");
+    static final String NAME = "language:name";
+    static final String DIRECTION = "language:direction";
+    static final String FORMATS = "language:formats";
 
-    /** Returns the language's own name for itself. */
-    public String name() {
-        return section("language").get("name");
+    private static final char RIGHT_TO_LEFT_MARK = '\u200f';
+
+    private final String tag;
+    private final Map<String, Text> texts;
+    private final Set<String> inEnglish;
+    private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
+
+    /** @param inEnglish the keys of the texts that fall back to English */
+    Language(String tag, Map<String, Text> texts, Set<String> inEnglish) {
+        this.tag = tag;
+        this.texts = Collections.unmodifiableMap(texts);
+        this.inEnglish = inEnglish;
+        texts.values()
+                .forEach(text -> text.forms().forEach((key, wording) -> {
+                    String[] parts = key.split(":", 2);
+                    sections.computeIfAbsent(parts[0], any -> new LinkedHashMap<>())
+                            .put(parts[1], wording);
+                }));
+        sections.replaceAll((name, section) -> Collections.unmodifiableMap(section));
+    }
+
+    /** Returns the language tag, such as {@code de} or {@code pt-BR}. */
+    public String tag() {
+        return tag;
     }
 
     /** Returns {@code ltr} or {@code rtl}. */
     public String direction() {
-        return section("language").get("direction");
+        return texts.get(DIRECTION).general();
+    }
+
+    public boolean isRightToLeft() {
+        return direction().equals("rtl");
+    }
+
+    /** Marks a line of plain text as right-to-left if needed, because it may begin with a Latin seat label. */
+    public String directed(String line) {
+        return isRightToLeft() && !line.isEmpty() ? RIGHT_TO_LEFT_MARK + line : line;
     }
 
     /** Returns the locale for dates where the reader's region is unknown. */
     public Locale formats() {
-        return Locale.forLanguageTag(section("language").get("formats"));
+        return Locale.forLanguageTag(texts.get(FORMATS).general());
+    }
+
+    /** Returns all texts by {@link Text#key}. */
+    public Map<String, Text> texts() {
+        return texts;
+    }
+
+    /** Returns all texts in the structure of a language file. */
+    public Map<String, Map<String, String>> sections() {
+        return Collections.unmodifiableMap(sections);
     }
 
     public Map<String, String> section(String name) {
         return sections.getOrDefault(name, Map.of());
+    }
+
+    /** Returns whether readers see English words for lack of a translation. */
+    public boolean isUntranslated(String key) {
+        return inEnglish.contains(key)
+                && !key.startsWith("language:")
+                && texts.get(key).hasWords();
+    }
+
+    /** Returns the keys in a section that need English plural rules. In French, for example, 0 is singular. */
+    public List<String> englishPlurals(String section) {
+        return inEnglish.stream()
+                .filter(key -> key.startsWith(section + ":") && texts.get(key).isPlural())
+                .map(key -> key.substring(section.length() + 1))
+                .sorted()
+                .toList();
     }
 
     /**
@@ -46,38 +96,20 @@ public record Language(String tag, Map<String, Map<String, String>> sections) {
      * {@code count} selects the plural form.
      */
     public Optional<String> say(String section, String key, Map<String, String> values) {
-        Map<String, String> texts = section(section);
-        String text = texts.getOrDefault(key + "_other", texts.get(key));
-        if (texts.containsKey(key + "_other") && values.containsKey("count")) {
-            String form = PluralRules.forLocale(Locale.forLanguageTag(tag)).select(Long.parseLong(values.get("count")));
-            text = texts.getOrDefault(key + "_" + form, text);
+        return Optional.ofNullable(texts.get(section + ":" + key))
+                .map(text -> select(text, values))
+                .filter(wording -> values.keySet().containsAll(Text.placeholders(wording)))
+                .map(wording -> Text.PLACEHOLDER
+                        .matcher(wording)
+                        .replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1)))));
+    }
+
+    private String select(Text text, Map<String, String> values) {
+        if (!text.isPlural() || !values.containsKey("count")) {
+            return text.general();
         }
-        if (text == null || !values.keySet().containsAll(placeholders(text))) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                PLACEHOLDER.matcher(text).replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1)))));
-    }
-
-    /** Returns this language with its missing texts taken from another. The plural forms of a text are never mixed. */
-    Language orElse(Language fallback) {
-        var merged = new LinkedHashMap<String, Map<String, String>>();
-        fallback.sections.forEach((name, defaults) -> {
-            Map<String, String> own = section(name);
-            var texts = new LinkedHashMap<>(defaults);
-            texts.keySet().removeIf(key -> own.containsKey(stem(key)) || own.containsKey(stem(key) + "_other"));
-            texts.putAll(own);
-            merged.put(name, Collections.unmodifiableMap(texts));
-        });
-        return new Language(tag, Collections.unmodifiableMap(merged));
-    }
-
-    /** Returns a key without its plural suffix. */
-    static String stem(String key) {
-        return PLURAL_SUFFIX.matcher(key).replaceFirst("");
-    }
-
-    static Set<String> placeholders(String text) {
-        return PLACEHOLDER.matcher(text).results().map(each -> each.group(1)).collect(Collectors.toSet());
+        String form = Text.pluralRules(inEnglish.contains(text.key()) ? Translations.ENGLISH : tag)
+                .select(Long.parseLong(values.get("count")));
+        return text.form(text.key() + "_" + form);
     }
 }

@@ -1,44 +1,150 @@
 package dlsms.integration.language;
 
+import com.ibm.icu.util.ULocale;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
-/** The available languages, each completed with English texts. Immutable. */
+/**
+ * The available languages. A text comes from the language itself, else from its base language, else from English. At
+ * each step the library's own text comes before the bundled one. Immutable and thread-safe.
+ */
 public final class Translations {
 
-    private static final String ENGLISH = "en";
+    static final String ENGLISH = "en";
 
     /** Defers reading the files until the first use. */
     private static final class Bundled {
-        static final Translations ALL = new Translations(LanguageFiles.bundled());
+        static final Map<String, Map<String, Text>> FILES = LanguageFiles.bundled();
+        static final Translations ALL = new Translations(Map.of());
     }
 
-    private final SortedMap<String, Language> byTag = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Map<String, Text>> own = new TreeMap<>();
+    private final NavigableMap<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Language> merged = new ConcurrentHashMap<>();
 
-    private Translations(List<Language> files) {
-        files.forEach(file -> byTag.put(file.tag(), file));
-        Language english = byTag.get(ENGLISH);
-        byTag.replaceAll((tag, file) -> file.orElse(english));
+    private Translations(Map<String, Map<String, String>> entries) {
+        entries.forEach((tag, texts) -> own.put(tag, Text.group(texts)));
+        Stream.concat(Bundled.FILES.keySet().stream(), own.keySet().stream()).forEach(tag -> names.put(tag, name(tag)));
     }
 
     public static Translations bundled() {
         return Bundled.ALL;
     }
 
-    public List<Language> all() {
-        return List.copyOf(byTag.values());
+    /** Adds the library's own texts, by language tag and full key. Texts that fail {@link TextCheck} are ignored. */
+    public static Translations with(Map<String, Map<String, String>> own) {
+        return own.isEmpty() ? bundled() : new Translations(own);
     }
 
-    /** Returns the first preferred language that is available, or English. The tag {@code de-AT} also matches German. */
+    /** Returns the bundled English texts, which define the keys and their placeholders. */
+    public static Map<String, Text> english() {
+        return bundledFile(ENGLISH);
+    }
+
+    /** Returns the texts in a bundled file, or none if the language has no file. */
+    public static Map<String, Text> bundledFile(String tag) {
+        return Collections.unmodifiableMap(Bundled.FILES.getOrDefault(tag, Map.of()));
+    }
+
+    /** Returns the library's own texts in a language, including those that are ignored. */
+    public Map<String, Text> ownFile(String tag) {
+        return Collections.unmodifiableMap(own.getOrDefault(tag, Map.of()));
+    }
+
+    /** Returns each language's name for itself, by tag. */
+    public SortedMap<String, String> names() {
+        return Collections.unmodifiableSortedMap(names);
+    }
+
+    public List<Language> all() {
+        return names.keySet().stream().map(this::language).toList();
+    }
+
+    /** Returns the first preferred language that is available, or English. */
     public Language choose(String... preferred) {
-        for (String wanted : preferred) {
-            for (String tag = wanted; !tag.isEmpty(); tag = tag.substring(0, Math.max(tag.lastIndexOf('-'), 0))) {
-                if (byTag.containsKey(tag)) {
-                    return byTag.get(tag);
-                }
-            }
+        return language(Stream.of(preferred)
+                .flatMap(wanted -> match(wanted).stream())
+                .findFirst()
+                .orElse(ENGLISH));
+    }
+
+    /** Returns a language as it would be without the library's own file for it. The language need not exist. */
+    public Language defaults(String tag) {
+        return merge(tag, false);
+    }
+
+    /** Returns what would be wrong with a language's description if the library had these texts for it. */
+    public List<String> descriptionProblems(String tag, Map<String, Text> ownTexts) {
+        var file = new LinkedHashMap<>(bundledFile(tag));
+        file.putAll(ownTexts);
+        return TextCheck.descriptionProblems(tag, file, names);
+    }
+
+    /** Finds the closest language: {@code de} for {@code de-AT}, {@code zh-Hant} for {@code zh-TW}, and so on. */
+    private Optional<String> match(String wanted) {
+        var candidates = new ArrayList<>(LanguageTags.withBases(wanted));
+        if (candidates.isEmpty()) {
+            return Optional.empty();
         }
-        return byTag.get(ENGLISH);
+        String base = candidates.getLast();
+        Set<String> variants = names.subMap(base + "-", base + ".").keySet();
+        if (!variants.isEmpty() && candidates.size() > 1 && LanguageTags.isValid(wanted)) {
+            String script =
+                    ULocale.addLikelySubtags(ULocale.forLanguageTag(wanted)).getScript();
+            candidates.add(candidates.size() - 1, base + "-" + script);
+        }
+        candidates.addAll(variants);
+        return candidates.stream().filter(names::containsKey).findFirst().map(names::ceilingKey);
+    }
+
+    private String name(String tag) {
+        return Optional.ofNullable(ownFile(tag).get(Language.NAME))
+                .filter(text -> isUsable(tag, text))
+                .or(() -> Optional.ofNullable(bundledFile(tag).get(Language.NAME)))
+                .map(Text::general)
+                .orElse(tag);
+    }
+
+    private Language language(String tag) {
+        // Unlike computeIfAbsent, this never makes the main loop wait for another thread.
+        if (!merged.containsKey(tag)) {
+            merged.putIfAbsent(tag, merge(tag, true));
+        }
+        return merged.get(tag);
+    }
+
+    private Language merge(String tag, boolean withOwnFile) {
+        List<String> bases = LanguageTags.withBases(tag);
+        var texts = new LinkedHashMap<>(english());
+        var inEnglish = new HashSet<>(texts.keySet());
+        for (String layer : Stream.concat(Stream.of(ENGLISH), bases.reversed().stream())
+                .distinct()
+                .toList()) {
+            Stream<Text> bundled = bundledFile(layer).values().stream().filter(text -> texts.containsKey(text.key()));
+            Stream<Text> overrides = ownFile(layer).values().stream()
+                    .filter(text -> (withOwnFile || !layer.equals(tag)) && isUsable(layer, text));
+            Stream.concat(bundled, overrides).forEach(text -> {
+                texts.put(text.key(), text);
+                if (bases.contains(layer)) {
+                    inEnglish.remove(text.key());
+                }
+            });
+        }
+        return new Language(tag, texts, inEnglish);
+    }
+
+    private static boolean isUsable(String tag, Text text) {
+        return TextCheck.problem(tag, text).isEmpty();
     }
 }

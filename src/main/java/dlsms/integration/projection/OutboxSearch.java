@@ -8,6 +8,7 @@ import dlsms.core.seat.DrawResult;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.Offer;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -137,7 +138,7 @@ public final class OutboxSearch {
             case WaitlistEntry entry -> Stream.of(entry.user().value());
             case LoanRecord lending -> lending.owner().stream().map(UserId::value);
             case DrawEntry entry -> Stream.of(entry.user().value());
-            case Seat _, DrawResult _ -> Stream.empty();
+            case Seat _, DrawResult _, OwnTexts _ -> Stream.empty();
             case PlaceRecord place -> Stream.empty();
         });
     }
@@ -154,7 +155,7 @@ public final class OutboxSearch {
                     case WaitlistEntry entry ->
                         Stream.concat(entry.seat().stream(), entry.offer().map(Offer::seat).stream());
                     case LoanPlace place -> place.seat().stream();
-                    case LoanRecord _, DailyDrawRecord _ -> Stream.empty();
+                    case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> Stream.empty();
                     case User user -> Stream.empty();
                     case PlaceRecord place -> Stream.empty();
                 });

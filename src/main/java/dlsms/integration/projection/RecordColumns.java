@@ -14,6 +14,7 @@ import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.LocalName;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlaceRecord;
@@ -183,14 +184,26 @@ final class RecordColumns {
             text("branch", RecordColumns::branch),
             text("area", RecordColumns::area),
             text("name", PlaceDetails::name),
-            text("name_en", place -> place.localNames().getOrDefault(LocalName.EN, "")),
-            text("name_de", place -> place.localNames().getOrDefault(LocalName.DE, "")),
-            text("name_zh", place -> place.localNames().getOrDefault(LocalName.ZH, "")),
+            text("name_en", place -> place.localNames().getOrDefault("en", "")),
+            text("name_de", place -> place.localNames().getOrDefault("de", "")),
+            text("name_zh", place -> place.localNames().getOrDefault("zh", "")),
+            text("other_names", RecordColumns::otherNames),
             text("floor", PlaceDetails::floor),
             text("contact", PlaceDetails::contact),
             text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n"))));
 
+    /** The texts themselves are omitted, because each change would copy a whole language to the audit log twice. */
+    static final List<Column<OwnTexts>> OWN_TEXTS = List.of(
+            text("language", OwnTexts::language),
+            number("text_count", own -> own.texts().size()));
+
     private RecordColumns() {}
+
+    private static String otherNames(PlaceDetails place) {
+        var json = new JsonObject();
+        LocalName.others(place.localNames()).forEach(json::addProperty);
+        return json.toString();
+    }
 
     /** Appends the columns for the text fields and flags added after level 1. */
     private static List<Column<User>> withProfile(List<Column<User>> columns) {

@@ -14,6 +14,7 @@ import dlsms.core.seat.DrawResult;
 import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -52,6 +53,7 @@ final class RecordTable {
     static final RecordTable APPLICATIONS = new RecordTable("applications", Application.class, LoanColumns.APPLICATION);
     static final RecordTable DRAW_ENTRIES = new RecordTable("draw_entries", DrawEntry.class, DrawColumns.ENTRY);
     static final RecordTable DRAW_RESULTS = new RecordTable("draw_results", DrawResult.class, DrawColumns.RESULT);
+    static final RecordTable OWN_TEXTS = new RecordTable("own_texts", OwnTexts.class, RecordColumns.OWN_TEXTS);
 
     /** All tables in dependency order, referenced tables first. */
     static final List<RecordTable> ALL = List.of(
@@ -67,7 +69,8 @@ final class RecordTable {
             LOANS,
             APPLICATIONS,
             DRAW_ENTRIES,
-            DRAW_RESULTS);
+            DRAW_RESULTS,
+            OWN_TEXTS);
 
     private static final String NONE = "none";
 
@@ -103,6 +106,7 @@ final class RecordTable {
             case Application application -> APPLICATIONS;
             case DrawEntry entry -> DRAW_ENTRIES;
             case DrawResult result -> DRAW_RESULTS;
+            case OwnTexts own -> OWN_TEXTS;
         };
     }
 

@@ -7,6 +7,7 @@ import biweekly.parameter.ParticipationStatus;
 import biweekly.property.Attendee;
 import biweekly.property.Organizer;
 import biweekly.property.Status;
+import biweekly.property.Summary;
 import biweekly.util.Duration;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -32,6 +33,7 @@ public final class CalendarFile {
      * @param revision the sequence number; calendar apps update an event only if it has increased
      * @param isTentative true if the event may still be cancelled for lack of confirmations or approval
      * @param link the URL of the event's page, or an empty string
+     * @param language the language tag of the title, or an empty string
      */
     public record Event(
             String id,
@@ -41,13 +43,8 @@ public final class CalendarFile {
             String title,
             String place,
             boolean isTentative,
-            String link) {
-
-        public Event(
-                String id, int revision, Instant start, Instant end, String title, String place, boolean isTentative) {
-            this(id, revision, start, end, title, place, isTentative, "");
-        }
-    }
+            String link,
+            String language) {}
 
     /** Returns the UID of a stay that began below level 3. It is unique only within one installation. */
     public static String idOfReservation(int number) {
@@ -123,7 +120,10 @@ public final class CalendarFile {
         entry.setDateStart(Date.from(event.start()));
         entry.setDateEnd(Date.from(event.end()));
         entry.setStatus(event.isTentative() ? Status.tentative() : Status.confirmed());
-        entry.setSummary(event.title());
+        Summary title = entry.setSummary(event.title());
+        if (!event.language().isEmpty()) {
+            title.setLanguage(event.language());
+        }
         entry.setLocation(event.place());
         if (!event.link().isEmpty()) {
             entry.setUrl(event.link());

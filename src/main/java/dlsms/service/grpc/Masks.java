@@ -51,7 +51,7 @@ public final class Masks {
             return Result.ok(request);
         }
         List<FieldDescriptor> changeable = request.getDescriptorForType().getFields().stream()
-                .filter(field -> field.hasPresence() && !field.equals(maskField))
+                .filter(field -> (field.hasPresence() || field.isMapField()) && !field.equals(maskField))
                 .toList();
         List<String> names = changeable.stream().map(FieldDescriptor::getName).toList();
         List<String> others =
@@ -63,6 +63,8 @@ public final class Masks {
         for (FieldDescriptor field : changeable) {
             if (!named.contains(field.getName())) {
                 masked.clearField(field);
+            } else if (field.isMapField()) {
+                continue; // a map changes only the keys that it contains
             } else if (!request.hasField(field) && field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
                 return Result.failed(Failure.Invalid.of(
                         Failure.Flaw.BAD_VALUE, field.getName(), field.getName() + " can't be empty"));

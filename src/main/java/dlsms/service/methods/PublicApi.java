@@ -26,6 +26,7 @@ import dlsms.wire.v1.Reservations;
 import dlsms.wire.v1.RoomsProto;
 import dlsms.wire.v1.Seats;
 import dlsms.wire.v1.TermsProto;
+import dlsms.wire.v1.TextsProto;
 import dlsms.wire.v1.Waitlist;
 import java.util.stream.Stream;
 
@@ -49,6 +50,7 @@ public final class PublicApi {
                 Waitlist.getDescriptor(),
                 DailyDrawsProto.getDescriptor(),
                 LibraryProto.getDescriptor(),
+                TextsProto.getDescriptor(),
                 Notices.getDescriptor(),
                 OverviewProto.getDescriptor(),
                 Messages.getDescriptor(),

@@ -64,6 +64,8 @@ const pages = {
   library: { title: 'staff.library', page: async () => (await import('./settings/library.js')).library,
     needs: ['administer'] },
   terms: { title: 'staff.terms', page: async () => (await import('./settings/terms.js')).terms, needs: ['administer'] },
+  texts: { title: 'texts.title', page: async () => (await import('./settings/texts.js')).textsPage,
+    needs: ['administer'] },
   messages: { title: 'staff.messages', page: async () => (await import('./messages/messages.js')).messages,
     needs: ['operate'] },
   log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, needs: ['administer', 'operate'],

@@ -10,6 +10,7 @@ import dlsms.core.seat.Guest;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.PlaceRecord;
@@ -141,7 +142,8 @@ class EraseTest {
                         WaitlistEntry.class,
                         PlaceRecord.class,
                         LoanRecord.class,
-                        DailyDrawRecord.class);
+                        DailyDrawRecord.class,
+                        OwnTexts.class);
         return List.of(
                         List.copyOf(library.state.users()),
                         library.reservations(),

@@ -90,6 +90,7 @@ class LevelTest {
                 Step.Kind.UNDO,
                 Step.Kind.REPORT_PROBLEM,
                 Step.Kind.ASSIGN_ROLE,
+                Step.Kind.SET_TEXTS,
                 Step.Kind.REVOKE_ACCESS,
                 Step.Kind.NOTE_EXPORT,
                 Step.Kind.SET_TERMS,

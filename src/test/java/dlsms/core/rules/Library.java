@@ -114,6 +114,7 @@ public final class Library {
         state.places().details().all().forEach(other.state::restore);
         state.loans().all().forEach(other.state::restore);
         state.draws().all().forEach(other.state::restore);
+        state.ownTexts().forEach(other.state::restore);
         state.cluster().ifPresent(other.state::restore);
     }
 

@@ -51,6 +51,7 @@ final class NaiveBranchStaff {
     private boolean administers(SeatCommand command) {
         return switch (command) {
             case SeatCommand.ChangeUser each when each.change().role().orElse(Role.STUDENT) != Role.STUDENT -> false;
+            case SeatCommand.SetTexts _ -> true;
             case SeatCommand.OfAccount each ->
                 library.user(each.user()).stream().allMatch(user -> user.role() == Role.STUDENT);
             case SeatCommand.ImportUsers all ->

@@ -136,6 +136,7 @@ final class NaiveLibrary {
             case SeatCommand.ChangeSeat change -> closing.changeSeat(actor, now, change);
             case SeatCommand.SetPassword(UserId user, String hash) -> stays.setPassword(actor, now, user, hash);
             case SeatCommand.SetBookingRules set -> book.set(actor, now, set);
+            case SeatCommand.SetTexts _ -> actor.staff() ? new Outcome.Done() : Refusal.NOT_ALLOWED.rejected();
             case SeatCommand.ChangePlace change -> places.change(actor, change);
             case SeatCommand.EraseUser(UserId user) -> closing.erase(actor, now, user);
             case SeatCommand.SignOut(UserId user) -> stays.signOut(actor, now, user);

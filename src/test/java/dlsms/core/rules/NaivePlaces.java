@@ -2,7 +2,6 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.LibraryDetail;
-import dlsms.core.seat.LocalName;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Refusal;
@@ -47,7 +46,10 @@ final class NaivePlaces {
                 command.change().plan().orElse(old.plan()),
                 merged(LibraryDetail.values(), old.library(), command.change().library()),
                 old.screensOff(),
-                merged(LocalName.values(), old.localNames(), command.change().localNames()));
+                merged(
+                        new String[] {"de", "cy"},
+                        old.localNames(),
+                        command.change().localNames()));
         all.remove(old);
         if (!(changed.name() + changed.floor() + changed.contact()).isEmpty()
                 || !changed.plan().isEmpty()

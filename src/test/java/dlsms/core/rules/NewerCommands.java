@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatQuantity;
@@ -78,6 +79,7 @@ final class NewerCommands {
             case NOTE_USE -> new AccountCommand.NoteUse(List.of(user, user));
             case ASSIGN_ROLE ->
                 new SeatCommand.ChangeUser(user, UserChange.NONE.assigned(Optional.of(assignment(step))));
+            case SET_TEXTS -> texts(step);
             case REVOKE_ACCESS ->
                 step.length() % 2 == 0
                         ? new PrivacyCommand.RenewCalendar(user)
@@ -193,5 +195,19 @@ final class NewerCommands {
         return IntStream.range(0, RECENT)
                 .mapToObj(back -> new ReservationId(newest.value() + 1 - back))
                 .toList();
+    }
+
+    private static SeatCommand texts(Step step) {
+        String text = step.from() > 0 ? "Testun " + step.length() : "";
+        if (step.length() % 5 == 4) {
+            var change =
+                    new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            return new SeatCommand.ChangePlace(
+                    new Scope(step.branch(), ""), change.with(new TreeMap<>(Map.of("cy", text))));
+        }
+        return new SeatCommand.SetTexts(
+                step.user() % 2 == 0 ? "cy" : "pt-BR",
+                new TreeMap<>(Map.of("email:key" + step.seat(), text)),
+                step.length() % 3 == 0);
     }
 }

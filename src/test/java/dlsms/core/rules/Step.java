@@ -5,7 +5,6 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.AccountFlag;
 import dlsms.core.seat.Actor;
-import dlsms.core.seat.LocalName;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlanShape;
 import dlsms.core.seat.ProfileField;
@@ -131,6 +130,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         END_ACCOUNTS(0),
         REVIEW_ACCOUNTS(0),
         ASSIGN_ROLE(0),
+        SET_TEXTS(0),
         REVOKE_ACCESS(0),
         NOTE_EXPORT(0),
         SET_TERMS(0),
@@ -291,7 +291,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                                 ? Optional.of(
                                         List.of(new PlanShape(PlanShape.Kind.TABLE, from, length, 100, 50, "Table")))
                                 : Optional.empty())
-                .with(new TreeMap<>(length % 3 == 0 ? Map.of(LocalName.DE, from > 0 ? "Neu" : "") : Map.of()));
+                .with(new TreeMap<>(length % 3 == 0 ? Map.of("de", from > 0 ? "Neu" : "") : Map.of()));
     }
 
     /** Returns two requests: either the same seat at two times, or two seats at the same time. */
@@ -411,7 +411,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 new UserId(user), wanted, branch(), desired, end, from % 3 == 2 ? typed("Silent") : "");
     }
 
-    private String branch() {
+    String branch() {
         return switch (seat % 3) {
             case 0 -> "";
             case 1 -> typed("Main");

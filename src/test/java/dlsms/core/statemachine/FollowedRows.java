@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.seat.DailyDrawRecord;
 import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -79,7 +80,7 @@ record FollowedRows(
             case Reservation reservation -> put(reservation);
             case WaitlistEntry entry -> waitlist.put(entry.id(), entry);
             case PlaceRecord set -> {} // covered by the projection tests
-            case LoanRecord _, DailyDrawRecord _ -> {} // covered by the projection tests
+            case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> {} // covered by the projection tests
         }
     }
 

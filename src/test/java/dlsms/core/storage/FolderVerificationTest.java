@@ -239,7 +239,7 @@ class FolderVerificationTest {
                         new TreeMap<>()));
         List<StateRecord> records = new ArrayList<>(ofPlaces);
         Term.lockerRecords().forEach(records::add);
-        records.addAll(PinnedState.drawRecords());
+        records.addAll(PinnedState.levelThreeRecords());
         assertThat(records.stream().map(RecordKind::of))
                 .as("one of each that lies beside the single records")
                 .containsAll(RecordKind.ALL.stream()

@@ -5,6 +5,7 @@ import dlsms.core.seat.DailyDrawRecord;
 import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -113,7 +114,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
             case Reservation over -> end(over);
             case WaitlistEntry entry when changed.after().isEmpty() -> waitlist.remove(entry.id());
             case WaitlistEntry entry -> waitlist.put(entry.id(), entry);
-            case LoanRecord _, DailyDrawRecord _ ->
+            case LoanRecord _, DailyDrawRecord _, OwnTexts _ ->
                 byKind.computeIfAbsent(RecordKind.ALL.indexOf(RecordKind.of(changed.record())), kind -> new TreeMap<>())
                         .compute(
                                 changed.record().number(),

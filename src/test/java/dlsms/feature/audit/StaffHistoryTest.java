@@ -132,7 +132,7 @@ class StaffHistoryTest {
                 const { texts } = (await import(`/texts/${language}/staff.js`)).default;
                 const { kinds, unlisted } = await import('/staff/audit/happened.js');
                 const fields = rows.flatMap(row => Object.keys(JSON.parse(row)))
-                  .filter(name => !unlisted.includes(name));
+                  .filter(name => !unlisted.includes(name) && !name.startsWith('name_'));
                 return [...needed.filter(name => !texts[`did.${name}`]), ...records.filter(kind => !kinds[kind]),
                   ...fields.filter(name => !texts[`field.${name}`])].join();""";
         assertThat(browser.run(missing, language, needed, records, changedRows()))

@@ -21,6 +21,7 @@ import dlsms.feature.loans.LoanStory;
 import dlsms.feature.loans.TermLibrary;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.Translations;
 import dlsms.service.Call;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeMessage;
@@ -85,7 +86,7 @@ class LoanMailsTest {
                 node.one.gateway,
                 Map.of(MessageChannel.MAIL, mail, MessageChannel.WEBHOOK, webhooks),
                 Optional.of(site),
-                new MessageLinks(site, new ActionLinks(() -> new byte[32])),
+                new MessageLinks(site, new ActionLinks(() -> new byte[32]), Translations::bundled),
                 (channel, delivery) -> {});
         courier = new Courier(node.one.gateway, node.one.personalNotices(), dispatch);
         courier.createAndSend();

@@ -7,6 +7,7 @@ import dlsms.core.seat.LoanNews;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.User;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.Translations;
 import dlsms.tier.NeedsBrowser;
 import jakarta.mail.Multipart;
 import jakarta.mail.Session;
@@ -56,7 +57,10 @@ class MailPicturesTest {
 
     private static Letter letter(String language, PersonalNotice notice) {
         User reader = SampleLetters.reader(language);
-        var links = new MessageLinks(URI.create(SampleLetters.LIBRARY.address()), new ActionLinks(() -> new byte[32]));
+        var links = new MessageLinks(
+                URI.create(SampleLetters.LIBRARY.address()),
+                new ActionLinks(() -> new byte[32]),
+                Translations::bundled);
         return new Letter(
                 "1",
                 notice,

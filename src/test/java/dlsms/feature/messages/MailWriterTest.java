@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.GreenMail;
 import dlsms.core.seat.PersonalNotice;
+import dlsms.integration.language.Translations;
 import jakarta.mail.BodyPart;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
@@ -11,6 +12,7 @@ import jakarta.mail.internet.MimeMultipart;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,7 +107,7 @@ class MailWriterTest {
                 Wählen Sie, was wir Ihnen schreiben https://seats.uni.example/#me
                 """);
         assertThat(parts.get(1).getContent().toString())
-                .contains("<html lang=\"de\">")
+                .contains("<html lang=\"de\" dir=\"ltr\">")
                 .contains("Platz A5 ist bis 14:10 für Sie frei</h1>")
                 .contains("href=\"https://seats.uni.example/do#x=1&amp;y=2\"")
                 .doesNotContainPattern("\\{[a-z]+}");
@@ -146,11 +148,39 @@ class MailWriterTest {
 
     @Test
     void confirmationCodeIsSentInTheRecipientsLanguage() throws Exception {
-        var sent = new MailedCodes(sender)
+        var sent = new MailedCodes(sender, Translations::bundled)
                 .send(SampleLetters.reader("de"), "new@uni.example", "482913")
                 .join();
 
         assertThat(sent).isInstanceOf(dlsms.service.Result.Ok.class);
         assertThat(server.getReceivedMessages()[0].getSubject()).startsWith("482913 ist Ihr Code");
+    }
+
+    @Test
+    void ownRightToLeftLanguageAndParagraphReachEveryPart() throws Exception {
+        var own = Translations.with(Map.of(
+                "ar",
+                Map.of(
+                        "language:direction",
+                        "rtl",
+                        "language:formats",
+                        "ar-EG",
+                        "email:paragraph",
+                        "<b>شكرا</b>\n$1")));
+        Letter usual = SampleLetters.of(PersonalNotice.Kind.RESERVED, "ar");
+        var library = new Letter.Library(
+                "", "", usual.library().zone(), usual.library().calendarIds(), own);
+        var letter =
+                new Letter("1", usual.notice(), usual.reader(), usual.place(), library, List.of(), Optional.empty());
+        MimeMessage mail = arrived(letter);
+        assertThat(mail.getContentLanguage()).containsExactly("ar");
+        assertThat(mail.getSubject()).startsWith("\u200f").contains("ديسمبر");
+        List<BodyPart> parts = parts(mail);
+        assertThat(parts.get(0).getContent().toString()).contains("\u200f<b>شكرا</b>");
+        assertThat(parts.get(1).getContent().toString())
+                .contains("lang=\"ar\" dir=\"rtl\"", "align=\"right\"", "&lt;b&gt;شكرا&lt;/b&gt;<br>$1");
+        assertThat(new String(parts.get(2).getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("SUMMARY;LANGUAGE=ar:\u200f");
+        assertThat(Notification.of(letter).json()).contains("\"lang\":\"ar\",\"dir\":\"rtl\"");
     }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ class MessageTextTest {
             # What people read in messages
 
             Subject and advice of each kind, with example values. After a change of
-            `src/main/resources/dlsms/feature/messages/*.properties`, run `bin/test MessageTextTest`. It writes the new
+            `src/main/resources/dlsms/languages/*.json`, run `bin/test MessageTextTest`. It writes the new
             version of this file to `target/messages.md` and fails until you copy it here.
 
             | kind | English | Deutsch | 中文 |
@@ -67,12 +68,12 @@ class MessageTextTest {
 
     private static String cell(Letter letter, String language) {
         MessageText text = MessageText.of(letter);
-        assertThat(text.language()).isEqualTo(language);
+        assertThat(text.language().tag()).isEqualTo(language);
         assertThat(text.subject())
                 .as("%s in %s", letter.notice().name(), language)
                 .doesNotContain("{")
                 .hasSizeLessThan(90)
-                .isNotEqualTo(MessageWords.in(language).say("other", Map.of()).orElseThrow());
+                .isNotEqualTo(MessageText.words(letter).say("other", Map.of()).orElseThrow());
         return (text.subject() + "<br>" + text.advice()).replaceFirst("<br>$", "");
     }
 
@@ -83,13 +84,6 @@ class MessageTextTest {
                         .filter(LoanNews.Step::isOnPages)
                         .map(Enum::name)
                         .toList());
-    }
-
-    @Test
-    void unknownLanguagesFallBackToEnglish() {
-        assertThat(MessageWords.in("de-AT").language()).isEqualTo("de");
-        assertThat(MessageWords.in("").language()).isEqualTo("en");
-        assertThat(MessageWords.in("fi").language()).isEqualTo("en");
     }
 
     @Test
@@ -147,5 +141,37 @@ class MessageTextTest {
 
         assertThat(MessageText.of(SampleLetters.of(notice, "en", place)).subject())
                 .isEqualTo("Seat \u2068אולם 5\u2069 is available: accept by 14:10");
+    }
+
+    @Test
+    void roomsAreNeverCalledSeats() {
+        var room = new Letter.SeatLocation("G4", "", "", "", true);
+        assertThat(PersonalNotice.Kind.values())
+                .filteredOn(kind -> kind != PersonalNotice.Kind.LOAN)
+                .allSatisfy(kind -> {
+                    Letter letter = SampleLetters.of(SampleLetters.notice(kind, 1, ""), "en", room);
+                    assertThat(MessageText.of(letter) + " " + ReservationEvent.of(letter))
+                            .doesNotContainPattern("(?i)seat G4|(the|your|another) seat\\b");
+                });
+    }
+
+    @Test
+    void deadlineAtMidnightIsTheLastMinuteOfTheDayBefore() {
+        PersonalNotice offer = SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "");
+        var late = new PersonalNotice(
+                offer.id(),
+                offer.user(),
+                offer.kind(),
+                offer.time(),
+                offer.reservation(),
+                offer.seat(),
+                Optional.of(Instant.parse("2027-01-09T23:00:00Z")),
+                offer.since(),
+                "",
+                Optional.empty(),
+                Optional.empty());
+        assertThat(MessageText.of(SampleLetters.of(late, "en", SampleLetters.PLACE))
+                        .subject())
+                .contains("9 January, 23:59");
     }
 }

@@ -23,6 +23,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.engine.hash.Sha256;
 import dlsms.feature.loans.ApplicationView;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.Translations;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,7 +73,10 @@ final class SampleLoanLetters {
                 Optional.of(new ApplicationView.Rank(412, 0)));
         PersonalNotice notice = notice(step, 1);
         User reader = SampleLetters.reader(language);
-        var links = new MessageLinks(URI.create(SampleLetters.LIBRARY.address()), new ActionLinks(() -> new byte[32]));
+        var links = new MessageLinks(
+                URI.create(SampleLetters.LIBRARY.address()),
+                new ActionLinks(() -> new byte[32]),
+                Translations::bundled);
         return new Letter(
                 "1-1-mail",
                 notice,

@@ -7,7 +7,6 @@ import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.LocalName;
 import dlsms.core.seat.MessageProgress;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PersonalNotice;
@@ -69,7 +68,7 @@ class TrueMessagesTest extends WithCourier {
                         state -> state.seat(SEAT).orElseThrow())
                 .join());
         var names = new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
-                .with(new TreeMap<>(Map.of(LocalName.DE, "Lesesaal", LocalName.ZH, "阅览室")));
+                .with(new TreeMap<>(Map.of("de", "Lesesaal", "zh", "阅览室")));
         does(Actor.SYSTEM, new SeatCommand.ChangePlace(Scope.of(seat), names));
         does(
                 Actor.SYSTEM,
@@ -150,5 +149,20 @@ class TrueMessagesTest extends WithCourier {
         }
         MessageProgress progress = read(MessageQueue::progress).orElseThrow();
         assertThat(List.of(progress.sent(), progress.dropped())).containsExactly(2L, 1L);
+    }
+
+    @Test
+    void addedRegionalLanguageIsUsedWithThePlaceNamesOfItsBase() {
+        var names = new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
+                .with(new TreeMap<>(Map.of("fil", "Aklatan")));
+        does(Actor.SYSTEM, new SeatCommand.ChangePlace(new Scope("Main Library", ""), names));
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.SetTexts("fil-PH", new TreeMap<>(Map.of("email:seat", "Upuan {{seat}}")), true));
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.ChangeUser(BEN, UserChange.NONE.with(ProfileField.LANGUAGE, Optional.of("fil-PH"))));
+        offerToBen();
+        assertThat(MessageText.of(mail.letters.getFirst()).details().getFirst()).contains("Upuan", "Aklatan");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.rules.SeatChanges;
-import dlsms.core.seat.LocalName;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlanShape;
 import dlsms.core.seat.ProfileField;
@@ -184,11 +183,12 @@ class ProjectorTest {
         site.library.apply(new SeatCommand.ImportSeats(List.of(new SeatCommand.SeatRow(
                 Optional.of(new SeatId(2)), "Main", "Zone", SeatChanges.closed(slot, "Painters")))));
         var table = new PlanShape(PlanShape.Kind.TABLE, 1, 2, 3, 4, "T");
+        site.library.apply(new SeatCommand.SetTexts("cy", new TreeMap<>(Map.of("language:name", "Cymraeg")), true));
         site.library.apply(new SeatCommand.ChangePlace(
                 new Scope("Main", "Zone"),
                 new PlaceDetails.Change(
                                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(List.of(table)))
-                        .with(new TreeMap<>(Map.of(LocalName.ZH, "静区")))));
+                        .with(new TreeMap<>(Map.of("zh", "静区", "cy", "Tawel")))));
         site.start("n1");
         site.caughtUp();
 
@@ -198,6 +198,8 @@ class ProjectorTest {
                 .containsExactly("1");
         assertThat(site.rows("SELECT id FROM waitlist WHERE area = 'Zone'")).containsExactly("2");
         assertThat(site.rows("SELECT area, plan, name_zh FROM places")).containsExactly("Zone|TABLE 1,2 3x4 T|静区");
+        assertThat(site.rows("SELECT names FROM places")).containsExactly("{\"cy\": \"Tawel\", \"zh\": \"静区\"}");
+        assertThat(site.rows("SELECT language, text_count FROM own_texts")).containsExactly("cy|1");
         site.isRight();
     }
 

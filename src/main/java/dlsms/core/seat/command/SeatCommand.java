@@ -5,6 +5,7 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cluster;
+import dlsms.core.seat.LocalName;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.ProfileField;
@@ -404,10 +405,29 @@ public sealed interface SeatCommand {
     /** Changes the details of a branch, an area or the library. */
     record ChangePlace(Scope scope, PlaceDetails.Change change) implements SinceOne, ForStaff {
 
-        /** Library-wide details and translated names need level 2. */
+        /** Library-wide details and translated names need level 2, and names in further languages level 3. */
         @Override
         public Level since() {
+            if (!LocalName.others(change.localNames()).isEmpty()) {
+                return Level.THREE;
+            }
             return scope.branch().isEmpty() || !change.localNames().isEmpty() ? Level.TWO : Level.ONE;
+        }
+    }
+
+    /**
+     * Changes the library's own texts in a language. They are validated outside the state machine, because
+     * the valid keys depend on the release.
+     *
+     * @param texts the new texts; an empty one is removed
+     * @param replace true to remove all other texts of the language
+     */
+    record SetTexts(String language, SortedMap<String, String> texts, boolean replace)
+            implements SeatCommand, ForStaff {
+
+        @Override
+        public Level since() {
+            return Level.THREE;
         }
     }
 

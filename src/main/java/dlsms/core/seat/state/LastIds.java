@@ -2,6 +2,7 @@ package dlsms.core.seat.state;
 
 import dlsms.core.seat.DailyDrawRecord;
 import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -20,6 +21,7 @@ public record LastIds(int user, int seat, int reservation, int waitlist) {
             case Reservation any -> reservation;
             case WaitlistEntry any -> waitlist;
             case PlaceRecord any -> PlaceRecord.NUMBERS_MAX; // these numbers are reused
+            case OwnTexts any -> OwnTexts.LANGUAGES_MAX;
             case DailyDrawRecord any -> Integer.MAX_VALUE; // DrawBook assigns these numbers itself
             case LoanRecord any -> Integer.MAX_VALUE; // LoanBook assigns these numbers itself
         };

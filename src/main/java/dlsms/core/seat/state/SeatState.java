@@ -8,6 +8,7 @@ import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Policy;
@@ -31,6 +32,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.core.seat.value.WaitlistId;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -57,6 +59,7 @@ public final class SeatState {
     private final DrawBook draws = new DrawBook(this);
     private final SeatIndex index;
     private Calendars calendars = Calendars.NONE;
+    private List<OwnTexts> ownTexts = List.of();
     private Optional<Cluster> cluster = Optional.empty();
     private Retention retention = Retention.FOR_EVER;
     private LastIds lastIds = new LastIds(0, 0, 0, 0);
@@ -130,6 +133,7 @@ public final class SeatState {
             case OpeningHours gone when changed.after().isEmpty() -> calendars = calendars.without(gone.number());
             case PlaceDetails gone when changed.after().isEmpty() -> places.remove(gone);
             case PlaceRecord set -> restore(changed.record());
+            case OwnTexts own -> setOwnTexts(own.number(), changed.after().map(OwnTexts.class::cast));
             case LoanRecord record -> loans.apply(changed);
             case DailyDrawRecord record -> {
                 draws.remove((DailyDrawRecord) changed.before().orElseThrow());
@@ -165,8 +169,20 @@ public final class SeatState {
             case OpeningHours set -> calendars = calendars.with(set);
             case PlaceDetails set -> places.put(set);
             case LoanRecord record -> loans.put(record);
+            case OwnTexts own -> setOwnTexts(own.number(), Optional.of(own));
             case DailyDrawRecord record -> draws.put(record);
         }
+    }
+
+    private void setOwnTexts(int number, Optional<OwnTexts> after) {
+        ownTexts = Stream.concat(ownTexts.stream().filter(each -> each.number() != number), after.stream())
+                .sorted(Comparator.comparingInt(OwnTexts::number))
+                .toList();
+    }
+
+    /** Returns the library's own texts by record number. The list is immutable, and replaced only if they change. */
+    public List<OwnTexts> ownTexts() {
+        return ownTexts;
     }
 
     /**

@@ -8,8 +8,10 @@ import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.KeptNames;
 import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.LocalName;
 import dlsms.core.seat.MessageProgress;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlanShape;
 import dlsms.core.seat.ProfileField;
@@ -71,6 +73,7 @@ final class StateHash {
         state.messages().announcements().forEach(whole::add);
         state.loans().all().forEach(whole::add);
         state.draws().all().forEach(record -> record.hashInto(whole.hash));
+        state.ownTexts().forEach(whole::add);
         return whole.hash.value();
     }
 
@@ -242,11 +245,18 @@ final class StateHash {
         hash.add(set.name()).add(set.floor()).add(set.contact());
         set.plan().forEach(this::add);
         set.library().forEach((detail, value) -> hash.add(detail.name()).add(value));
-        set.localNames().forEach((language, name) -> hash.add(language.field()).add(name));
+        LocalName.fields(set.localNames())
+                .forEach((language, name) -> hash.add(language.field()).add(name));
+        LocalName.others(set.localNames()).forEach((tag, name) -> hash.add(tag).add(name));
         set.screensOff().ifPresent(off -> {
             hash.add(Micros.of(off.since()));
             add(off.until());
         });
+    }
+
+    private void add(OwnTexts own) {
+        hash.add(own.number()).add(own.language()).add(own.texts().size());
+        own.texts().forEach((key, text) -> hash.add(key).add(text));
     }
 
     private void add(PlanShape shape) {

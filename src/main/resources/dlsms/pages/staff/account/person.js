@@ -5,7 +5,7 @@ import { copyable } from '../../copy.js';
 import { ask } from '../../api.js';
 import { personalData, saveData } from '../../personal-file.js';
 import { day, libraryNow, time } from '../../times.js';
-import { count, languages, say } from '../../words.js';
+import { count, languageName, languages, say } from '../../words.js';
 import { bookFor } from '../reservations/booking.js';
 import { attempt, close, desk, glance, look, open, seatKind, seatNameOf } from '../desk.js';
 import { box, field, form, reason, select } from '../parts.js';
@@ -95,8 +95,8 @@ const resumeMail = (user) => attempt(async () => {
  * @param {string} [known]
  */
 const languageChoices = (known = '') => [{ id: '', text: say('staff.language-unknown') },
-  ...Object.entries(languages).map(([id, text]) => ({ id, text })),
-  ...known && !(known in languages) ? [{ id: known, text: known }] : []];
+  ...Object.entries(languages).map(([tag, text]) => ({ id: tag.toLowerCase(), text })),
+  ...known && languageName(known) === known ? [{ id: known, text: known }] : []];
 
 /** @param {string | undefined} before @param {string} now */
 const changed = (before, now) => (now === (before ?? '') ? undefined : now);

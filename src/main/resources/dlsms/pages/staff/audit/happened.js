@@ -1,7 +1,7 @@
 /** Turns audit log entries into sentences. */
 
 import { calendarDay, clock, date, deadline, shortDay, time } from '../../times.js';
-import { languages, say } from '../../words.js';
+import { languageName, say } from '../../words.js';
 import { seatName } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueText } from '../settings/rule-catalogue.js';
 import { weekdayName, weekdays } from '../weekdays.js';
@@ -21,7 +21,7 @@ import { weekdayName, weekdays } from '../weekdays.js';
 
 /** Maps each record type to a field that distinguishes it from the types listed after it. */
 export const kinds = {
-  DrawEntry: 'preferences', DrawResult: 'without_seat',
+  DrawEntry: 'preferences', DrawResult: 'without_seat', OwnTexts: 'text_count',
   User: 'staff', Seat: 'has_power', Reservation: 'starts_at', WaitlistEntry: 'desired_at',
   BookingRules: 'minutes_max', OpeningHours: 'week', PlaceDetails: 'contact',
   LoanPlace: 'out_of_order', Allocation: 'apply_until_at', Loan: 'key_state', Application: 'left_because',
@@ -30,6 +30,7 @@ export const kinds = {
 /** The fields omitted from change lists, because they never change or another field covers them. */
 export const unlisted = [
   'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason', 'more_closures',
+  'other_names',
 ];
 
 /** The events whose changed fields are listed. */
@@ -161,6 +162,7 @@ function valuesOf(entry, row, placeName) {
     time: row.time ? dayAndTime(row.time) : '',
     number: String(row.days ?? row.level ?? ''),
     text: row.text ?? '',
+    language: languageName(row.language ?? ''),
     ...loanValues(entry, row),
   };
 }
@@ -189,7 +191,7 @@ function valueInWords(name, value, areaName) {
   const special = {
     area: () => areaName(value),
     features: () => value.split(',').map((/** @type {string} */ each) => optional(`staff.has-${each}`)).join(', '),
-    language: () => languages[value] ?? value,
+    language: () => languageName(value),
     presence: () => optional(`staff.choice-${value}`),
     ends_at: () => dayAndTime(value),
     paused_until_at: () => dayAndTime(value),
@@ -224,7 +226,8 @@ function fieldsChanged(before, after, said, placeName) {
     .filter((name) => !unlisted.includes(name) && !said.includes(name) && (name !== 'area' || 'has_power' in after))
     .filter((name) => isNew(name) || name === 'plan_x' && isNew('plan_y'))
     .flatMap((name) => {
-      const title = optional(`field.${name}`);
+      const title = name.startsWith('name_') ? say('field.name-in', { language: languageName(name.split('_')[1]) })
+        : optional(`field.${name}`);
       if (name === 'week' || name === 'special_days') {
         return daysChanged(before[name], after[name]);
       }
@@ -252,9 +255,20 @@ function rulesChanged(before, after) {
   ];
 }
 
+/**
+ * Parses a record, and gives each translated name of a place a field of its own.
+ * @param {string} [json]
+ * @returns {Row}
+ */
+function parseRow(json) {
+  const row = JSON.parse(json || '{}');
+  const names = Object.entries(JSON.parse(row.other_names ?? '{}')).map(([tag, name]) => [`name_${tag}`, name]);
+  return { ...row, ...Object.fromEntries(names) };
+}
+
 /** @param {Entry} entry @param {PlaceName} placeName @returns {Told} */
 export function tell(entry, placeName) {
-  const [before, after] = [entry.before, entry.after].map((json) => /** @type {Row} */ (JSON.parse(json || '{}')));
+  const [before, after] = [entry.before, entry.after].map(parseRow);
   const row = { ...before, ...after };
   const event = entry.event ?? '';
   const closure = addedClosure(before, after);

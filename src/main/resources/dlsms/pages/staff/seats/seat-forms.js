@@ -49,14 +49,14 @@ const areaId = (name) => (desk.areas.find((each) => each.name === name)
  */
 const usualName = (place) => place?.usual_name ?? place?.name;
 
-/** @param {{name_en?: string, name_de?: string, name_zh?: string}} [place] */
+/** @param {{names?: Record<string, string>}} [place] */
 const localNames = (place) => html`
   <fieldset class="local-names"><legend>${say('local-names.title')}</legend>
     <p class="small">${say('local-names.how')}</p>
     ${Object.entries(languages).map(([code, title]) => html`
       <label class="field" lang=${code}>${title}
-        <input name="name_${code}" maxlength="100" autocomplete="off"
-          .value=${place?.[/** @type {'name_en'} */ (`name_${code}`)] ?? ''}></label>`)}</fieldset>`;
+        <input name="name_${code}" dir="auto" maxlength="100" autocomplete="off"
+          .value=${place?.names?.[code] ?? ''}></label>`)}</fieldset>`;
 
 /** @param {string} area the area's name @param {string} label */
 const newSeatFields = (area, label, areRooms = false) => html`
@@ -300,12 +300,18 @@ export const retireSeats = (those, done) => attempt(async () => {
 });
 
 /**
- * Omits unchanged translated names from a request, because the cluster refuses these fields during an upgrade.
+ * Returns a request with only the changed translations, because the cluster refuses some during an upgrade.
  * @param {Record<string, string>} values
- * @param {Record<string, unknown>} [place]
+ * @param {{names?: Record<string, string>}} [place]
  */
-const withNewNames = (values, place) => Object.fromEntries(Object.entries(values)
-  .filter(([name, text]) => !name.startsWith('name_') || text !== (place?.[name] ?? '')));
+function withNewNames(values, place) {
+  const names = Object.keys(languages).map((tag) => [tag, values[`name_${tag}`]])
+    .filter(([tag, name]) => name !== (place?.names?.[tag] ?? ''));
+  return {
+    ...Object.fromEntries(Object.entries(values).filter(([name]) => !name.startsWith('name_'))),
+    names: names.length ? Object.fromEntries(names) : undefined,
+  };
+}
 
 /** @param {string} id */
 export function editArea(id) {

@@ -5,7 +5,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
 import { personalData, saveData } from '../../personal-file.js';
 import { clock, ending, span, time, zoneNow } from '../../times.js';
-import { languages, loadTexts, locale, say } from '../../words.js';
+import { languageName, loadTexts, locale, say } from '../../words.js';
 import { called, learnSeat, page, show } from '../page.js';
 
 /** @typedef {import('../../personal-file.js').PersonalData} PersonalData */
@@ -112,7 +112,7 @@ const facts = ({ account, ...data }) => [
   [say('me.group'), account.group],
   [say('messages.email'), account.email],
   [tell('bounced'), at(account.email_bounce_time)],
-  [say('me.language'), languages[account.language] ?? account.language],
+  [say('me.language'), languageName(account.language)],
   [tell('role'), joined(tell(`role-${/** @type {'STUDENT'} */ (account.staff_role ?? account.role)}`),
     ...(account.staff_branches ?? []).map((id) => tell('staff-of', { branch: branchName(id) })))],
   [tell('created'), dated(account.create_time)],

@@ -29,7 +29,7 @@ class PinnedHashTest {
      * change.
      */
     private static final List<String> HASHES =
-            List.of("5cbee4f8f4e7b42f", "ea293e1271a861c4", "2aa4e746ecd54530", "badb25b14b268dd4");
+            List.of("5cbee4f8f4e7b42f", "ea293e1271a861c4", "2aa4e746ecd54530", "f13f37c2a8bdab8e");
 
     @ParameterizedTest
     @EnumSource
@@ -40,7 +40,7 @@ class PinnedHashTest {
 
     @Test
     void pinnedStateContainsEveryRecordKind() {
-        assertThat(Stream.concat(PinnedState.records().stream(), PinnedState.drawRecords().stream())
+        assertThat(Stream.concat(PinnedState.records().stream(), PinnedState.levelThreeRecords().stream())
                         .<Class<?>>map(Object::getClass))
                 .containsAll(kinds(StateRecord.class).toList());
     }
@@ -56,7 +56,7 @@ class PinnedHashTest {
         SeatState raised = PinnedState.at(Level.TWO);
         raised.hash();
         raised.apply(new SeatEvent.LevelRaised(Level.TWO, Level.THREE));
-        PinnedState.drawRecords().forEach(raised::restore);
+        PinnedState.levelThreeRecords().forEach(raised::restore);
         assertThat(raised.hash()).isEqualTo(PinnedState.at(Level.THREE).hash());
     }
 

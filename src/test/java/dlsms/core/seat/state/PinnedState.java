@@ -18,7 +18,6 @@ import dlsms.core.seat.Application;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cluster;
-import dlsms.core.seat.DailyDrawRecord;
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.DrawProgress;
 import dlsms.core.seat.DrawResult;
@@ -30,10 +29,10 @@ import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanKey;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.LoanRecord;
-import dlsms.core.seat.LocalName;
 import dlsms.core.seat.MessageProgress;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.PeriodUse;
@@ -106,7 +105,7 @@ public final class PinnedState {
         state.restore(new Retention(30, 2, new KeptNames(20, time(-1))));
         records().forEach(state::restore);
         if (level.compareTo(Level.THREE) >= 0) {
-            drawRecords().forEach(state::restore);
+            levelThreeRecords().forEach(state::restore);
         }
         MessageQueue messages = state.messages();
         messages.restore(new MessageProgress(new NoticeId(7, 2), time(1), 3, 4));
@@ -127,14 +126,15 @@ public final class PinnedState {
     }
 
     /** Returns the records that exist from level 3 on. */
-    public static List<DailyDrawRecord> drawRecords() {
+    public static List<StateRecord> levelThreeRecords() {
         var preference = new SeatPreference(Optional.of(SEAT), AREA, List.of("power"), Optional.of(SEAT));
         var wish =
                 new SeatWish(ANN, slot(70), List.of(preference), new PartyWish(3, List.of(Guest.invited(BEN, true))));
         return List.of(
                 new DrawEntry(
                         1, wish, AREA, DAY, List.of(DayOfWeek.MONDAY), DAYS.last(), Optional.of(new ReservationId(1))),
-                new DrawResult(1, "Main", DAY, List.of(3, 2), 1));
+                new DrawResult(1, "Main", DAY, List.of(3, 2), 1),
+                new OwnTexts(1, "cy", new TreeMap<>(Map.of("language:name", "Cymraeg"))));
     }
 
     private static User ann() {
@@ -251,7 +251,7 @@ public final class PinnedState {
                         new PlanShape(PlanShape.Kind.LABEL, 5, 6, 7, 8, "Exit")),
                 new TreeMap<>(Map.of(LibraryDetail.COLOUR, "#003366", LibraryDetail.UNUSED_MONTHS, "12")),
                 Optional.of(new PlaceDetails.ScreensOff(time(1), some(2))),
-                new TreeMap<>(Map.of(LocalName.DE, "Lesesaal", LocalName.ZH, "阅览室")));
+                new TreeMap<>(Map.of("de", "Lesesaal", "zh", "阅览室")));
     }
 
     private static QueuedMessage message() {

@@ -1,0 +1,212 @@
+/** Lets staff override the texts of pages and emails, and add languages. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask, Problem } from '../../api.js';
+import { saveFile } from '../../save-file.js';
+import { count, language, plain, say } from '../../words.js';
+import { attempt, close, look, open, show } from '../desk.js';
+import { field, form, inBase64, value } from '../parts.js';
+
+/** @typedef {Required<import('../desk.js').Schemas['TextForm']>} Form */
+/** @typedef {Omit<Required<import('../desk.js').Schemas['TextEntry']>, 'forms'> & {forms: Form[]}} Entry */
+
+const paragraphKey = 'email:paragraph';
+const shownMax = 30;
+const textCharsMax = 2_000;
+const fileBytesMax = 750_000;
+
+const state = {
+  language,
+  bundled: true,
+  /** @type {Record<string, string>} */
+  languages: {},
+  /** @type {Entry[]} */
+  texts: [],
+  query: '',
+  showsUntranslated: false,
+};
+
+/** The language that was requested last. Responses for other languages are outdated. */
+let wanted = language;
+
+const path = (tag = state.language) => `/v1/texts/${encodeURIComponent(tag)}`;
+
+async function load(tag = state.language) {
+  wanted = tag;
+  const answer = await ask(path(tag));
+  if (tag === wanted) {
+    Object.assign(state, answer);
+    state.showsUntranslated = state.showsUntranslated && state.texts.some((each) => each.untranslated);
+  }
+}
+
+/** @type {import('../desk.js').Page} */
+export const textsPage = {
+  enter: () => { look(() => load()); },
+  view: () => html`
+    <div class="title"><h1>${say('texts.title')}</h1>
+      <button @click=${() => upload('')}>${say('texts.add')}</button></div>
+    <p class="lead">${say('texts.how')}</p>
+    ${state.texts.length ? html`<div class="own-texts">${languageCard()}${paragraphCard()}${searchCard()}</div>`
+    : nothing}`,
+};
+
+/** @param {Entry} entry */
+const isOwn = (entry) => Boolean(entry.problem) || entry.forms.some((each) => each.own_text);
+
+/** @param {Form} each */
+const wording = (each) => each.own_text || each.default_text;
+
+function languageCard() {
+  const missing = state.texts.filter((each) => each.untranslated).length;
+  const total = state.texts.filter((each) => each.english).length;
+  return html`
+    <section class="card">
+      <label class="field">${say('staff.language')}
+        <select name="language" @change=${(/** @type {Event} */ event) => look(() => load(value(event)))}>
+          ${Object.entries(state.languages).map(([tag, name]) => html`
+            <option value=${tag} lang=${tag} .selected=${tag === state.language}>${name}</option>`)}</select></label>
+      ${missing ? html`<p class="coverage">${count('texts.missing', missing, { total })}</p>` : nothing}
+      <div class="row">
+        <button @click=${download}>${say('texts.download')}</button>
+        <button @click=${() => upload(state.language)}>${say('texts.upload')}</button>
+        ${state.texts.some(isOwn) ? html`<button class="danger" @click=${remove}>${removal()}</button>` : nothing}</div>
+    </section>`;
+}
+
+function paragraphCard() {
+  const entry = /** @type {Entry} */ (state.texts.find((each) => each.key === paragraphKey));
+  return html`
+    <section class="card paragraph"><h2>${say('texts.paragraph')}</h2>
+      <p class="wording" dir="auto">${wording(entry.forms[0]) || say('texts.paragraph-how')}</p>
+      <div><button @click=${() => edit(entry)}>${say('texts.edit-paragraph')}</button></div></section>`;
+}
+
+/** Returns the texts that match the search, or the library's own texts if there is no search. */
+function found() {
+  const words = plain(state.query).split(/\s+/).filter(Boolean);
+  const matches = (/** @type {Entry} */ entry) => {
+    const all = plain([entry.key, entry.english, ...entry.forms.flatMap((each) => [each.default_text, each.own_text])]
+      .join(' '));
+    return words.every((word) => all.includes(word));
+  };
+  const length = (/** @type {Entry} */ entry) => (words.length ? wording(entry.forms[0]).length : 0);
+  return state.texts
+    .filter((each) => (state.showsUntranslated ? each.untranslated : words.length || isOwn(each)))
+    .filter((each) => each.key !== paragraphKey && matches(each))
+    .sort((one, other) => Number(!one.problem) - Number(!other.problem) || length(one) - length(other));
+}
+
+function searchCard() {
+  const all = found();
+  const isSearch = state.query.trim() || state.showsUntranslated;
+  return html`
+    <section class="card">
+      <label class="field">${say('texts.search')}
+        <input type="search" name="query" autocomplete="off" .value=${state.query}
+          @input=${(/** @type {Event} */ event) => { state.query = value(event); show(); }}></label>
+      ${state.texts.some((each) => each.untranslated) ? html`
+        <label class="box"><input type="checkbox" .checked=${state.showsUntranslated}
+          @change=${() => { state.showsUntranslated = !state.showsUntranslated; show(); }}>
+          ${say('texts.only-untranslated')}</label>` : nothing}
+      <p class="small" role="status">${count(isSearch ? 'texts.found' : 'texts.own', all.length)}</p>
+      ${all.length ? html`<ul>${all.slice(0, shownMax).map(row)}</ul>` : nothing}
+      ${all.length > shownMax ? html`<p class="small">${say('texts.more', { shown: shownMax })}</p>` : nothing}
+    </section>`;
+}
+
+/** @param {Entry} entry */
+const row = (entry) => html`
+  <li><button data-key=${entry.key} @click=${() => edit(entry)}>
+    <bdi lang=${entry.untranslated ? 'en' : state.language}>${wording(entry.forms[entry.forms.length - 1])}</bdi>
+    <small><bdi translate="no">${entry.key}</bdi>
+      ${isOwn(entry) ? html` · <b>${say(entry.problem ? 'texts.unused' : 'texts.changed')}</b>` : nothing}</small>
+  </button></li>`;
+
+/** Labels a plural form with some of the numbers that use it. @param {Entry} entry @param {Form} each */
+function label(entry, each) {
+  if (entry.forms.length === 1) {
+    return say('texts.text');
+  }
+  const rules = new Intl.PluralRules(state.language);
+  const numbers = [...Array(200).keys(), 1_000_000, 1.5]
+    .filter((number) => each.key === `${entry.key}_${rules.select(number)}`);
+  return say('texts.text-for', { numbers: numbers.slice(0, 3).join(', ') + (numbers.length > 3 ? ', …' : '') });
+}
+
+/** @param {Entry} entry */
+function edit(entry) {
+  const usual = entry.forms[entry.forms.length - 1].default_text;
+  const save = (/** @type {Record<string, string>} */ texts) => change(path(), 'PATCH', { texts });
+  open(() => form(say(entry.key === paragraphKey ? 'texts.paragraph' : 'texts.edit'), html`
+    ${entry.problem ? html`<p>${say('texts.unused-why', { problem: entry.problem })}</p>` : nothing}
+    ${entry.forms.map((each, at) => html`
+      <label class="field">${label(entry, each)}
+        <textarea name=${each.key} rows="3" lang=${state.language} dir="auto" maxlength=${textCharsMax}
+          ?autofocus=${!at} .value=${wording(each)}></textarea></label>`)}
+    ${usual ? html`<p class="small">${say('texts.default', { text: usual })}</p>` : nothing}
+    ${usual.includes('{{') ? html`<p class="small">${say('texts.placeholders')}</p>` : nothing}`,
+  { text: say('staff.save'), send: save, said: say('texts.saved') },
+  isOwn(entry) ? html`
+    <button type="button" @click=${() => attempt(() => save({ [entry.key]: '' }), say('texts.saved'))}>
+      ${say('texts.reset')}</button>` : undefined));
+}
+
+const download = () => attempt(async () => {
+  const { content } = await ask(`${path()}/file`);
+  const bytes = Uint8Array.from(atob(content), (each) => each.charCodeAt(0));
+  saveFile(`${state.language}.json`, new Blob([bytes], { type: 'application/json' }));
+});
+
+/** @param {string} tag empty for a new language */
+function upload(tag) {
+  open(() => form(say(tag ? 'texts.upload' : 'texts.add'), html`
+    <p>${tag ? say('texts.upload-how', { language: state.languages[tag] }) : say('texts.add-how')}</p>
+    ${tag ? nothing : field(say('texts.tag'), 'tag', '', { isNeeded: true, max: 35 })}
+    <label class="field">${say('texts.file')}
+      <input type="file" accept=".json,application/json" required></label>`, {
+    text: say('staff.save'),
+    said: say('texts.saved'),
+    send: async (values) => {
+      const typed = values.tag?.replace(/_/g, '-').toLowerCase();
+      if (Object.keys(state.languages).some((each) => each.toLowerCase() === typed)) {
+        throw new Problem(400, { detail: say('texts.exists') });
+      }
+      const input = /** @type {HTMLInputElement} */ (document.querySelector('dialog [type=file]'));
+      const file = /** @type {FileList} */ (input.files)[0];
+      input.value = ''; // a browser can't read a chosen file again after it has been corrected
+      if (file.size > fileBytesMax) {
+        throw new Problem(400, { detail: say('texts.too-large', { max: fileBytesMax / 1_000 }) });
+      }
+      await change(`${path(tag || values.tag)}/file`, 'POST', { content: await inBase64(file) });
+      Object.assign(state, { query: '', showsUntranslated: false });
+    },
+  }));
+}
+
+const removal = () => say(state.bundled ? 'texts.reset-all' : 'texts.remove');
+
+function remove() {
+  open(() => form(removal(), html`<p>${say('texts.remove-how', { language: state.languages[state.language] })}</p>`, {
+    text: removal(),
+    said: say('texts.saved'),
+    send: async () => {
+      await ask(path(), { verb: 'DELETE' });
+      await load(state.bundled ? state.language : 'en');
+      close();
+    },
+  }));
+}
+
+/**
+ * Sends a change. A refusal shows the server's message, which names the keys.
+ * @param {string} to @param {string} verb @param {object} body
+ */
+async function change(to, verb, body) {
+  const changed = await ask(to, { verb, body }).catch((error) => {
+    throw error.reason === 'BAD_VALUE' ? new Problem(400, { detail: say('texts.refused', { problem: error.detail }) })
+      : error;
+  });
+  await load(changed.language);
+  close();
+}

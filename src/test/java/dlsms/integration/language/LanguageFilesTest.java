@@ -1,0 +1,121 @@
+package dlsms.integration.language;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LanguageFilesTest {
+
+    private static final String FILE = "{\"email\": {\r\n\"seat\": \"Siège {{seat}}\", \"link\": {\"me\": \"Moi\"}}}";
+
+    @Test
+    void bundledFilesAreValid() {
+        assertThat(Translations.bundled().names().keySet())
+                .contains("en", "de", "zh")
+                .allSatisfy(tag -> {
+                    assertThat(LanguageTags.standard(tag)).contains(tag);
+                    assertThat(Translations.bundled().descriptionProblems(tag, Map.of()))
+                            .isEmpty();
+                    assertThat(Translations.bundledFile(tag).values().stream()
+                                    .flatMap(text -> TextCheck.problem(tag, text).stream()))
+                            .isEmpty();
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void byteOrderMarksAndNestedKeysAreAccepted(String encoding) throws Exception {
+        assertThat(LanguageFiles.parse(("\ufeff" + FILE).getBytes(encoding)))
+                .isEqualTo(Map.of("email:seat", "Siège {{seat}}", "email:link.me", "Moi"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"windows-1252", "UTF-16LE"})
+    void otherEncodingsAreRefused(String encoding) {
+        assertThatThrownBy(() -> LanguageFiles.parse(FILE.getBytes(encoding)))
+                .hasMessageMatching("line .* save the file as UTF-8");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''                              | is empty
+        []                              | object with sections
+        {"seat":"x"}                    | seat must be a section
+        {"email":{"a":"x",}}            | after email:a
+        {"email":{"a":"x"               | not valid JSON at line 1
+        {"email":{}} {}                 | not valid JSON
+        {"email":{"a":1}}               | email:a must be a text
+        {"email":{"a":"x","a":"y"}}     | email:a occurs twice
+        """)
+    void syntaxErrorsNameTheCause(String file, String problem) {
+        assertThatThrownBy(() -> LanguageFiles.parse(file.getBytes(UTF_8))).hasMessageContaining(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        email:seat            | {{sedd}}     | email:seat has the unknown placeholder {{sedd}}; it can have {{seat}}
+        email:seat            | {seat}       | email:seat has a brace
+        email:loan.bring      | Dewch        | email:loan.bring must contain {{bring}}
+        email:other           | 'a\rBcc: b'  | email:other contains a line break
+        email:other           | ' '          | email:other has only spaces
+        email:seat_one        | {{seat}}     | email:seat has no plural forms
+        email:loan.hash_other | {{hash}}     | email:loan.hash lacks plural forms that cy needs: _zero, _one, _two
+        email:gone            | x            | email:gone is not a text
+        language:direction    | right        | language:direction must be ltr or rtl
+        language:formats      | dd/mm        | language:formats must be a language tag
+        """)
+    void invalidTextsAreNamedAndNeverUsed(String key, String wording, String problem) {
+        Text text = Text.group(Map.of(key, wording)).values().iterator().next();
+        assertThat(TextCheck.problem("cy", text).orElseThrow()).startsWith(problem);
+        assertThat(Translations.with(Map.of("cy", Map.of(key, wording)))
+                        .choose("cy")
+                        .texts())
+                .isEqualTo(Translations.bundled().choose("cy").texts());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "de-AT, de",
+        "'', en",
+        "-, en",
+        "qaa, en",
+        "qab-br, qab-BR",
+        "qab, qab-BR",
+        "zh-TW, zh-Hant",
+        "zh-CN, zh"
+    })
+    void closestLanguageIsChosen(String wanted, String chosen) {
+        assertThat(Translations.with(Map.of("qab-BR", Map.of(), "zh-Hant", Map.of()))
+                        .choose(wanted)
+                        .tag())
+                .isEqualTo(chosen);
+    }
+
+    @Test
+    void regionalFileFallsBackToItsBaseLanguageBeforeEnglish() {
+        Language austrian = Translations.with(Map.of(
+                        "en",
+                        Map.of("email:paragraph", "Thanks", "email:seat", "Desk {{seat}}"),
+                        "de",
+                        Map.of("email:other", "Neu", "email:choose", "Wahl"),
+                        "de-AT",
+                        Map.of("email:other", "Servus")))
+                .choose("de-at");
+        assertThat(austrian.section("email"))
+                .containsAllEntriesOf(
+                        Map.of("other", "Servus", "choose", "Wahl", "seat", "Platz {{seat}}", "paragraph", "Thanks"));
+    }
+
+    @Test
+    void untranslatedTextsKeepTheEnglishPluralRules() {
+        Map<String, String> values = Map.of("count", "1", "hash", "ab");
+        assertThat(Translations.with(Map.of("qaa", Map.of())).choose("qaa").say("email", "loan.hash", values))
+                .isEqualTo(Translations.bundled().choose().say("email", "loan.hash", values));
+    }
+}
