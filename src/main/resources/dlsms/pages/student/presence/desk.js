@@ -93,7 +93,8 @@ function offer(seat, wish) {
     ${other ? html`
       <p>${say('desk.has-other', { ...called(other.seat_id), time: ending(new Date(other.end_time ?? 0)) })}</p>
       ${approvalWarning(other)}
-      <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move', called(seat.id))}</button>` : html`
+      <button class="main wide" @click=${() => moveTo(other, seat)}>
+        ${say('seats.move', called(seat.id))}</button>` : html`
       ${lengthChips(wish, now)}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: ending(end) })}</button>
       <p class="small">${why ?? say('desk.at-once')}</p>`}`;
