@@ -3,9 +3,9 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
-import dlsms.tier.NeedsBrowser;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,10 +112,15 @@ class StaffSetupTest {
     void approvalsAppearOnTodayAlsoUnderTheirOldAddress() {
         staff.ok("POST /v1/bookingRules:set", "{'branch':'Lane','area':'Group rooms','approval_hours':24}");
         Instant start = LocalDate.ofInstant(node.one.clock.now(), TOKYO)
-                .with(TemporalAdjusters.next(DayOfWeek.MONDAY)).atTime(10, 0).atZone(TOKYO).toInstant();
-        JsonCalls.student(node, "M2").ok("POST /v1/reservations",
-                "{'seat_id':11,'start_time':'%s','end_time':'%s','people':3,'guests':['M1']}"
-                        .formatted(start, start.plusSeconds(3_600)));
+                .with(TemporalAdjusters.next(DayOfWeek.MONDAY))
+                .atTime(10, 0)
+                .atZone(TOKYO)
+                .toInstant();
+        JsonCalls.student(node, "M2")
+                .ok(
+                        "POST /v1/reservations",
+                        "{'seat_id':11,'start_time':'%s','end_time':'%s','people':3,'guests':['M1']}"
+                                .formatted(start, start.plusSeconds(3_600)));
         browser.open(node.uri("/staff#approvals"));
         browser.await("nav [href='#today'][aria-current]", "1");
         browser.await(".approvals", "Room G1, Group rooms");
@@ -196,7 +201,9 @@ class StaffSetupTest {
     @Test
     @Order(9)
     void missingTimeZoneIsPointedOutAndSettingItKeepsTheHours() {
-        staff.ok("POST /v1/openingHours:set", "{'branch':'Quay','week':[{'days':['MONDAY'],'opens':'07:15','closes':'12:00'}]}");
+        staff.ok(
+                "POST /v1/openingHours:set",
+                "{'branch':'Quay','week':[{'days':['MONDAY'],'opens':'07:15','closes':'12:00'}]}");
         browser.open(node.uri("/staff"));
         browser.press(".no-zone button");
         checkLayout("zone");
@@ -255,7 +262,9 @@ class StaffSetupTest {
     }
 
     private static String zoneOf(String branch) {
-        return staff.get("/v1/branches/" + branch + "/openDays").get("time_zone").getAsString();
+        return staff.get("/v1/branches/" + branch + "/openDays")
+                .get("time_zone")
+                .getAsString();
     }
 
     private static void checkLayout(String picture) {

@@ -285,7 +285,7 @@ class StaffHistoryTest {
     void placesHaveANameInEachLanguage() {
         open("seats", "de");
         browser.await(".menu", "Gasse");
-        browser.press(".title button:nth-of-type(2)");
+        browser.press(".tools button:nth-of-type(2)");
         assertThat(browser.find("dialog [name=name]").getDomProperty("value")).isEqualTo("Lane");
         assertThat(browser.find("dialog [name=name_de]").getDomProperty("value"))
                 .isEqualTo("Gasse");
