@@ -105,6 +105,7 @@ class StaffRulesTest {
     private static String makeScreenKey() {
         browser.pressText("Create a key for a screen or gate");
         browser.fill("dialog [name=name]", "Door 1");
+        browser.set("dialog [name=area]", SILENT);
         checkLayout("key-form");
         browser.pressText("Create key");
         browser.await("dialog", "api:Door 1");
