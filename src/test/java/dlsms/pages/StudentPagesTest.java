@@ -345,7 +345,7 @@ class StudentPagesTest {
 
         String made = alice.staff("/v1/users/" + ALICE + ":createCode", "{}");
         String code = JsonParser.parseString(made).getAsJsonObject().get("code").getAsString();
-        browser.press(".sign-in > button:nth-of-type(2)");
+        browser.pressText("I have a code from the library");
         alice.check("code");
         browser.fill("input[name=code]", code);
         alice.signIn("S2021001", "a third one");

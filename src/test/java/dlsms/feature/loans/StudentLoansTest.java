@@ -142,6 +142,7 @@ class StudentLoansTest {
         LocalDate today = LocalDate.ofInstant(phone.node.one.clock.now(), ZoneOffset.UTC);
         library.staff("/v1/loans", LOAN.formatted(lockers.get(900), today, today.plusDays(10), 30));
         browser.await(".loan .key", "collect it from the desk");
+        browser.rest(); // the page ignores taps on a button that has just appeared where the last tap was
         DoubleTaps.tap(browser, ".extend", 150);
         browser.await(".loan", "This loan has already been extended.");
         assertThat(browser.texts(".notice, .question")).isEmpty();
