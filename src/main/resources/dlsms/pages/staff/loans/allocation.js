@@ -9,7 +9,8 @@ import { acceptAction, applicationState, removeAction } from './application.js';
 import { areaName, choose, desk, glance, look, open } from '../desk.js';
 import { actionButton } from './loan.js';
 import {
-  change, deadlineName, facts, filters, holderName, inGroups, Listing, momentName, placeInArea, placeName, publicReason, table, wordFor,
+  change, deadlineName, facts, filters, holderName, inGroups, Listing, momentName, placeInArea, placeName,
+  publicReason, table, wordFor,
 } from './loan-parts.js';
 import { numberEntry } from './number-entry.js';
 import { form, select } from '../parts.js';
