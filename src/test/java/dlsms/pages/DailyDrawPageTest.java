@@ -94,6 +94,7 @@ class DailyDrawPageTest {
         alice.signOut();
         browser.find(".sign-in");
         StaffPagesTest.signIn(alice.node, browser);
+        browser.press("#menu-button");
         browser.press("a[href='#waiting']");
         browser.find(".draws td");
         assertThat(browser.texts(".draws td.number")).containsExactly("13", "1", "1", "0", "0", "0");

@@ -106,7 +106,7 @@ class LentSeatsTest {
             browser.await(".legend", "on loan");
             alice.check("lent-seat");
             alice.open("/s/" + SEAT);
-            browser.await(".desk .state", "on loan until");
+            browser.await(".desk .state", "On loan until");
 
             browser.tell("Network.clearBrowserCookies", Map.of());
             StaffPagesTest.signIn(alice.node, browser);
