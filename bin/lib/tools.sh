@@ -61,6 +61,7 @@ get_tools() {
   need "command -v gcc && echo '#include <stdio.h>' | gcc -E -" "disks that fail and clocks that jump" gcc libc6-dev
   need "command -v chromium-headless-shell && command -v chromedriver" "the pages in a browser" \
     chromium-headless-shell chromium-driver
+  need "command -v firefox-esr" "the pages in Firefox" --no-install-recommends firefox-esr
   need "command -v curl" "the documented curl commands" curl
   need "command -v age" "encrypted backups" age
   need "command -v npm" "the pages' scripts and the OpenAPI document" npm

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.openqa.selenium.Keys;
@@ -38,8 +39,9 @@ public final class Browser implements AutoCloseable {
     private static final long SHARED_MEMORY_BYTES_MIN = 4_080_218_931L;
 
     private final ChromeDriver driver;
-    private final Page page;
-    private final Presses presses;
+    private final Map<String, ChromiumTab> tabs = new HashMap<>();
+    private final Page page = new Page();
+    private final Presses presses = new Presses(page);
 
     /** @param profile an empty folder for the browser's profile */
     public Browser(Path profile, int width, int height) {
@@ -74,10 +76,12 @@ public final class Browser implements AutoCloseable {
                 .withEnvironment(environment)
                 .build();
         driver = new ChromeDriver(service, options(program, profile, window));
+        use(driver.getWindowHandle());
+    }
+
+    private void use(String handle) {
         var chromium = (Map<?, ?>) driver.getCapabilities().getCapability("goog:chromeOptions");
-        page = new Page((String) chromium.get("debuggerAddress"));
-        page.use(driver.getWindowHandle());
-        presses = new Presses(page);
+        page.use(tabs.computeIfAbsent(handle, _ -> new ChromiumTab((String) chromium.get("debuggerAddress"), handle)));
     }
 
     private static ChromeOptions options(Path program, Path profile, Window window) {
@@ -144,11 +148,7 @@ public final class Browser implements AutoCloseable {
 
     /** Waits until the visible text of an element that matches the selector contains the given text. */
     public void await(String css, String text) {
-        page.until("""
-                const [css, text] = arguments;
-                need(all(css).some(each => textOf(each).includes(text)),
-                  () => `no ${css} shows "${text}". They have: ${JSON.stringify(all(css).map(textOf))}`);
-                """, css, text);
+        page.awaitText(css, text);
     }
 
     /** Returns the visible text of each element that matches the selector. */
@@ -158,7 +158,7 @@ public final class Browser implements AutoCloseable {
     }
 
     public void awaitNo(String css) {
-        page.until("need(all(arguments[0]).length === 0, () => `${arguments[0]} is still there`)", css);
+        page.awaitNo(css);
     }
 
     /** Waits until a script in the page returns true. */
@@ -187,11 +187,7 @@ public final class Browser implements AutoCloseable {
 
     /** Clicks the button or link with exactly this text. If a dialog is open, searches only the dialog. */
     public void pressText(String text) {
-        presses.click("""
-                need([...(document.querySelector('dialog[open]') ?? document).querySelectorAll('button, a')]
-                  .find(each => !each.disabled && each.checkVisibility() && each.innerText.trim() === arguments[0]),
-                  () => `no enabled button or link says "${arguments[0]}"`)
-                """, text);
+        presses.clickText(text);
     }
 
     /** Presses Enter on the focused element. Fails if the page ignores it. */
@@ -225,19 +221,12 @@ public final class Browser implements AutoCloseable {
 
     /** Saves a screenshot for manual inspection. Maven builds skip screenshots, which saves a minute. */
     public void picture(Path file) {
-        try {
-            Files.createDirectories(file.getParent());
-            if (!Boolean.getBoolean("dlsms.withoutPictures")) {
-                Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Page.savePicture(file, () -> driver.getScreenshotAs(OutputType.BYTES));
     }
 
     @Override
     public void close() {
-        page.close();
+        tabs.values().forEach(ChromiumTab::close);
         driver.quit();
     }
 
@@ -323,13 +312,13 @@ public final class Browser implements AutoCloseable {
     public String anotherTab() {
         String before = driver.getWindowHandle();
         driver.switchTo().newWindow(WindowType.TAB);
-        page.use(driver.getWindowHandle());
+        use(driver.getWindowHandle());
         return before;
     }
 
     public void showTab(String tab) {
         driver.switchTo().window(tab);
-        page.use(tab);
+        use(tab);
     }
 
     public void back() {

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A DevTools protocol connection to one Chromium tab. Commands are much cheaper than through Selenium and chromedriver.
- * Only the test's thread may send commands.
+ * A connection for Chromium's DevTools protocol or for WebDriver BiDi, which has the same framing. Commands are much
+ * cheaper than through Selenium and a driver. Only the test's thread may send commands.
  */
 final class DevTools implements WebSocket.Listener, AutoCloseable {
 
@@ -43,9 +43,9 @@ final class DevTools implements WebSocket.Listener, AutoCloseable {
         }
     }
 
-    DevTools(String address, String tab) {
+    DevTools(URI address) {
         socket = CLIENT.newWebSocketBuilder()
-                .buildAsync(URI.create("ws://" + address + "/devtools/page/" + tab), this)
+                .buildAsync(address, this)
                 .orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
                 .join();
     }
@@ -53,8 +53,8 @@ final class DevTools implements WebSocket.Listener, AutoCloseable {
     /** Sends a command and returns its result. */
     Map<?, ?> call(String command, Map<String, ?> parameters) {
         Map<?, ?> answer = send(command, parameters).join();
-        if (answer.get("error") instanceof Map<?, ?> error) {
-            throw new Refused(command + ": " + error.get("message"));
+        if (answer.containsKey("error")) {
+            throw new Refused(command + ": " + answer);
         }
         return (Map<?, ?>) answer.get("result");
     }

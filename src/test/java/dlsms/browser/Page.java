@@ -3,41 +3,39 @@ package dlsms.browser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
-import org.openqa.selenium.JavascriptException;
 
 /** Runs scripts, waits for conditions and sends input in the current tab. */
-final class Page implements AutoCloseable {
+final class Page {
 
-    private static final String HELPERS = resource("/browser/waits.js") + resource("/browser/presses.js");
+    static final String HELPERS = resource("/browser/waits.js") + resource("/browser/presses.js");
 
     /** Matches the errors that occur when a navigation interrupts a script. */
-    private static final Pattern NAVIGATED = Pattern.compile("navigated|context|Promise was collected|active page");
+    private static final Pattern NAVIGATED =
+            Pattern.compile("navigated|context|Promise was collected|active page|destroyed");
 
-    private final String address;
-    private final Map<String, DevTools> tabs = new HashMap<>();
-
-    private DevTools tab;
+    private Tab tab;
     private Duration timeout = Duration.ofSeconds(20);
 
-    /** @param address the browser's host and port for the DevTools protocol */
-    Page(String address) {
-        this.address = address;
+    void use(Tab current) {
+        tab = current;
     }
 
-    /** Makes a tab the current one. On first use, installs the test helper scripts for all of its documents. */
-    void use(String handle) {
-        if (!tabs.containsKey(handle)) {
-            var added = new DevTools(address, handle);
-            tabs.put(handle, added);
-            added.call("Page.enable", Map.of());
-            added.call("Page.addScriptToEvaluateOnNewDocument", Map.of("source", HELPERS, "runImmediately", true));
+    static void savePicture(Path file, Supplier<byte[]> screenshot) {
+        try {
+            Files.createDirectories(file.getParent());
+            if (!Boolean.getBoolean("dlsms.withoutPictures")) {
+                Files.write(file, screenshot.get());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        tab = tabs.get(handle);
     }
 
     static String resource(String name) {
@@ -57,18 +55,24 @@ final class Page implements AutoCloseable {
         return System.nanoTime() + timeout.toNanos();
     }
 
-    /** Clicks at a point of the window. Both events are sent at once, so that the page rarely changes between them. */
     void click(Object x, Object y) {
-        var event = new HashMap<>(Map.of("type", "mousePressed", "x", x, "y", y, "button", "left", "clickCount", 1));
-        var pressed = tab.send("Input.dispatchMouseEvent", event);
-        event.put("type", "mouseReleased");
-        tab.call("Input.dispatchMouseEvent", event);
-        pressed.join();
+        tab.click(x, y);
     }
 
-    /** Inserts text into the focused field with one input event, as a phone's keyboard inserts a word. */
     void insert(String text) {
-        tab.call("Input.insertText", Map.of("text", text));
+        tab.insert(text);
+    }
+
+    void awaitText(String css, String text) {
+        until("""
+                const [css, text] = arguments;
+                need(all(css).some(each => textOf(each).includes(text)),
+                  () => `no ${css} shows "${text}". They have: ${JSON.stringify(all(css).map(textOf))}`);
+                """, css, text);
+    }
+
+    void awaitNo(String css) {
+        until("need(all(arguments[0]).length === 0, () => `${arguments[0]} is still there`)", css);
     }
 
     /** Runs the body of an async function once the document has loaded, and returns its result. */
@@ -100,26 +104,12 @@ final class Page implements AutoCloseable {
         long deadline = deadline();
         while (true) {
             try {
-                return valueOf(tab.call(
-                        "Runtime.evaluate",
-                        Map.of("expression", expression, "awaitPromise", true, "returnByValue", true)));
+                return tab.evaluate(expression);
             } catch (DevTools.Refused e) {
                 if (!NAVIGATED.matcher(e.getMessage()).find() || System.nanoTime() > deadline) {
                     throw e;
                 }
             }
         }
-    }
-
-    private static Object valueOf(Map<?, ?> answer) {
-        if (answer.get("exceptionDetails") instanceof Map<?, ?> details) {
-            throw new JavascriptException(String.valueOf(details.get("exception")));
-        }
-        return ((Map<?, ?>) answer.get("result")).get("value");
-    }
-
-    @Override
-    public void close() {
-        tabs.values().forEach(DevTools::close);
     }
 }

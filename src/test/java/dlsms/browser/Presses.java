@@ -39,6 +39,14 @@ final class Presses {
         });
     }
 
+    void clickText(String text) {
+        click("""
+                need([...(document.querySelector('dialog[open]') ?? document).querySelectorAll('button, a')]
+                  .find(each => !each.disabled && each.checkVisibility() && each.innerText.trim() === arguments[0]),
+                  () => `no enabled button or link says "${arguments[0]}"`)
+                """, text);
+    }
+
     /** Sends Enter or Space as a deliberate press. */
     void key(Runnable send) {
         press("the focused element", () -> {
