@@ -8,7 +8,7 @@ import { html, nothing, render } from './lib/lit-html.js';
 import { brand, links, loadLibrary } from './library.js';
 import { sentence } from './refusals.js';
 import { contextOf } from './standing.js';
-import { ending, time, when } from './times.js';
+import { ending, time, useZone, when } from './times.js';
 import { localName, say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
@@ -48,6 +48,7 @@ async function run(what) {
   try {
     // Send no credentials: the signed-in user may not be the recipient of the link.
     link = await ask(path + (what ?? ''), what ? { verb: 'POST', body: {}, token: '' } : { token: '' });
+    useZone(link?.time_zone || undefined);
     refused = '';
   } catch (error) {
     if (!(error instanceof Problem)) {

@@ -40,15 +40,16 @@ public final class LinkedActions {
         REFUSED
     }
 
-    /** The display names of a seat, its area and its branch. */
-    public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch, boolean isRoom) {
+    /** The display names of a seat, its area and its branch, and their time zone. */
+    public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch, boolean isRoom, String timeZone) {
 
         static LinkedSeat of(SeatState state, Seat seat) {
             return new LinkedSeat(
                     seat.shown(),
                     state.places().detailsOf(Scope.of(seat)),
                     state.places().detailsOf(new Scope(seat.branch(), "")),
-                    seat.isRoom());
+                    seat.isRoom(),
+                    state.calendars().at(Scope.of(seat)).zone().zone());
         }
     }
 

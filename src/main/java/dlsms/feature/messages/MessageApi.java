@@ -199,6 +199,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         linked.place()
                 .ifPresent(place -> message.setSeat(place.seat())
                         .setGroupRoom(place.isRoom())
+                        .setTimeZone(place.timeZone())
                         .setArea(place.area().shown())
                         .setBranch(place.branch().shown())
                         .putAllAreaNames(place.area().localNames())
