@@ -1,8 +1,8 @@
-/** The library's branding: its name, its logo and the links that every page must show. */
+/** What the public pages have in common: the library's name and logo, its links and the choice of language. */
 
 import { ask } from './api.js';
 import { html, nothing } from './lib/lit-html.js';
-import { say } from './words.js';
+import { language, languages, say, speak } from './words.js';
 
 /** @typedef {Partial<import('dlsms/api').components['schemas']['Library']>} Library */
 
@@ -48,6 +48,11 @@ export function links(library = known) {
   return all.length ? html`<p class="library-links">${all.map(([text, address]) => html`
     <a href=${address ?? ''} rel="noopener">${say(text)}</a>`)}</p>` : nothing;
 }
+
+export const languageButtons = () => html`
+  <p class="languages">${Object.entries(languages).map(([tag, name]) => html`
+    <button class="quiet" lang=${tag} aria-pressed=${tag === language} @click=${() => speak(tag)}>${name}</button>`)}
+  </p>`;
 
 /**
  * Returns a floor's display name. A plain number is shown as "Floor N".

@@ -37,8 +37,11 @@ function format(moment, how, written = locale) {
   return known.format(moment);
 }
 
-/** @param {Date} moment */
-export const clock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' });
+/**
+ * Formats the time of day so that it stays on one line.
+ * @param {Date} moment
+ */
+export const clock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' }).replace(/ /g, '\u00a0');
 
 /**
  * Formats only the hour, for the labels of a time axis.

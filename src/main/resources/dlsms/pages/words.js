@@ -47,12 +47,18 @@ const englishPlurals = sections.flatMap((each) => each.englishPlurals);
 const ownRules = new Intl.PluralRules(language);
 const englishRules = new Intl.PluralRules('en');
 
+/**
+ * Keeps a right-to-left sentence from reordering the parts of a value, such as the ticket 42-AB.
+ * @param {string | number} value
+ */
+const isolate = (value) => (document.dir === 'rtl' ? `\u2068${value}\u2069` : `${value}`);
+
 /** @param {Record<string, string>} from @param {string} key @param {Values} values */
 function translate(from, key, values, inEnglish = englishPlurals) {
   const plural = inEnglish.includes(key) ? englishRules : ownRules;
   const text = from[`${key}_${values.context}`]
     ?? from[`${key}_${plural.select(Number(values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
-  return text.replace(/\{\{(\w+)\}\}/g, (all, name) => String(values[name] ?? all));
+  return text.replace(/\{\{(\w+)\}\}/g, (all, name) => isolate(values[name] ?? all));
 }
 
 /**

@@ -5,8 +5,7 @@
 
 import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { brand, links, loadLibrary } from '../library.js';
-import { language, languages, speak } from '../words.js';
+import { brand, languageButtons, links, loadLibrary } from '../library.js';
 import { announcement, history } from './announcement.js';
 import { Check } from './check.js';
 import { DrawRecord } from './record.js';
@@ -77,9 +76,7 @@ function show() {
       <h1>${title}</h1>
       ${one ? allocationPage(one) : all ? overview(all) : problem ? refusal(problem)
     : html`<p role="status">${tell('loading')}</p>`}
-      <p class="languages">${Object.entries(languages).map(([key, name]) => html`
-        <button class="quiet" lang=${key} aria-pressed=${key === language}
-          @click=${() => speak(key)}>${name}</button>`)}</p>
+      ${languageButtons()}
       ${links()}
     </main>`, root);
 }

@@ -5,9 +5,10 @@
 
 import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
+import { languageButtons } from '../library.js';
 import { sentence } from '../refusals.js';
 import { signInWays, universityLinks } from '../session.js';
-import { language, languages, say, speak } from '../words.js';
+import { language, say, speak } from '../words.js';
 import { isServed, renew } from './version.js';
 import { Visit } from './visit.js';
 
@@ -154,9 +155,7 @@ export class Kiosk {
           <button class="main wide" ?disabled=${this.isBusy}>${say('kiosk-next')}</button>
         </form>
         ${this.alert()}
-        <p class="languages">${Object.entries(languages).map(([each, name]) => html`
-          <button class="quiet" lang=${each} aria-pressed=${each === language}
-            @click=${() => speak(each)}>${name}</button>`)}</p>
+        ${languageButtons()}
       </main>`;
   }
 

@@ -2,9 +2,9 @@
 
 import { Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { brand, loadLibrary } from '../library.js';
+import { brand, languageButtons, loadLibrary } from '../library.js';
 import { clock, date, libraryNow, shortDay } from '../times.js';
-import { language, languages, say, speak } from '../words.js';
+import { say } from '../words.js';
 import { hasAccount, isSetUp, read, setUp } from './account.js';
 import { areaCards } from './areas.js';
 import { Hours } from './hours.js';
@@ -121,9 +121,7 @@ export class Screen {
         <p>${say('hall-welcome')}</p>
         <button class="main wide" ?disabled=${this.isBusy} @click=${() => this.setUp()}>${say('hall-set-up')}</button>
         ${this.notice ? html`<p class="alert" role="alert">${this.notice}</p>` : nothing}
-        <p class="languages">${Object.entries(languages).map(([each, name]) => html`
-          <button class="quiet" lang=${each} aria-pressed=${each === language}
-            @click=${() => speak(each)}>${name}</button>`)}</p>
+        ${languageButtons()}
       </main>`;
   }
 

@@ -144,7 +144,7 @@ function edit(entry) {
       <label class="field">${label(entry, each)}
         <textarea name=${each.key} rows="3" lang=${state.language} dir="auto" maxlength=${textCharsMax}
           ?autofocus=${!at} .value=${wording(each)}></textarea></label>`)}
-    ${usual ? html`<p class="small">${say('texts.default', { text: usual })}</p>` : nothing}
+    ${usual ? html`<p class="small original">${say('texts.default', { text: usual })}</p>` : nothing}
     ${usual.includes('{{') ? html`<p class="small">${say('texts.placeholders')}</p>` : nothing}`,
   { text: say('staff.save'), send: save, said: say('texts.saved') },
   isOwn(entry) ? html`

@@ -2,9 +2,9 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../api.js';
-import { brand, links } from '../../library.js';
+import { brand, languageButtons, links } from '../../library.js';
 import { comeBackTo, linkForm, needsLink, signInWays, signInWith, universityLinks } from '../../session.js';
-import { language, languages, say, speak } from '../../words.js';
+import { say } from '../../words.js';
 import { enter } from '../data.js';
 import { attempt, lazily, page, show } from '../page.js';
 
@@ -83,9 +83,7 @@ export function signIn(notice) {
       : nothing}
     ${here?.passwords && (isOther || !here.university) ? reset?.() ?? withPassword(here) : nothing}
     ${welcome()?.freeByArea()}
-    <p class="languages">${Object.entries(languages).map(([key, name]) => html`
-      <button class="quiet" type="button" lang=${key} aria-pressed=${key === language}
-        @click=${() => speak(key)}>${name}</button>`)}</p>
+    ${languageButtons()}
     ${links()}
   </main>`;
 }
