@@ -42,8 +42,12 @@ public final class StudentAtPage implements AutoCloseable {
     }
 
     public StudentAtPage(Path folder, Browser browser) throws Exception {
+        this(WebNode.withSampleData(folder.resolve("node")), browser);
+    }
+
+    StudentAtPage(WebNode node, Browser browser) {
+        this.node = node;
         this.browser = browser;
-        node = WebNode.withSampleData(folder.resolve("node"));
     }
 
     /** Opens a page, and signs in as Alice. */
