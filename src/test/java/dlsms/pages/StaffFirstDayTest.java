@@ -233,7 +233,7 @@ class StaffFirstDayTest {
         }
         browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 16)));
         browser.set(".menu footer select", "zh");
-        browser.await("[data-step=people].done", "已有读者账户");
+        browser.await("[data-step=people].done", "已创建首批账号");
         browser.set(".menu footer select", "en");
         browser.await("h1", "Getting started");
     }

@@ -147,7 +147,7 @@ class StudentPagesTest {
     private void checkBounceWarningAndRetry(String email) {
         alice.node.bounce(ALICE, email);
         browser.run("location.reload()");
-        browser.await(".messages .alert", email + " was not recognised");
+        browser.await(".messages .alert", "couldn’t deliver to " + email);
         alice.check("mail-bounced");
         browser.pressText("Try this address again");
         browser.await(".messages", "Emails go to " + email);

@@ -78,7 +78,7 @@ class PeopleOverHttpTest extends OnOneNode {
                         .method("PATCH", HttpRequest.BodyPublishers.ofString(name))))
                 .returns(200, HttpResponse::statusCode);
         String later = node.send(node.request(path + "?language=de")).body();
-        assertThat(later).contains("NAME:Plätze in der Bibliothek", "SUMMARY:Platz 3 · ", "LOCATION:Central Library");
+        assertThat(later).contains("NAME:Bibliotheksplätze", "SUMMARY:Platz 3 · ", "LOCATION:Central Library");
         assertThat(revision(later)).isGreaterThan(first);
 
         assertThat(node.send(node.request(path.replace("-", "-0").replaceFirst(".\\.ics", ".ics")))

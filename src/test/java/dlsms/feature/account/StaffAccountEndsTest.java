@@ -158,7 +158,7 @@ class StaffAccountEndsTest {
     @Order(3)
     void pagesWarnInEachLanguageWhenTheAccountLimitIsNear() {
         fillTheCluster();
-        for (var title : List.of("de:Ende von Konten", "zh:账户注销", "en:Account expiry")) {
+        for (var title : List.of("de:Ablauf von Konten", "zh:账号注销", "en:Account expiry")) {
             browser.set(".menu footer select", title.substring(0, 2));
             browser.await("h1", title.substring(3));
             browser.find("tbody tr");

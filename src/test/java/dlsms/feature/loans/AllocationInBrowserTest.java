@@ -29,7 +29,7 @@ class AllocationInBrowserTest {
     enum Language {
         EN("en-GB", "You have been offered Locker %s.", "One person is ahead", "No one is ahead", "You have key %s."),
         DE("de-DE", "Schließfach %s wird Ihnen angeboten.", "wartet eine Person", "wartet niemand", "Schlüssel %s."),
-        ZH("zh-CN", "您获得了储物柜 %s", "您前面有 1 人候补", "您前面没有人候补", "您持有钥匙 %s");
+        ZH("zh-CN", "您已分到储物柜 %s", "您前面有 1 人候补", "您前面没有人候补", "您已领取钥匙 %s");
 
         private final String locale;
         private final String offered;

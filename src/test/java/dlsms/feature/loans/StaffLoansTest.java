@@ -273,7 +273,7 @@ class StaffLoansTest {
         checkLayout("de-announce");
         browser.press("#menu-button");
         browser.set(".menu footer select", "zh");
-        browser.await("h1", "发布抽签");
+        browser.await("h1", "发布分配公告");
         browser.resize(320, 1_200);
         browser.press(".tabs a[href='#loans/allocations']");
         browser.press("tbody a[href='#loans/allocations/" + allocation + "']");

@@ -3,7 +3,10 @@ package dlsms.feature.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.GreenMail;
+import dlsms.browser.MadeUpLanguage;
+import dlsms.core.seat.LoanNews;
 import dlsms.core.seat.PersonalNotice;
+import dlsms.integration.language.LanguageFiles;
 import dlsms.integration.language.Translations;
 import jakarta.mail.BodyPart;
 import jakarta.mail.internet.InternetAddress;
@@ -14,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +73,7 @@ class MailWriterTest {
     void headersNameTheSenderAndMarkTheEmailAsAutomatic() throws Exception {
         MimeMessage mail = arrived(SampleLetters.of(PersonalNotice.Kind.SEAT_FREE, "zh"));
 
-        assertThat(mail.getSubject()).isEqualTo("座位 A5 为您保留至 14:10");
+        assertThat(mail.getSubject()).isEqualTo("座位 A5 已空出，请在 14:10 前确认");
         assertThat(mail.getFrom()).containsExactly(new InternetAddress("seats@uni.example", "University Library"));
         assertThat(((InternetAddress) mail.getReplyTo()[0]).getPersonal()).isEqualTo("Auskunft Süd");
         assertThat(mail.getMessageID()).isEqualTo("<1-1-mail@uni.example>");
@@ -95,7 +99,7 @@ class MailWriterTest {
 
         assertThat(parts).hasSize(2);
         assertThat(parts.get(0).getContent().toString().replace("\r", "")).isEqualTo("""
-                Platz A5 ist bis 14:10 für Sie frei
+                Platz A5 ist frei: bis 14:10 annehmen
                 Bis 14:10 annehmen. Danach wird die nächste Person gefragt.
                 Platz A5 · Reading room · Stockwerk 2 · Main library
 
@@ -108,7 +112,7 @@ class MailWriterTest {
                 """);
         assertThat(parts.get(1).getContent().toString())
                 .contains("<html lang=\"de\" dir=\"ltr\">")
-                .contains("Platz A5 ist bis 14:10 für Sie frei</h1>")
+                .contains("Platz A5 ist frei: bis 14:10 annehmen</h1>")
                 .contains("href=\"https://seats.uni.example/do#x=1&amp;y=2\"")
                 .doesNotContainPattern("\\{[a-z]+}");
     }
@@ -154,6 +158,28 @@ class MailWriterTest {
 
         assertThat(sent).isInstanceOf(dlsms.service.Result.Ok.class);
         assertThat(server.getReceivedMessages()[0].getSubject()).startsWith("482913 ist Ihr Code");
+    }
+
+    @Test
+    void noEnglishRemainsInEmailsOfAnAddedLanguage() throws Exception {
+        String tag = MadeUpLanguage.TAG;
+        var own = Translations.with(
+                Map.of(tag, LanguageFiles.parse(MadeUpLanguage.file().getBytes(StandardCharsets.UTF_8))));
+        var library =
+                new Letter.Library("", "", SampleLetters.LIBRARY.zone(), SampleLetters.LIBRARY.calendarIds(), own);
+        Stream<Letter> ofSeats = Stream.of(PersonalNotice.Kind.values())
+                .filter(kind -> kind != PersonalNotice.Kind.LOAN && !kind.isOnlyForWebhooks())
+                .map(kind -> SampleLetters.of(kind, tag));
+        Stream<Letter> ofLoans = Stream.of(LoanNews.Step.values()).map(step -> SampleLoanLetters.of(step, tag));
+        String data = "Reading room|Main library|Rooms|Basement|Lockers 2027|drand round|Lotto 6 aus|https\\S+|\\w{64}";
+
+        assertThat(Stream.concat(ofSeats, ofLoans)).allSatisfy(usual -> {
+            var text = MessageText.of(
+                    new Letter("1", usual.notice(), usual.reader(), usual.place(), library, List.of(), usual.loan()));
+            assertThat((text.subject() + text.advice() + text.details()).replaceAll(data, ""))
+                    .contains("⟦")
+                    .doesNotContainPattern("[a-z]{2}");
+        });
     }
 
     @Test

@@ -105,8 +105,9 @@ class MessageTextTest {
                 SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 1, "Water\r\nin the\u202e \"reading\" room");
         MessageText text = MessageText.of(SampleLetters.of(notice, "de", SampleLetters.PLACE));
 
-        assertThat(text.subject()).isEqualTo("Ihr Platz A5 ist abgesagt: Dienstag, 8. Dezember, 15:00 – 17:00");
-        assertThat(text.details()).last().isEqualTo("Der Grund: Water in the \"reading\" room");
+        assertThat(text.subject())
+                .isEqualTo("Ihre Reservierung für Platz A5 wurde storniert: Dienstag, 8. Dezember, 15:00 – 17:00");
+        assertThat(text.details()).last().isEqualTo("Grund: Water in the \"reading\" room");
     }
 
     @Test

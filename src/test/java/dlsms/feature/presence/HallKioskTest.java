@@ -139,7 +139,7 @@ class HallKioskTest {
     void idleKioskReturnsToTheDeviceLanguage() {
         browser.open(node.uri(PAGE));
         browser.press("button[lang=de]");
-        browser.await("h1", "Mein Platz");
+        browser.await("h1", "Ihr Platz");
         browser.find("input[name=student_id]").sendKeys("S2021001");
         browser.run(SECONDS_PASS, 15);
         browser.await("h1", "Your seat");

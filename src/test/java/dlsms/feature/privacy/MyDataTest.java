@@ -241,7 +241,7 @@ class MyDataTest {
             assertThat(saved(own).get("reservations"))
                     .isEqualTo(lane.get(ALICE, OWN).get("reservations"));
             show(browser, "de", "Versäumte Reservierungen");
-            show(browser, "zh", "更改日志");
+            show(browser, "zh", "操作日志");
             browser.run("localStorage.setItem('dlsms.language', 'en')");
             browser.press(".sign-out");
             browser.find("input[name=student_id]");

@@ -216,7 +216,7 @@ class StaffReportsTest {
     @Test
     void reportIsReadableInEachLanguageAndOnAPhone() {
         switchLanguage("de", "Berichte");
-        assertThat(answer("away")).startsWith("Zu 4 von 19 Reservierungen kam niemand (21 %)");
+        assertThat(answer("away")).startsWith("Versäumt: 4 von 19 Reservierungen (21 %)");
         browser.resize(390, 820);
         assertThat(browser.isWiderThanWindow()).isFalse();
         checkLayout("de-phone");

@@ -258,7 +258,7 @@ class RulesPageTest {
         enter("minutes_min", "20");
         switchUser("S2021002");
         try {
-            browser.await("[data-rule=minutes_max]", "From all libraries");
+            browser.await("[data-rule=minutes_max]", "Set for all libraries");
             assertThat(browser.texts(".rule-scopes [aria-pressed]")).containsExactly("Main Library");
             browser.fill("[name=minutes_max]", "3");
             save();

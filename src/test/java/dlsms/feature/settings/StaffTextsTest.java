@@ -1,6 +1,8 @@
 package dlsms.feature.settings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
 import dlsms.http.JsonCalls;
@@ -9,6 +11,7 @@ import dlsms.pages.StaffPagesTest;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,11 +48,18 @@ class StaffTextsTest extends OnOneNode {
             browser.press("dialog .main");
             browser.await(".coverage", "still in English");
             browser.await(".own-texts li:first-child", "Not in use");
+            browser.tell("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder + "/saved"));
+            browser.press(".own-texts .row button");
+            Path saved = folder.resolve("saved/cy.json");
+            await().untilAsserted(() -> assertThat(saved).content(UTF_8).contains("Cymraeg"));
             browser.resize(390, 844);
             browser.ask("document.documentElement.style.fontSize = '200%'; document.dir = 'rtl';"
                     + "document.querySelector('.own-texts').scrollIntoView()");
             browser.goDark();
             checkLayout(browser, "large");
+            browser.press(".own-texts .danger");
+            browser.press("dialog .main");
+            browser.awaitNo("dialog, .own-texts option[value=cy]");
 
             JsonCalls.staff(node).ok("PATCH /v1/branches/Main Library", "{'names':{'qaa':'Prif'}}");
             browser.open(node.uri("/staff#log"));

@@ -29,6 +29,15 @@ class LanguageFilesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"de, true", "zh, true", "fr, false", "es, false"})
+    void bundledFilesAreComplete(String tag, boolean coversStaffPages) {
+        assertThat(Translations.english().keySet())
+                .filteredOn(key -> !key.equals("email:paragraph") && (coversStaffPages || !key.startsWith("staff:")))
+                .filteredOn(key -> !Translations.bundledFile(tag).containsKey(key))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void byteOrderMarksAndNestedKeysAreAccepted(String encoding) throws Exception {
         assertThat(LanguageFiles.parse(("\ufeff" + FILE).getBytes(encoding)))

@@ -103,7 +103,7 @@ const test = (webhook) => attempt(async () => {
 
 /** @param {Webhook} [old] the webhook to replace */
 const newWebhook = (old) => form(say('staff.webhook-add'), [
-  field(say('staff.name'), 'name', old?.name, { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
+  field(say('field.name'), 'name', old?.name, { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
   field(say('staff.address'), 'url', old?.url, { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
   field(say('staff.webhook-token'), 'token', '', { max: 4096 }),
   box(say('staff.webhook-own'), 'own', old?.own_actions),

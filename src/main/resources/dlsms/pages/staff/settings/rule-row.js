@@ -129,7 +129,7 @@ function input(name, own, inherited) {
  */
 function parse(name, typed) {
   const { kind } = catalogue[name];
-  const text = (kind === 'list' ? typed.text : typed.text.normalize('NFKC')).trim();
+  const text = (kind === 'list' ? typed.text.replace(/[，、；،]/g, ',') : typed.text.normalize('NFKC')).trim();
   // Three decimals are not accepted, because "1,000" and "1.000" are ambiguous.
   if (kind === 'number' && /^\d+([.,]\d{0,2})?$/.test(text)) {
     return Number((Number(text.replace(',', '.')) * unitSize(name, typed.unit)).toFixed(2));
