@@ -4,20 +4,28 @@ import dlsms.core.seat.StateRecord;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A column of a {@link RecordTable}.
  *
  * @param value extracts the column's value: an Integer, a String, a Boolean or an Instant
+ * @param isAudited whether the audit log includes the column for a record
  */
-record Column<R>(String name, boolean isTime, Function<R, Optional<?>> value) {
+record Column<R>(String name, boolean isTime, Function<R, Optional<?>> value, Predicate<R> isAudited) {
 
     Column(String name, Function<R, Optional<?>> value) {
-        this(name, false, value);
+        this(name, false, value, record -> true);
     }
 
     Column<StateRecord> of(Class<R> type) {
-        return new Column<>(name, isTime, record -> value.apply(type.cast(record)));
+        return new Column<>(
+                name, isTime, record -> value.apply(type.cast(record)), record -> isAudited.test(type.cast(record)));
+    }
+
+    /** Omits the column from the audit rows of other records, which so keep the seals of earlier releases. */
+    Column<R> auditedOnlyIf(Predicate<R> condition) {
+        return new Column<>(name, isTime, value, condition);
     }
 
     static <R> Column<R> number(String name, Function<R, Integer> value) {
@@ -37,6 +45,6 @@ record Column<R>(String name, boolean isTime, Function<R, Optional<?>> value) {
     }
 
     static <R> Column<R> optionalTime(String name, Function<R, Optional<Instant>> value) {
-        return new Column<>(name, true, record -> value.apply(record).map(Cells::moment));
+        return new Column<>(name, true, record -> value.apply(record).map(Cells::moment), record -> true);
     }
 }

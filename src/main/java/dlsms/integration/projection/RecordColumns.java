@@ -187,7 +187,9 @@ final class RecordColumns {
             text("name_en", place -> place.localNames().getOrDefault("en", "")),
             text("name_de", place -> place.localNames().getOrDefault("de", "")),
             text("name_zh", place -> place.localNames().getOrDefault("zh", "")),
-            text("other_names", RecordColumns::otherNames),
+            text("other_names", RecordColumns::otherNames)
+                    .auditedOnlyIf(
+                            place -> !LocalName.others(place.localNames()).isEmpty()),
             text("floor", PlaceDetails::floor),
             text("contact", PlaceDetails::contact),
             text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n"))));

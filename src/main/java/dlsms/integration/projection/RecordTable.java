@@ -143,8 +143,11 @@ final class RecordTable {
     static JsonObject json(StateRecord record) {
         var json = new JsonObject();
         for (Column<StateRecord> column : of(record).columns) {
-            Optional<?> value = column.value().apply(record);
-            json.add(column.name(), value.<JsonElement>map(RecordTable::json).orElse(JsonNull.INSTANCE));
+            if (column.isAudited().test(record)) {
+                Optional<?> value = column.value().apply(record);
+                json.add(
+                        column.name(), value.<JsonElement>map(RecordTable::json).orElse(JsonNull.INSTANCE));
+            }
         }
         return json;
     }
