@@ -219,7 +219,7 @@ public final class HttpPort implements AutoCloseable {
             Supplier<Translations> translations) {
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(new ApiRoutes(calls, clocks).all().stream(), others.apply(calls).stream());
-            Router all = api(routes.toList(), calls, origins, new PageTexts(translations));
+            Router all = api(routes.toList(), calls, origins, translations);
             SignInPages.addTo(all, access, calls);
             return all;
         });
@@ -235,11 +235,12 @@ public final class HttpPort implements AutoCloseable {
         return router.get();
     }
 
-    private Router api(List<Route> routes, DirectCalls calls, List<String> origins, PageTexts texts) {
+    private Router api(
+            List<Route> routes, DirectCalls calls, List<String> origins, Supplier<Translations> translations) {
         Router all = router();
         var table = new RouteTable(routes);
-        texts.addTo(all);
-        new StaticPages(texts).addTo(all);
+        new PageTexts(translations).addTo(all);
+        new StaticPages(new PageTemplates(translations)).addTo(all);
         if (!origins.isEmpty()) {
             handleCalls(all, new CorsPolicy(origins)::look);
         }

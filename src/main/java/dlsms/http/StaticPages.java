@@ -56,10 +56,10 @@ final class StaticPages {
 
     private final Map<String, EncodedMessage> read = new ConcurrentHashMap<>();
 
-    private final PageTexts texts;
+    private final PageTemplates templates;
 
-    StaticPages(PageTexts texts) {
-        this.texts = texts;
+    StaticPages(PageTemplates templates) {
+        this.templates = templates;
     }
 
     void addTo(Router router) {
@@ -112,7 +112,7 @@ final class StaticPages {
                 .putHeader("Referrer-Policy", "same-origin");
         EncodedMessage content = read.computeIfAbsent(file, StaticPages::read);
         if (file.endsWith(".html") || file.endsWith(".webmanifest")) {
-            content = texts.filled(context, file, content);
+            content = templates.filled(context, file, content);
             context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
         }
         Responses.cacheable(context, TYPES.get(extension(file)), content, "no-cache");

@@ -1,5 +1,6 @@
 package dlsms.feature.messages;
 
+import dlsms.integration.language.Html;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -43,7 +44,7 @@ final class MailPage {
                 "own",
                 ownParagraph(text),
                 "subject",
-                escaped(text.subject()),
+                Html.escaped(text.subject()),
                 "paragraphs",
                 paragraphs(text),
                 "button",
@@ -55,7 +56,8 @@ final class MailPage {
                         .collect(Collectors.joining()),
                 "footer",
                 footer.stream()
-                        .map(each -> each.address().toString().isEmpty() ? escaped(each.label()) : link(LINK, each))
+                        .map(each ->
+                                each.address().toString().isEmpty() ? Html.escaped(each.label()) : link(LINK, each))
                         .collect(Collectors.joining(" · ")));
         return VALUE.matcher(TEMPLATE).replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1))));
     }
@@ -64,26 +66,18 @@ final class MailPage {
         return Stream.concat(
                         Stream.of(text.advice())
                                 .filter(each -> !each.isEmpty())
-                                .map(each -> PARAGRAPH.formatted("ink", "#17202e", escaped(each))),
-                        text.details().stream().map(each -> PARAGRAPH.formatted("soft", "#566072", escaped(each))))
+                                .map(each -> PARAGRAPH.formatted("ink", "#17202e", Html.escaped(each))),
+                        text.details().stream().map(each -> PARAGRAPH.formatted("soft", "#566072", Html.escaped(each))))
                 .collect(Collectors.joining());
     }
 
     private static String ownParagraph(MessageText text) {
-        String lines = text.paragraph().stream().map(MailPage::escaped).collect(Collectors.joining("<br>"));
+        String lines = text.paragraph().stream().map(Html::escaped).collect(Collectors.joining("<br>"));
         return lines.isEmpty() ? "" : PARAGRAPH.formatted("soft", "#566072", lines);
     }
 
     private static String link(String form, Letter.Link link) {
-        return form.formatted(escaped(link.address().toString()), escaped(link.label()));
-    }
-
-    static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;")
-                .replace("'", "&#39;");
+        return form.formatted(Html.escaped(link.address().toString()), Html.escaped(link.label()));
     }
 
     private static String read() {

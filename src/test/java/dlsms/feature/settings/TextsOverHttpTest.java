@@ -47,7 +47,7 @@ class TextsOverHttpTest extends OnOneNode {
         assertThat(page("/texts/cy/widget.js"))
                 .contains("Cymraeg", "ar gau", "{{free}}")
                 .doesNotContain("gone");
-        assertThat(page("/")).contains("lang=\"cy\"", "<title>&lt;Sedd> &quot;$1&quot;</title>");
+        assertThat(page("/")).contains("lang=\"cy\"", "<title>&lt;Sedd&gt; &quot;$1&quot;</title>");
         assertThat(page("/manifest.webmanifest")).contains("\"<Sedd> \\\"$1\\\"\"");
         for (String path : List.of("/staff", "/hall", "/draw", "/link.html", "/hall/codes.html", "/hall/here.html")) {
             assertThat(page(path)).contains("lang=\"cy\"").doesNotContain("{{");

@@ -1,0 +1,15 @@
+package dlsms.integration.language;
+
+/** Escapes plain text for HTML elements and quoted attributes. */
+public final class Html {
+
+    private Html() {}
+
+    public static String escaped(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;")
+                .replace("'", "&#39;");
+    }
+}
