@@ -1,10 +1,10 @@
 package dlsms.feature.imports;
 
 import dlsms.core.seat.value.TypedText;
+import dlsms.integration.language.Translations;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Maps the language names used by student information systems to language codes. */
 final class Languages {
@@ -14,9 +14,7 @@ final class Languages {
     static {
         for (String code : Locale.getISOLanguages()) {
             Locale language = Locale.of(code);
-            Stream.of(Locale.ENGLISH, Locale.GERMAN, Locale.CHINESE, language)
-                    .map(language::getDisplayLanguage)
-                    .forEach(name -> CODES.put(TypedText.key(name), code));
+            Translations.bundled().displayNames(code).forEach(name -> CODES.put(TypedText.key(name), code));
             CODES.put(TypedText.key(language.getISO3Language()), code);
         }
         // Add the bibliographic codes that libraries use, and common Chinese names of languages.

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The message texts and date formats of one language. Formats come from ICU, because the packaged JDK has few locales.
+ * The message texts and date formats of one language. Formats come from ICU, because the packaged JDK has only English.
  *
  * @param isAboutRoom whether the {@code _room} variants of texts apply
  */

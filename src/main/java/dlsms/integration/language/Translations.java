@@ -71,6 +71,13 @@ public final class Translations {
         return names.keySet().stream().map(this::language).toList();
     }
 
+    /** Returns what a language is called in itself and in each available language. */
+    public Stream<String> displayNames(String tag) {
+        return Stream.concat(names.keySet().stream(), Stream.of(tag))
+                .map(ULocale::forLanguageTag)
+                .map(ULocale.forLanguageTag(tag)::getDisplayLanguage);
+    }
+
     /** Returns the first preferred language that is available, or English. */
     public Language choose(String... preferred) {
         return language(Stream.of(preferred)

@@ -229,6 +229,7 @@ class PeopleTableTest {
             value = {
                 "Email,Preferred language;ann@uni.example,German # ann@uni.example|de",
                 "E-Mail-Adresse,Sprache;Ann Lee <ann@uni.example>,Deutsch # ann@uni.example|de",
+                "E-Mail-Adresse,Sprache;ann@uni.example,Cymraeg # ann@uni.example|cy",
                 "电子邮箱,语言;ann@uni.example,中文 # ann@uni.example|zh",
                 "Student email,Language;mailto:ann@uni.example,en_GB # ann@uni.example|en",
                 "Email,Language;none,deu # -|de",
