@@ -23,6 +23,9 @@ public final class Translations {
 
     static final String ENGLISH = "en";
 
+    /** Longer tags are ignored, because the cost of matching one grows with the square of its length. */
+    private static final int TAG_CHARS_MAX = 100;
+
     /** Defers reading the files until the first use. */
     private static final class Bundled {
         static final Map<String, Map<String, Text>> FILES = LanguageFiles.bundled();
@@ -81,6 +84,7 @@ public final class Translations {
     /** Returns the first preferred language that is available, or English. */
     public Language choose(String... preferred) {
         return language(Stream.of(preferred)
+                .filter(wanted -> wanted.length() <= TAG_CHARS_MAX)
                 .flatMap(wanted -> match(wanted).stream())
                 .findFirst()
                 .orElse(ENGLISH));

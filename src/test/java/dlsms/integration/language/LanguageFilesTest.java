@@ -127,4 +127,9 @@ class LanguageFilesTest {
         assertThat(Translations.with(Map.of("qaa", Map.of())).choose("qaa").say("email", "loan.hash", values))
                 .isEqualTo(Translations.bundled().choose().say("email", "loan.hash", values));
     }
+
+    @Test
+    void overlongTagIsIgnored() {
+        assertThat(Translations.bundled().choose("de" + "-a".repeat(100)).tag()).isEqualTo("en");
+    }
 }
