@@ -103,10 +103,7 @@ public record ApiServices(
                 new OverviewApi(
                         new Overviews(gateway, useCases.noticeList()), useCases.pushSubscriptions(), access.accounts()),
                 new MessageApi(
-                        useCases.messageSettings(),
-                        useCases.pushSubscriptions(),
-                        useCases.linkedActions(),
-                        access.accounts()),
+                        useCases.messageSettings(), useCases.pushSubscriptions(), useCases.linkedActions(), access),
                 new MessageQueueApi(queues),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
                 new OpeningHoursApi(useCases.openingSettings()),

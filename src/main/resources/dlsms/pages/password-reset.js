@@ -12,6 +12,7 @@ const tell = await loadTexts('account');
  * @typedef {object} Host
  * @property {import('./session.js').SignInWays} ways
  * @property {string} idLabel
+ * @property {boolean} [isForStaff] staff get no codes by email
  * @property {(work: () => Promise<void>) => Promise<void>} attempt runs work, renders the page and shows any refusal
  * @property {(user: import('dlsms/api').components['schemas']['User']) => Promise<void>} enter
  * @property {() => void} leave is called when the forms are no longer needed
@@ -48,11 +49,11 @@ function explain(error) {
  * Starts a reset, and returns the function that renders its current step.
  * @param {Host} host
  */
-export async function passwordReset({ ways, idLabel, attempt, enter, leave }) {
+export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter, leave }) {
   const { contact } = await ask('/v1/library', { token: '' });
   let id = typedId();
-  /** @type {'request' | 'sent' | 'has-code' | 'no-email'} */
-  let step = ways.password_reset ? 'request' : 'no-email';
+  /** @type {'request' | 'sent' | 'has-code' | 'no-email' | 'staff'} */
+  let step = isForStaff ? 'staff' : ways.password_reset ? 'request' : 'no-email';
 
   const goTo = async (/** @type {typeof step} */ next) => {
     id = typedId();

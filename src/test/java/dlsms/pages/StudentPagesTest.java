@@ -107,6 +107,7 @@ class StudentPagesTest {
         browser.find(".messages [name=code]");
         alice.check("mail-code");
         browser.fill(".messages [name=code]", alice.node.one.emailCodes.get(email));
+        browser.fill(".messages [name=password]", "password123");
         // The confirmation goes on to save the language. A switch that is pressed meanwhile must not be lost.
         browser.run("""
                 const { show } = await import('/student/page.js');

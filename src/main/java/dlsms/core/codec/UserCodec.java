@@ -74,7 +74,8 @@ public final class UserCodec {
                 .setRightsBlocked(standing.access().rightsBlocked())
                 .setCalendarRenewals(standing.access().calendarRenewals())
                 .setIdChanges(standing.access().idChanges())
-                .setEmailChanges(standing.access().emailChanges());
+                .setEmailChanges(standing.access().emailChanges())
+                .setEmailUntrusted(standing.access().emailUntrusted());
         standing.access().endedSessions().signIns().forEach(signIn -> record.addEndedSessions(Micros.of(signIn)));
         standing.access()
                 .terms()
@@ -123,7 +124,8 @@ public final class UserCodec {
                                 .map(Micros::toInstant)
                                 .toList()),
                         ValueCodec.optional(standing.getTermsVersion() > 0, standing.getTermsAccepted())
-                                .map(time -> new TermsOfUse.Acceptance(standing.getTermsVersion(), time))),
+                                .map(time -> new TermsOfUse.Acceptance(standing.getTermsVersion(), time)),
+                        standing.getEmailUntrusted()),
                 HistoryCodec.read(standing),
                 standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
                 standing.getSubscriptionsList().stream()
@@ -223,14 +225,18 @@ public final class UserCodec {
     }
 
     static ChooseMessages encode(SeatCommand.ChooseMessages command) {
-        var encoded = ChooseMessages.newBuilder().setUserId(command.user().value());
+        var encoded = ChooseMessages.newBuilder()
+                .setUserId(command.user().value())
+                .setWithoutPassword(command.withoutPassword());
         NamedFieldCodec.write(command.texts(), encoded);
         return encoded.build();
     }
 
     static SeatCommand decode(ChooseMessages command) {
         return new SeatCommand.ChooseMessages(
-                new UserId(command.getUserId()), NamedFieldCodec.read(ProfileField.WRITING, command));
+                new UserId(command.getUserId()),
+                NamedFieldCodec.read(ProfileField.WRITING, command),
+                command.getWithoutPassword());
     }
 
     static MarkAddress encode(SeatCommand.MarkAddress command) {

@@ -82,8 +82,17 @@ final class UserRules {
         boolean isOldBlock =
                 isBlockedStaff(before) && !before.standing().access().rightsBlocked();
         boolean withholds = context.isFrom(Level.THREE) && isBlockedStaff(after) && !isOldBlock;
-        AccountAccess access = countedChanges(context, before, after).withRightsBlocked(withholds);
+        AccountAccess access = countedChanges(context, before, after)
+                .withRightsBlocked(withholds)
+                .withEmailUntrusted(before.standing().access().emailUntrusted() && haveSameEmail(before, after));
         return after.with(after.standing().with(access));
+    }
+
+    private static boolean haveSameEmail(User before, User after) {
+        return before.standing()
+                .profile()
+                .get(ProfileField.EMAIL)
+                .equals(after.standing().profile().get(ProfileField.EMAIL));
     }
 
     /** Counts a replaced ID or address from level 3 on, so that hosts who entered the old one don't see the new one. */
@@ -145,9 +154,13 @@ final class UserRules {
             String known = before.standing().profile().get(ProfileField.MESSAGES);
             texts.computeIfPresent(ProfileField.MESSAGES, (field, text) -> MessageChoices.merged(known, text));
             User after = applied(context, UserChange.NONE.with(texts), before);
+            AccountAccess access = after.standing().access();
+            boolean isUntrusted =
+                    command.withoutPassword() && (access.emailUntrusted() || !haveSameEmail(before, after));
             // The user has entered a code that was sent to this address, which proves that it works.
             return texts.containsKey(ProfileField.EMAIL)
-                    ? after.with(after.standing().withBounce(Optional.empty()))
+                    ? after.with(
+                            after.standing().withBounce(Optional.empty()).with(access.withEmailUntrusted(isUntrusted)))
                     : after;
         });
     }

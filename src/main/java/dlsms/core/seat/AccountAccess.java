@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param emailChanges how often an email address was replaced or removed since level 3
  * @param endedSessions empty below level 3
  * @param terms empty if the user has never accepted terms of use, and below level 3
+ * @param emailUntrusted whether the user set their address without their password, so that it can't reset the password
  */
 public record AccountAccess(
         Assignment assignment,
@@ -24,19 +25,22 @@ public record AccountAccess(
         int idChanges,
         int emailChanges,
         EndedSessions endedSessions,
-        Optional<TermsOfUse.Acceptance> terms) {
+        Optional<TermsOfUse.Acceptance> terms,
+        boolean emailUntrusted) {
 
     public static final AccountAccess NONE =
-            new AccountAccess(Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE, Optional.empty());
+            new AccountAccess(Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE, Optional.empty(), false);
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
     public AccountAccess with(Assignment next) {
-        return new AccountAccess(next, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions, terms);
+        return new AccountAccess(
+                next, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions, terms, emailUntrusted);
     }
 
     public AccountAccess withRightsBlocked(boolean next) {
-        return new AccountAccess(assignment, next, calendarRenewals, idChanges, emailChanges, endedSessions, terms);
+        return new AccountAccess(
+                assignment, next, calendarRenewals, idChanges, emailChanges, endedSessions, terms, emailUntrusted);
     }
 
     /** Uses the time instead of a count, so that a restored cluster doesn't repeat a value that it has lost. */
@@ -46,7 +50,8 @@ public record AccountAccess(
     }
 
     public AccountAccess withCalendarRenewals(int next) {
-        return new AccountAccess(assignment, rightsBlocked, next, idChanges, emailChanges, endedSessions, terms);
+        return new AccountAccess(
+                assignment, rightsBlocked, next, idChanges, emailChanges, endedSessions, terms, emailUntrusted);
     }
 
     public AccountAccess withChangesCounted(boolean ofId, boolean ofEmail) {
@@ -57,7 +62,8 @@ public record AccountAccess(
                 idChanges + (ofId ? 1 : 0),
                 emailChanges + (ofEmail ? 1 : 0),
                 endedSessions,
-                terms);
+                terms,
+                emailUntrusted);
     }
 
     public AccountAccess withEndedSession(Instant signIn, Instant now) {
@@ -68,12 +74,25 @@ public record AccountAccess(
                 idChanges,
                 emailChanges,
                 endedSessions.with(signIn, now),
-                terms);
+                terms,
+                emailUntrusted);
     }
 
     public AccountAccess with(TermsOfUse.Acceptance next) {
         return new AccountAccess(
-                assignment, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions, Optional.of(next));
+                assignment,
+                rightsBlocked,
+                calendarRenewals,
+                idChanges,
+                emailChanges,
+                endedSessions,
+                Optional.of(next),
+                emailUntrusted);
+    }
+
+    public AccountAccess withEmailUntrusted(boolean next) {
+        return new AccountAccess(
+                assignment, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions, terms, next);
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -93,5 +112,8 @@ public record AccountAccess(
         }
         endedSessions.signIns().forEach(signIn -> hash.add("ended session").add(Micros.of(signIn)));
         terms.ifPresent(accepted -> hash.add("terms").add(accepted.version()).add(Micros.of(accepted.time())));
+        if (emailUntrusted) {
+            hash.add("email untrusted");
+        }
     }
 }

@@ -216,7 +216,20 @@ public final class LogIns {
         });
     }
 
-    /** Returns whether the account is one of the library's own, with a usable password and email address. */
+    /** Returns whether the caller has entered a password. A wrong one is refused, and throttled like a sign-in. */
+    public CompletableFuture<Result<Boolean>> checkOwnPassword(Call call, CallOrigin from, String password) {
+        if (password.isEmpty()) {
+            return CompletableFuture.completedFuture(Result.ok(false));
+        }
+        return accounts.get(call, call.actor().user())
+                .thenCompose(result -> result.then(user -> logIn(call, from, user.studentId(), password)))
+                .thenApply(result -> result.map(session -> true));
+    }
+
+    /**
+     * Returns whether the account is one of the library's own, with a usable password and email address. Staff are
+     * excluded, because somebody with fewer rights may have set the address before a promotion.
+     */
     boolean mayResetByEmail(User user) {
         Profile profile = user.standing().profile();
         return !user.passwordHash().isEmpty()
@@ -224,6 +237,8 @@ public final class LogIns {
                 && !OwnIds.isProgram(user.studentId())
                 && !OwnIds.isScreen(user.studentId())
                 && !profile.get(ProfileField.EMAIL).isEmpty()
+                && !user.isPrivileged()
+                && !user.standing().access().emailUntrusted()
                 && profile.bounced().isEmpty()
                 && mayUsePassword(user) instanceof Result.Ok<User>;
     }

@@ -33,9 +33,10 @@ public final class PasswordResets {
         this.sender = sender;
     }
 
-    /** Returns why nobody can request a code. Below level 3, nodes of an earlier release would not accept it. */
+    /** Returns why resets are unavailable, if they are. They need level 3, because older nodes reject the codes. */
     Optional<Failure> unavailable() {
-        if (access.logIns().signInMethods().passwords() == PasswordUse.NOBODY) {
+        PasswordUse passwords = access.logIns().signInMethods().passwords();
+        if (passwords == PasswordUse.NOBODY || passwords == PasswordUse.STAFF) {
             return Optional.of(new Failure.SwitchedOff(Failure.Feature.PASSWORDS));
         }
         return sender.isEmpty()

@@ -7,7 +7,9 @@ import dlsms.core.seat.PushSubscription;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.UserId;
+import dlsms.feature.account.Access;
 import dlsms.feature.account.Accounts;
+import dlsms.feature.account.LogIns;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
@@ -45,16 +47,18 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     private final PushSubscriptions browsers;
     private final LinkedActions links;
     private final Accounts accounts;
+    private final LogIns logIns;
 
     public MessageApi(
             dlsms.feature.messages.MessageSettings settings,
             PushSubscriptions browsers,
             LinkedActions links,
-            Accounts accounts) {
+            Access access) {
         this.settings = settings;
         this.browsers = browsers;
         this.links = links;
-        this.accounts = accounts;
+        this.accounts = access.accounts();
+        this.logIns = access.logIns();
     }
 
     @Override
@@ -121,7 +125,13 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> settings.confirm(incoming.call(""), user, request.getEmail(), request.getCode())),
+                        user -> logIns.checkOwnPassword(incoming.read(), incoming.origin(), request.getPassword())
+                                .thenCompose(result -> result.then(knowsPassword -> settings.confirm(
+                                        incoming.call(""),
+                                        user,
+                                        request.getEmail(),
+                                        request.getCode(),
+                                        knowsPassword)))),
                 this::message);
     }
 

@@ -6,6 +6,7 @@ import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.TypedText;
@@ -20,7 +21,6 @@ import dlsms.service.Result;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -63,10 +63,6 @@ public final class MessageSettings {
         if (!choices.isEmpty()) {
             texts.put(ProfileField.MESSAGES, MessageChoices.text(choices));
         }
-        return change(call, user, texts);
-    }
-
-    private CompletableFuture<Result<User>> change(Call call, UserId user, SortedMap<ProfileField, String> texts) {
         return Inputs.check(Inputs.mayAskFor(call, user), Inputs.texts(texts))
                 .then(valid -> gateway.change(call, new SeatCommand.ChooseMessages(user, texts), User.class));
     }
@@ -107,23 +103,30 @@ public final class MessageSettings {
      * Sets the caller's email address if the code is the one that was sent to it.
      *
      * @param email empty to remove the address
+     * @param knowsPassword whether the caller has entered their password, which lets the address reset it
      */
-    public CompletableFuture<Result<User>> confirm(Call call, UserId user, String email, String code) {
+    public CompletableFuture<Result<User>> confirm(
+            Call call, UserId user, String email, String code, boolean knowsPassword) {
         String address = TypedText.clean(email);
+        var command = new SeatCommand.ChooseMessages(
+                user,
+                new TreeMap<>(Map.of(ProfileField.EMAIL, address)),
+                !knowsPassword
+                        && !address.isEmpty()
+                        && gateway.tooNew(Level.THREE).isEmpty());
         return Inputs.check(
                         requireOwn(call, user),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
                         address.isEmpty() ? Optional.empty() : wrong(user, address, code))
                 .then(valid -> gateway.read(call, state -> state.user(user)))
-                .thenCompose(result ->
-                        result.then(before -> change(call, user, new TreeMap<>(Map.of(ProfileField.EMAIL, address)))
-                                .thenApply(changed -> changed.map(after -> {
-                                    before.ifPresent(owner -> warnOldAddress(owner, address));
-                                    return after;
-                                }))));
+                .thenCompose(result -> result.then(before -> gateway.change(call, command, User.class)
+                        .thenApply(changed -> changed.map(after -> {
+                            before.ifPresent(owner -> warnOldAddress(owner, address));
+                            return after;
+                        }))));
     }
 
-    /** The new address can reset the password, and somebody else may have set it in an unattended session. */
+    /** Somebody else may have replaced the address in an unattended session. */
     private void warnOldAddress(User before, String address) {
         Profile profile = before.standing().profile();
         String old = profile.get(ProfileField.EMAIL);

@@ -140,7 +140,7 @@ class PasswordResetTest extends OnOneNode {
             node = WebNode.of(
                     folder.resolve(use.name()), 0, new Access.SignIn(Optional.empty(), Optional.empty(), use));
             giveAliceAnAddress();
-            assertThat(request(ID).equals("OK")).isEqualTo(use == PasswordUse.STAFF);
+            assertThat(request(ID)).isNotEqualTo("OK");
             assertThat(node.one.ownerMails).isEmpty();
         }
     }
@@ -165,10 +165,46 @@ class PasswordResetTest extends OnOneNode {
 
     @Test
     void oldAddressIsWarnedWhenTheUserReplacesIt() {
-        var alice = new JsonCalls(node, node.token(WebNode.ALICE, Role.STUDENT));
-        alice.ok("POST /v1/users/me:sendEmailCode", "{'email':'new@uni.example'}");
-        String code = node.one.emailCodes.get("new@uni.example");
-        alice.ok("POST /v1/users/me:confirmEmail", "{'email':'new@uni.example','code':'" + code + "'}");
+        assertThat(confirm("new@uni.example", "")).isEqualTo("OK");
         assertThat(node.one.ownerMails).containsExactly(Map.entry(EMAIL, "address-changed"));
+    }
+
+    @Test
+    void addressThatTheUserSetsGetsCodesOnlyIfTheyKnewThePassword() {
+        String other = "new@uni.example";
+        assertThat(confirm(other, "guess")).isEqualTo("CREDENTIALS_WRONG");
+        assertThat(confirm(other, "")).isEqualTo("OK");
+        assertThat(confirm(other, "")).isEqualTo("OK");
+        assertThat(request(ID)).isEqualTo("OK");
+        assertThat(node.one.ownerMails).doesNotContainKey(other);
+
+        assertThat(confirm(other, "password123")).isEqualTo("OK");
+        assertThat(request(ID)).isEqualTo("OK");
+        assertThat(redeem(ID, node.one.ownerMails.get(other))).isEqualTo("OK");
+    }
+
+    @Test
+    void addressThatStaffRestoreGetsCodesAgain() {
+        assertThat(confirm("new@uni.example", "")).isEqualTo("OK");
+        setEmail(ID, EMAIL);
+        assertThat(redeem(ID, newCode())).isEqualTo("OK");
+    }
+
+    @Test
+    void promotionEndsResetsByEmail() {
+        String code = newCode();
+        staff.ok("PATCH /v1/users/1", "{'staff_of':{'all_branches':true,'role':'DESK'}}");
+        assertThat(redeem(ID, code)).isEqualTo("CREDENTIALS_WRONG");
+        assertThat(request(ID)).isEqualTo("OK");
+        assertThat(node.one.ownerMails).isEmpty();
+    }
+
+    private String confirm(String email, String password) {
+        var alice = new JsonCalls(node, node.token(WebNode.ALICE, Role.STUDENT));
+        alice.ok("POST /v1/users/me:sendEmailCode", "{'email':'" + email + "'}");
+        return alice.outcome(
+                "POST /v1/users/me:confirmEmail",
+                "{'email':'%s','code':'%s','password':'%s'}"
+                        .formatted(email, node.one.emailCodes.get(email), password));
     }
 }

@@ -35,7 +35,7 @@ class ResetEmailTest {
     }
 
     @Test
-    void emailedCodeWorksOnBothPagesAndOnAnotherNode(@TempDir Path folder) throws Exception {
+    void emailedCodeWorksOnAnotherNode(@TempDir Path folder) throws Exception {
         mails.start();
         var options = Map.of(
                 NodeOption.SAMPLE_DATA, "true",
@@ -43,30 +43,30 @@ class ResetEmailTest {
                 NodeOption.MAIL_FROM, "seats@uni.example");
         try (var cluster = new EmbeddedCluster(folder, options);
                 var browser = new Browser(folder.resolve("profile"), 390, 844)) {
-            makeAliceStaffWithAnAddress(cluster);
+            giveAliceAnAddress(cluster);
+            browser.open(page(cluster, 0, "/staff"));
+            browser.press(".forgot");
+            browser.await(".reset", "Ask your server operator");
+
             browser.open(page(cluster, 0, "/"));
-            String first = requestCode(browser, "student");
+            String code = requestCode(browser);
             redeem(browser, "AAAA-BBBB-CCCC");
             browser.await("[role=alert]", "The ID or code is wrong");
-            redeem(browser, first);
-            browser.find("nav");
 
-            browser.open(page(cluster, 1, "/staff"));
-            String second = requestCode(browser, "staff");
-            browser.open(page(cluster, 2, "/staff"));
+            browser.open(page(cluster, 2, "/"));
             browser.fill("[name=student_id]", "S2021001");
             browser.press(".forgot");
             browser.pressText("I already have a code");
-            redeem(browser, second);
-            browser.await("main", "Today");
+            redeem(browser, code);
+            browser.find("nav");
         }
     }
 
-    private static void makeAliceStaffWithAnAddress(EmbeddedCluster cluster) {
+    private static void giveAliceAnAddress(EmbeddedCluster cluster) {
         try (var client = HttpClient.newHttpClient()) {
             HttpRequest change = WebNode.patch(
                             HttpRequest.newBuilder(page(cluster, 0, "/v1/users/student:S2021001")),
-                            "{\"role\":\"STAFF\",\"email\":\"alice@uni.example\"}")
+                            "{\"email\":\"alice@uni.example\"}")
                     .header("Authorization", "Bearer " + cluster.operatorToken())
                     .build();
             await().atMost(Duration.ofMinutes(1))
@@ -80,13 +80,13 @@ class ResetEmailTest {
         return URI.create("http://127.0.0.1:" + cluster.members().get(node).httpPort() + path);
     }
 
-    private String requestCode(Browser browser, String picture) throws Exception {
+    private String requestCode(Browser browser) throws Exception {
         int before = mails.getReceivedMessages().length;
         browser.fill("[name=student_id]", "S2021001");
         browser.press(".forgot");
         browser.press(".reset .main");
         browser.find("[name=code]:focus");
-        browser.picture(Path.of("target/pictures/reset-" + picture + ".png"));
+        browser.picture(Path.of("target/pictures/reset.png"));
         assertThat(browser.barriers()).isEmpty();
         assertThat(mails.waitForIncomingEmail(60_000, before + 1)).isTrue();
         var mail = mails.getReceivedMessages()[before];

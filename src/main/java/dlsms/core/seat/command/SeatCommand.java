@@ -521,8 +521,20 @@ public sealed interface SeatCommand {
      *
      * @param texts values for the fields in {@link ProfileField#WRITING}. Channel preferences are merged with the
      *     existing ones
+     * @param withoutPassword whether the user entered the address without their password; needs level 3
      */
-    record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) implements OwnMessages, OfAccount {}
+    record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts, boolean withoutPassword)
+            implements OwnMessages, OfAccount {
+
+        public ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) {
+            this(user, texts, false);
+        }
+
+        @Override
+        public Level since() {
+            return withoutPassword ? Level.THREE : Level.TWO;
+        }
+    }
 
     /**
      * Subscribes a browser to a user's push notifications.

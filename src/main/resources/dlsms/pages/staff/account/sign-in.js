@@ -55,7 +55,9 @@ const withPassword = (ways, submit, enter) => html`
 
 /** @param {SignInWays} ways @param {Enter} enter */
 const forgot = (ways, enter) => attempt(async () => {
-  reset = await passwordReset({ ways, idLabel: say('staff.id'), attempt, enter, leave: () => { reset = undefined; } });
+  reset = await passwordReset({
+    ways, idLabel: say('staff.id'), isForStaff: true, attempt, enter, leave: () => { reset = undefined; },
+  });
 });
 
 /** @param {SignInWays} ways */

@@ -61,9 +61,12 @@ function sendCode(event) {
   });
 }
 
-/** @param {string} email @param {string} [code] */
-const confirm = (email, code) => attempt(async () => {
-  mails.settings = await ask('/v1/users/me:confirmEmail', { verb: 'POST', body: { email, code } });
+/** @param {string} email @param {object} [proof] the code and the password */
+const confirm = (email, proof) => attempt(async () => {
+  mails.settings = await ask('/v1/users/me:confirmEmail', { verb: 'POST', body: { email, ...proof } })
+    .catch((error) => {
+      throw error.reason === 'CREDENTIALS_WRONG' ? Object.assign(error, { message: say('me.old-wrong') }) : error;
+    });
   mails.unconfirmed = '';
   mails.isChanging = false;
   if (email && !mails.settings?.language) {
@@ -98,10 +101,12 @@ const addressForm = ({ email = '' }) => html`
 
 const codeForm = () => html`
   <p>${say('messages.sent', { email: mails.unconfirmed })}</p>
-  <form @submit=${(/** @type {SubmitEvent} */ event) =>
-    confirm(mails.unconfirmed, String(fieldsOf(event).code))}>
+  <form @submit=${(/** @type {SubmitEvent} */ event) => confirm(mails.unconfirmed, fieldsOf(event))}>
     <label>${say('messages.code')}
       <input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>
+    ${page.user?.linked_services?.length ? nothing : html`
+      <label>${say('me.old-password')}
+        <input name="password" type="password" autocomplete="current-password" required></label>`}
     <button class="main">${say('messages.confirm')}</button>
   </form>
   <button class="quiet" @click=${() => { mails.unconfirmed = ''; show(); }}>${say('messages.other')}</button>`;
