@@ -1,6 +1,6 @@
 /** Tracks this browser's sign-in state. The session itself is in a cookie that scripts can't read. */
 
-import { ask } from './api.js';
+import { ask, Problem } from './api.js';
 import { html } from './lib/lit-html.js';
 import { sentence } from './refusals.js';
 import { say } from './words.js';
@@ -92,6 +92,10 @@ async function answer() {
         return user;
       }
     } catch (error) {
+      const isWrong = error instanceof Problem && error.reason === 'CREDENTIALS_WRONG' && !error.details.account;
+      if (isWrong && path === '/v1/sessions' && !needsLink()) { // only this form has the button
+        error.message = say('CREDENTIALS_WRONG-forgot');
+      }
       if (tried === typed) {
         throw error;
       }

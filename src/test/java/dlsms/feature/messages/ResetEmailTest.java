@@ -49,6 +49,9 @@ class ResetEmailTest {
             browser.await(".reset", "Ask your server operator");
 
             browser.open(page(cluster, 0, "/"));
+            browser.fill("[name=student_id]", "S2021001");
+            browser.fill("[name=password]", "guess\n");
+            browser.await("[role=alert]", "Forgot password?");
             String code = requestCode(browser);
             redeem(browser, "AAAA-BBBB-CCCC");
             browser.await("[role=alert]", "The ID or code is wrong");
