@@ -221,7 +221,7 @@ class StudentChangesTest {
         browser.await(".sheet h2", "Seats A1, A4, A5");
         alice.check("together");
         browser.press(".sheet .main");
-        browser.await(".notice", "This seat is taken");
+        browser.await(".notice", "This place is taken");
         assertThat(held()).isEmpty();
         alice.check("week-taken");
         browser.press(".notice button");
