@@ -13,7 +13,9 @@
   const { branch, area, language: wanted = document.documentElement.lang } = script.dataset;
   const tag = wanted.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}/i)?.[0] ?? 'en';
   /** @type {import('./language.js').Section} */
-  const { language, direction, texts } = (await import(new URL(`/texts/${tag}/widget.js`, script.src).href)).default;
+  const { language, direction, texts, englishPlurals } =
+    (await import(new URL(`/texts/${tag}/widget.js`, script.src).href)).default;
+  const plurals = new Intl.PluralRules(englishPlurals.includes('free') ? 'en' : language);
 
   const list = document.createElement('ul');
   list.className = 'dlsms-free';
@@ -43,8 +45,9 @@
     const tags = language.split('-').map((_, dropped, parts) => parts.slice(0, parts.length - dropped).join('-'));
     const name = tags.map((each) => place.names?.[each]).find(Boolean) ?? place.name;
     const count = document.createElement('strong');
+    const text = texts[`free_${plurals.select(seats)}`] ?? texts.free_other ?? texts.free;
     count.textContent = open
-      ? texts.free.replace(/\{\{free\}\}/g, `${free}`).replace(/\{\{seats\}\}/g, `${seats}`) : texts.closed;
+      ? text.replace(/\{\{free\}\}/g, `${free}`).replace(/\{\{seats\}\}/g, `${seats}`) : texts.closed;
     return item(open ? (free ? 'open' : 'full') : 'closed', `${name}: `, count);
   }
 

@@ -33,4 +33,19 @@ class RegionalFormatsTest extends OnOneNode {
         useZone('UTC');
         return `${day(moment)} ${clock(moment)}`;""").toString();
     }
+
+    @Test
+    void rulesUseTheSingularForEveryNumber(@TempDir Path profile) {
+        try (var browser = new Browser(profile, 390, 844)) {
+            browser.open(node.uri("/draw"));
+            Object text = browser.run("""
+            const { render } = await import('/lib/lit-html.js');
+            const { ruleLists } = await import('/student/account/rules.js');
+            const list = document.createElement('div');
+            render(ruleLists({ check_in_early_minutes: 1, check_in_late_minutes: 1, no_shows_max: 2, no_show_days: 1,
+              pause_days: 1, further_pause_days: '1' }, ''), list);
+            return list.textContent;""");
+            assertThat(text.toString()).contains("1 minute", "1 day").doesNotContain("minutes", "days", "{");
+        }
+    }
 }

@@ -142,7 +142,8 @@ function header() {
     <header>
       <h1>${name || say('screen-title')}</h1>
       ${place && state.areCountsFresh && !state.isLost ? html`<p class=${place.free ? 'free-now' : 'free-now none'}>${
-    place.open ? say('screen-free', { free: place.free ?? 0, all: place.seats ?? 0 }) : say('hall-closed')}</p>`
+    place.open ? say('screen-free', { free: place.free ?? 0, all: place.seats ?? 0, count: place.seats ?? 0 })
+      : say('hall-closed')}</p>`
     : nothing}
     </header>`;
 }

@@ -29,10 +29,10 @@ export function planOf({ places, shapes, width, height }, now, isOpen) {
   return html`
     <main class="floor">
       <p class="area ${kind}"><strong>${figure}</strong>
-        ${kind === 'closed' || kind === 'full' ? nothing : html`<span>${say('hall-of', { all })}</span>`}
+        ${kind === 'closed' || kind === 'full' ? nothing : html`<span>${say('hall-of', { all, count: all })}</span>`}
         <span class="keys"><span class="key free">${say('hall-is-free')}</span>
           <span class="key taken">${say('hall-is-taken')}</span></span></p>
-      <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', { free, all })}>
+      <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', { free, all, count: all })}>
         ${shapes.map(outline)}
         ${places.map(({ seat, x, y }) => seatPicture(seat, x, y, isOpen && isFree(seat, now)))}
         ${shapes.map((each) => caption(each, letters))}</svg>

@@ -124,7 +124,7 @@ export function progressBar(progress = current) {
     return nothing;
   }
   const { step = '', rows_done: done = 0, rows_total: total = 0 } = progress;
-  const rows = { done: done.toLocaleString(locale), total: total.toLocaleString(locale) };
+  const rows = { done: done.toLocaleString(locale), total: total.toLocaleString(locale), count: total };
   return html`
     <label class="field import-progress">${say(steps[step] ?? 'staff.import-sending', rows)}
       <progress max=${total || 1} value=${total ? done : nothing}></progress></label>

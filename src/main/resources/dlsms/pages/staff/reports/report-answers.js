@@ -32,10 +32,13 @@ export function mainFigures(report) {
 }
 
 /** @param {Report} report */
-export const peak = (report) => (report.peak_time ? say('report.peak', {
-  day: day(time(report.peak_time)), time: clock(time(report.peak_time)), peak: number(report.peak_seats),
-  seats: number(Math.max(totals(report).seats, report.peak_seats)), // some seats may have been closed since
-}) : '');
+export function peak(report) {
+  const seats = Math.max(totals(report).seats, report.peak_seats); // some seats may have been closed since
+  return report.peak_time ? say('report.peak', {
+    day: day(time(report.peak_time)), time: clock(time(report.peak_time)), peak: number(report.peak_seats),
+    seats: number(seats), count: seats,
+  }) : '';
+}
 
 /**
  * @param {Report} report
@@ -71,7 +74,7 @@ export function howFull(report, before) {
 export function gaps(report, text) {
   const open = report.days.filter(wasOpen);
   const used = open.filter(use).length;
-  return used < open.length ? say(text, { used, open: open.length }) : '';
+  return used < open.length ? say(text, { used, open: open.length, count: open.length }) : '';
 }
 
 /** @param {Report} report */
@@ -141,8 +144,8 @@ export function stayedAway(report) {
     [bar(missed(each), percent(missed(each)), most), number(each.no_shows), number(each.used + each.no_shows)];
   const columns = [say('report.missed-share'), say('report.missed'), say('report.due')];
   return question('away', say('report.away-answer', {
-    count: number(all.no_shows), all: number(all.used + all.no_shows), share: percent(missed(all)),
-    lost: seatHours(all.no_show_minutes),
+    missed: number(all.no_shows), all: number(all.used + all.no_shows), share: percent(missed(all)),
+    lost: seatHours(all.no_show_minutes), count: all.used + all.no_shows,
   }), html`
     <dl class="figures">
       ${hasNames ? html`<div><dt>${say('report.away-people')}</dt><dd>${number(report.no_show_people)}</dd></div>

@@ -31,7 +31,7 @@ export function changes(report) {
   const mildest = trials.filter((each) => Number(each.freed_minutes)).pop();
   const answer = mildest ? say('report.change-answer', {
     minutes: mildest.minutes, freed: seatHours(mildest.freed_minutes), late: number(mildest.late_check_ins),
-    all: number(all),
+    all: number(all), count: all,
   }) : say('report.change-none');
   return question('change', answer, html`
     ${mildest ? html`

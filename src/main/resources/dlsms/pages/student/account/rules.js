@@ -34,6 +34,9 @@ const lasting = (text, minutes) => minutes && say(text, { span: span(minutes) })
 /** @param {import('../../words.js').Text} text @param {number} [number] */
 const counted = (text, number) => number && count(text, number);
 
+/** @param {import('../../words.js').Text} text @param {number} minutes */
+const inMinutes = (text, minutes) => count(text, minutes, { minutes });
+
 /** @param {string} day such as `2026-12-24` @param {'numeric'} [year] */
 const written = (day, year) =>
   new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'long', year, timeZone: 'UTC' }).format(new Date(day));
@@ -121,9 +124,9 @@ function ofPresence(rules) {
   return {
     no_check_in: rules.no_check_in && say('rule.no-check-in'),
     check_in_early_minutes: !rules.no_check_in
-      && rules.check_in_early_minutes && say('rule.early', { minutes: rules.check_in_early_minutes }),
+      && rules.check_in_early_minutes && inMinutes('rule.early', rules.check_in_early_minutes),
     check_in_late_minutes: !rules.no_check_in
-      && rules.check_in_late_minutes !== neverLate && say('rule.late', { minutes: rules.check_in_late_minutes || 15 }),
+      && rules.check_in_late_minutes !== neverLate && inMinutes('rule.late', rules.check_in_late_minutes || 15),
     presence: proof && say(proof),
     away_minutes: lasting('rule.away', rules.away_minutes),
     meal_away_minutes: meal && (rules.mealtimes
@@ -135,10 +138,11 @@ function ofPresence(rules) {
 
 /** @param {BookingRules} rules @returns {Sentences} */
 const ofNoShows = (rules) => (rules.no_shows_max ? {
-  no_shows_max:
-    say('rule.no-shows', { count: rules.no_shows_max, days: rules.no_show_days ?? 30, pause: rules.pause_days ?? 7 }),
+  no_shows_max: count('rule.no-shows', rules.no_shows_max,
+    { period: count('span.days', rules.no_show_days ?? 30), span: count('span.days', rules.pause_days ?? 7) }),
   further_pause_days: rules.further_pause_days
-    && say('rule.further-pauses', { days: items(rules.further_pause_days).join(say('rule.then')) }),
+    && count('rule.further-pauses', Number(items(rules.further_pause_days).pop()),
+      { days: items(rules.further_pause_days).join(say('rule.then')) }),
   late_return_counts: rules.late_return_counts && say('rule.late-return'),
   late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
   leaving_counts: rules.leaving_counts && say('rule.leaving'),
