@@ -323,7 +323,7 @@ async function run(work) {
   }
 }
 
-/** The latest message which said that the server does not respond. */
+/** The notice of a temporary failure. The end of an outage removes it, but not a notice that has replaced it. */
 let outageNotice = '';
 
 /** @param {Problem} problem */

@@ -20,7 +20,8 @@ const become = /** @type {const} */ ({
 });
 
 /**
- * The notices that explain why a reservation ended without the user's doing.
+ * The notices that explain why a reservation ended without the user's doing. Only recent notices are known, so the
+ * texts in `become` must not say who ended it.
  * @type {Record<string, import('../../words.js').Text>}
  */
 const causes = {
