@@ -135,7 +135,8 @@ class StaffReportsTest {
     /** Each of the four no-shows blocked its seat for 15 minutes. */
     @Test
     void reportShowsNoShowsByAreaAndGroup() {
-        assertThat(answer("away")).isEqualTo("No-shows accounted for 4 of 19 reservations (21%), wasting 1 seat hour.");
+        assertThat(answer("away"))
+                .isEqualTo("No-shows accounted for 21% of reservations (4 of 19), wasting 1 seat hour.");
         assertThat(texts("away", "dd")).containsExactly("2", "1", "1", "3");
         assertThat(texts("away", "tbody tr"))
                 .containsExactly(ATTIC + " 67% 4 6 1", "Hall 0% 0 13 0", "law 27% 3 11", "No group 13% 1 8");

@@ -144,8 +144,8 @@ export function stayedAway(report) {
     [bar(missed(each), percent(missed(each)), most), number(each.no_shows), number(each.used + each.no_shows)];
   const columns = [say('report.missed-share'), say('report.missed'), say('report.due')];
   return question('away', say('report.away-answer', {
-    missed: number(all.no_shows), all: number(all.used + all.no_shows), share: percent(missed(all)),
-    lost: seatHours(all.no_show_minutes), count: all.used + all.no_shows,
+    count: number(all.no_shows), all: number(all.used + all.no_shows), share: percent(missed(all)),
+    lost: seatHours(all.no_show_minutes),
   }), html`
     <dl class="figures">
       ${hasNames ? html`<div><dt>${say('report.away-people')}</dt><dd>${number(report.no_show_people)}</dd></div>
