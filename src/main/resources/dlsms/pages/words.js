@@ -51,7 +51,7 @@ const englishRules = new Intl.PluralRules('en');
  * Keeps a right-to-left sentence from reordering the parts of a value, such as the ticket 42-AB.
  * @param {string | number} value
  */
-const isolate = (value) => (document.dir === 'rtl' ? `\u2068${value}\u2069` : `${value}`);
+const isolate = (value) => (sections[0].direction === 'rtl' ? `\u2068${value}\u2069` : `${value}`);
 
 /** @param {Record<string, string>} from @param {string} key @param {Values} values */
 function translate(from, key, values, inEnglish = englishPlurals) {

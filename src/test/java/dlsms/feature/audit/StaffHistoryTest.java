@@ -230,7 +230,7 @@ class StaffHistoryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             en | 1280 | Moved to A9 | Left early | No one was checked in
-            de | 360 | Wechselte zu A9 | Ging früher | niemand eingecheckt
+            de | 360 | Zu A9 gewechselt | Ging früher | niemand eingecheckt
             zh | 768 | 换到了 A9 | 提前离开 | 无人在此签到
             """)
     void staffSeeWhoSatAtASeat(String language, int width, String moved, String left, String nobody) {

@@ -100,15 +100,15 @@ class MailWriterTest {
         assertThat(parts).hasSize(2);
         assertThat(parts.get(0).getContent().toString().replace("\r", "")).isEqualTo("""
                 Platz A5 ist frei: bis 14:10 annehmen
-                Bis 14:10 annehmen. Danach wird die nächste Person gefragt.
-                Platz A5 · Reading room · Stockwerk 2 · Main library
+                Nehmen Sie das Angebot bis 14:10 an. Danach geht es an die nächste Person.
+                Platz A5 · Reading room · Etage 2 · Main library
 
                 Annehmen:
                 https://seats.uni.example/do#x=1&y=2
 
                 --\s
                 University Library
-                Wählen Sie, was wir Ihnen schreiben https://seats.uni.example/#me
+                E-Mail-Einstellungen ändern https://seats.uni.example/#me
                 """);
         assertThat(parts.get(1).getContent().toString())
                 .contains("<html lang=\"de\" dir=\"ltr\">")
@@ -157,7 +157,7 @@ class MailWriterTest {
                 .join();
 
         assertThat(sent).isInstanceOf(dlsms.service.Result.Ok.class);
-        assertThat(server.getReceivedMessages()[0].getSubject()).startsWith("482913 ist Ihr Code");
+        assertThat(server.getReceivedMessages()[0].getSubject()).startsWith("482913 ist Ihr Bestätigungscode");
     }
 
     @Test

@@ -334,7 +334,7 @@ class NamesGoTest {
         browser.set(".menu select.branch", "Lane");
         browser.await(".all-figures", ReportHistory.ATTIC);
         for (String[] each : new String[][] {
-            {"de", "anonymisiert", "Berichte"}, {"zh", "不含姓名", "报表"}, {"en", "have been anonymised", "Reports"}
+            {"de", "anonymisiert", "Berichte"}, {"zh", "已匿名化", "报表"}, {"en", "have been anonymised", "Reports"}
         }) {
             browser.set(".menu footer select", each[0]);
             browser.await("h1", each[2]);

@@ -222,7 +222,7 @@ class StaffReportsTest {
         assertThat(browser.isWiderThanWindow()).isFalse();
         checkLayout("de-phone");
         switchLanguage("zh", "报表");
-        assertThat(answer("away")).startsWith("19 次预约中有 4 次无人到场");
+        assertThat(answer("away")).startsWith("19 次预约中有 4 次违约");
         browser.goDark();
         checkLayout("zh-dark");
         browser.tell("Emulation.setEmulatedMedia", Map.of("features", List.of()));
