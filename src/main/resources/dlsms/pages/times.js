@@ -44,10 +44,10 @@ function format(moment, how, written = locale) {
 export const clock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' }).replace(/ /g, '\u00a0');
 
 /**
- * Formats only the hour, for the labels of a time axis.
+ * Formats a full hour for a time axis, such as “2 PM”. A bare number would be unclear, so it gets the minutes.
  * @param {Date} moment
  */
-export const hourOf = (moment) => format(moment, { hour: 'numeric' });
+export const hourOf = (moment) => format(moment, { hour: 'numeric' }).replace(/^\d+$/, clock(moment));
 
 /**
  * Formats a date with full weekday and month names.

@@ -70,13 +70,18 @@ class FirefoxTest {
     }
 
     private void studentInvitesAGuestToARoom() {
-        firefox.press("select.area option[value='Group rooms']");
+        firefox.press(".to-rooms");
         firefox.press(".when");
         firefox.press("[name=day] option:nth-child(4)");
+        firefox.await(".asks", "up to 6 h a day");
+        assertThat(firefox.ask("return document.querySelector('[name=end]').lastElementChild.text"))
+                .isEqualTo("14:00");
         check("picker");
         firefox.press(".finish");
         firefox.press(".group-room");
         firefox.fill(".sheet [name=guests]", "S2");
+        assertThat(firefox.ask("return document.querySelector('[name=people]').value"))
+                .isEqualTo("2");
         check("room");
         firefox.press(".sheet button.main");
         firefox.awaitNo(".sheet");
@@ -102,6 +107,10 @@ class FirefoxTest {
     private void staffSeeTheStudentAndOpenEveryPage() {
         signIn("/staff", "L1", 1_280);
         firefox.find(".block.in");
+        firefox.fill("#find", "Ben");
+        firefox.press(".finder li");
+        firefox.await("dialog .seats-of", "Guest of Ada");
+        firefox.press("dialog header button");
         for (String page : StaffPagesTest.PAGES) {
             firefox.open(node.uri("/staff#" + page));
             firefox.find("[aria-current][href='#" + page + "']");

@@ -101,7 +101,6 @@ class StaffFirstDayTest {
         browser.awaitNo("dialog");
         browser.pressText("Stop reminding me");
         browser.find(".to-steps:not(.open):focus");
-        browser.ask("localStorage.removeItem('dlsms.first-steps')"); // a later test checks that the list hides itself
     }
 
     @Test
@@ -129,6 +128,7 @@ class StaffFirstDayTest {
     @Order(3)
     void deskTimelineStartsNearNowAndKeepsItsControlsVisible() {
         addReservations();
+        browser.ask("localStorage.removeItem('dlsms.first-steps')"); // as for a colleague who didn't do the setup
         browser.open(node.uri("/staff"));
         browser.await(".todo", LONG_NAME);
         browser.awaitThat("return localStorage.getItem('dlsms.first-steps').includes('away')");

@@ -359,11 +359,15 @@ export const sayOfSeat = (text, id, values) =>
 export const seatKind = (id) => say(isRoom(desk.live?.seats.get(id ?? 0)) ? 'staff.has-group_room' : 'staff.seat');
 
 /**
- * Returns a count such as "4 seats", or "4 rooms" if all of them are group rooms.
+ * Returns a count such as "4 seats", "2 rooms" or "4 seats · 2 rooms".
  * @param {Seat[]} those
  */
-export const seatCount = (those) =>
-  count(those.length && those.every(isRoom) ? 'staff.room-count' : 'staff.seat-count', those.length);
+export function seatCount(those) {
+  const rooms = those.filter(isRoom).length;
+  const desks = those.length - rooms;
+  return [(desks || !rooms) && count('staff.seat-count', desks), rooms && count('staff.room-count', rooms)]
+    .filter(Boolean).join(' · ');
+}
 
 /** @param {string | undefined} id */
 export const areaName = (id) => desk.areas.find((each) => each.id === id)?.name || id || '';

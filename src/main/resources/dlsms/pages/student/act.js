@@ -68,6 +68,7 @@ const create = async (all, people) => (all.length > 1 ? makeSeveral(all, people)
 async function showReserved(all) {
   const [first] = all;
   const seat = first.seat_id;
+  const isAhead = Boolean(page.start);
   await addOwn(all);
   Object.assign(page, { together: 1, weeks: 1, isAsking: false });
   const isOnPlan = !first.party && all.every((each) => +time(each.start_time) === page.start?.getTime());
@@ -75,7 +76,9 @@ async function showReserved(all) {
     page.start = undefined;
     go('mine');
   }
-  const said = isYours(seat, time(first.end_time));
+  const [start, end] = [time(first.start_time), time(first.end_time)];
+  const yours = isYours(seat, end);
+  const said = isAhead ? say('seats.said-reserved', { ...called(seat), when: period(start, end) }) : yours;
   return isPending(first) ? say('party.said-held', called(seat))
     : all.length > 1 ? say('several.said', { count: all.length }) : said;
 }

@@ -98,7 +98,7 @@ class StaffHistoryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             en | Lena Librarian moved Alice Johnson from A5 to A9: lamp broken | Erased person 3 sat down at A5
-            de | Lena Librarian hat Alice Johnson von A5 nach A9 umgesetzt: lamp broken | Hall · Gasse
+            de | Lena Librarian hat Alice Johnson von A5 auf A9 umgebucht: lamp broken | Hall · Gasse
             zh | Lena Librarian 将 Alice Johnson 从 A5 换到了 A9：lamp broken | 小巷图书馆
             """)
     void activityLogShowsEventsAsSentences(String language, String move, String other) {
@@ -230,7 +230,7 @@ class StaffHistoryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             en | 1280 | Moved to A9 | Left early | No one was checked in
-            de | 360 | Zu A9 gewechselt | Ging früher | niemand eingecheckt
+            de | 360 | Zu A9 gewechselt | Vorzeitig gegangen | niemand eingecheckt
             zh | 768 | 换到了 A9 | 提前离开 | 无人在此签到
             """)
     void staffSeeWhoSatAtASeat(String language, int width, String moved, String left, String nobody) {

@@ -70,7 +70,7 @@ final class StudentAtLoans {
 
     /** Returns the value of a field on the application card, such as "ticket" or "rank". */
     String fact(String name) {
-        return browser.find("[data-fact=" + name + "]").getText().replaceFirst("\nCopy$", "");
+        return browser.find("[data-fact=" + name + "]").getText().replaceFirst("\n(Copy|Kopieren|复制)$", "");
     }
 
     /** Presses the decline, withdraw or return button inside the given element, and confirms. */

@@ -11,7 +11,7 @@ import { attempt, close, desk, glance, look, open, seatKind, seatNameOf } from '
 import { box, field, form, reason, select } from '../parts.js';
 import { mayChange, roleFields } from './roles.js';
 import { lentLists, loadLent } from '../loans/person-loans.js';
-import { checkIn, isOpen, openReservation, span, standing } from '../reservations/reservation.js';
+import { checkIn, isFarAhead, isOpen, openReservation, span, standing } from '../reservations/reservation.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -38,8 +38,9 @@ export function openPerson(user) {
     ${reservations === undefined ? html`<ul class="seats-of waits"></ul>`
       : reservations.length ? html`<ul class="seats-of">${reservations.map((each) => html`<li>
         <b id="seat-${each.id}"><span class="unseen">${seatKind(each.seat_id)} </span>${seatNameOf(each.seat_id)}</b>
-        <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}</small></span>
-        ${isOpen(each) ? html`${each.status === 'CONFIRMED' || each.away ? html`
+        <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}
+          ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}</small></span>
+        ${isOpen(each) ? html`${(each.status === 'CONFIRMED' && !isFarAhead(each)) || each.away ? html`
           <button type="button" aria-describedby="seat-${each.id} when-${each.id}"
             @click=${async () => { await checkIn(each); if (!desk.problem) { close(); } }}>
             ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>` : nothing}
@@ -55,11 +56,23 @@ export function openPerson(user) {
       <button type="button" @click=${() => saveStored(user)}>${say('staff.save-data')}</button>` : nothing}`));
   glance(async () => { lent = await loadLent(user); });
   look(async () => {
-    ({ reservations } = await ask(`/v1/users/${user.id}/reservations?page_size=${shownMax}`));
+    reservations = await reservationsOf(user);
   }).then(() => {
     // Focus the first button, so that after a card scan one more Enter checks the user in.
     /** @type {HTMLElement | null} */ (document.querySelector('dialog .seats-of button'))?.focus();
   });
+}
+
+/**
+ * Returns the user's latest reservations, followed by the meetings that they have confirmed as a guest.
+ * @param {User} user
+ * @returns {Promise<Reservation[]>}
+ */
+async function reservationsOf({ id }) {
+  const [own, invited] = await Promise.all(
+    [ask(`/v1/users/${id}/reservations?page_size=${shownMax}`), ask(`/v1/users/${id}/invitations`)]);
+  const isConfirmed = (/** @type {Reservation} */ each) => each.party?.guests[0]?.answer === 'CONFIRMED';
+  return [...own.reservations, ...invited.reservations.filter(isConfirmed).slice(0, shownMax)];
 }
 
 /** @param {User} user */

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, date, datedPeriod, deadline, moment, shortDay, time, timeOfDay } from '../../times.js';
+import { clock, date, datedPeriod, deadline, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
 import { count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, attempt, close, desk, open, sayOfSeat, seatKind } from '../desk.js';
@@ -24,6 +24,12 @@ export const checkIn = (each) => attempt(async () => {
 
 /** @param {Reservation} each */
 export const isOpen = (each) => each.status === 'CONFIRMED' || each.status === 'CHECKED_IN';
+
+/** The earliest check-in before the start that any rule allows. */
+const checkInAheadMillis = 2 * 3_600_000;
+
+/** @param {Reservation} each */
+export const isFarAhead = (each) => +time(each.start_time) - +libraryNow() > checkInAheadMillis;
 
 /** @param {string | undefined} text a time from the API */
 export const dayAndTime = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
@@ -116,6 +122,8 @@ async function change(each, to, why = '') {
  */
 export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until: time(each.end_time) }) {
   const isHere = each.status === 'CHECKED_IN' && !each.away;
+  const fits = (/** @type {import('../desk.js').Seat} */ seat) =>
+    seat.id === wanted.seat || (seat.people || 1) >= (each.party?.people ?? 1);
   const done = async (/** @type {Promise<unknown>} */ work) => {
     await work;
     close();
@@ -132,7 +140,7 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
       ${say('staff.refuse')}</button>` : isHere ? html`
     <button type="button" autofocus
       @click=${() => press(() => act(each, 'end', { reason: why() }), 'staff.said-ended')}>
-      ${say('staff.end')}</button>` : html`
+      ${say('staff.end')}</button>` : isFarAhead(each) ? nothing : html`
     <button type="button" autofocus @click=${() => press(() => act(each, 'checkIn'), 'staff.said-here')}>
       ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
   open(() => form(each.user_name ?? '', html`
@@ -140,9 +148,10 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
       ${span(each)}<br><span class="small">${standing(each)} · ${each.student_id}</span></p>
     ${particulars(each)}
     ${isOpen(each) ? html`<div class="pair">
-      ${select(seatKind(wanted.seat), 'seat', seatChoices(), wanted.seat)}
+      ${select(seatKind(wanted.seat), 'seat', seatChoices(fits), wanted.seat)}
       ${field(say('staff.until'), 'until', timeOfDay(wanted.until), { type: 'time', isNeeded: true })}</div>
-      ${reason()}` : nothing}`,
+      ${awaitsApproval(each) ? reason()
+        : field(say('staff.reason-for-change'), 'reason', '', { hint: say('staff.reason-hint') })}` : nothing}`,
   isOpen(each) ? {
     text: say('staff.change'),
     said: say('staff.said-changed', { name: each.user_name ?? '' }),

@@ -65,7 +65,8 @@ const newSeatFields = (area, label, areRooms = false) => html`
   <div class="pair">
     ${field(say(areRooms ? 'staff.how-many-rooms' : 'staff.how-many'), 'count', areRooms ? 1 : 10,
       { type: 'number', least: 1, most: seatsAtOnceMax, isNeeded: true })}
-    ${field(say('staff.first-label'), 'label', label, { max: 20, isNeeded: true })}</div>
+    ${field(say(areRooms ? 'staff.first-room' : 'staff.first-label'), 'label', label,
+      { max: 20, isNeeded: true })}</div>
   <p class="small">${say('staff.labels-how')}</p>
   ${featureBoxes([], features.filter((each) => each !== 'group_room'))}`;
 

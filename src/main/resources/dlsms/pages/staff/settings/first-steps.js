@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
-import { desk, glance, look, may, open, path, show } from '../desk.js';
+import { desk, glance, look, may, open, path, seatCount, show } from '../desk.js';
 import { keep, kept } from '../kept.js';
 import { box, form } from '../parts.js';
 
@@ -83,7 +83,11 @@ async function load() {
     screen: screens.users.some(isScreen),
     'sign-in': signIn.university,
   };
-  if (!nextStep() || (found.people && used.reservations.length > 0)) {
+  const isInUse = found.people && used.reservations.length > 0;
+  if (!found.people) {
+    keep(ticks, 'begun', true); // whoever sets up the library keeps the list after a trial reservation
+  }
+  if (!nextStep() || (isInUse && !kept(ticks).includes('begun'))) {
     keep(ticks, 'away', true);
   }
 }
@@ -157,7 +161,7 @@ function item(step, at) {
     <li data-step=${step} class=${isDone(step) ? 'done' : step === nextStep() ? 'next' : ''}>
       <i aria-hidden="true">${isDone(step) ? '✓' : at + 1}</i>
       <div><h2>${say(`steps.${step}`)}<span class="unseen">: ${say(isDone(step) ? 'steps.done' : 'steps.to-do')}</span>
-        </h2><p>${standing(step)}</p>
+        </h2><p>${standing(step)} ${step === 'people' && ways.registration ? say('steps.people-register') : ''}</p>
         ${mayTick ? box(say(`steps.${step}-tick`), step, isDone(step), ticked) : nothing}</div>
       ${waits ? html`<small>${say('steps.seats-first')}</small>` : stepButton(step)}</li>`;
 }
@@ -168,7 +172,7 @@ function standing(step) {
     return say(`steps.${step}-how`);
   }
   return step !== 'seats' ? say(`steps.${step}-done`) : [
-    count('staff.seat-count', desk.live?.seats.size ?? 0),
+    seatCount([...desk.live?.seats.values() ?? []]),
     count('steps.area', desk.areas.length)].join(' · ');
 }
 

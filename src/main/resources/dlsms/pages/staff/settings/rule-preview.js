@@ -70,7 +70,7 @@ export function effect() {
   }
   const { reservation_count: all, refused_count: refused } = trial;
   if (!all) {
-    return html`<p>${say('staff.effect-unknown')}</p>`;
+    return nothing;
   }
   const hours = Math.round(Number(trial.freed_minutes ?? 0) / 60);
   const hasFutureDays = unsaved().some((each) => (edited(each.scope).first_day ?? '') > date(libraryNow()));
@@ -92,7 +92,7 @@ export function studentText() {
   for (const name of ruleNames) {
     const source = sourceOf(name, from);
     if (source && !valueError(name, source[name])) {
-      const since = changedFields(source).includes(name) ? libraryNow().toISOString() : setTime(name, source);
+      const since = changedFields(source).includes(name) ? undefined : setTime(name, source);
       rules[name] = catalogue[name].kind === 'list' ? tidyList(name, source[name]) : source[name];
       rules.sources?.push(/** @type {import('../desk.js').Schemas['RuleSource']} */ (
         { ...scopeOf(source), rule: name, explanation: source.explanation, set_time: since }));

@@ -83,6 +83,7 @@ export function signIn(notice) {
       : nothing}
     ${here?.passwords && (isOther || !here.university) ? reset?.() ?? withPassword(here) : nothing}
     ${welcome()?.freeByArea()}
+    ${here?.needs_first_account ? html`<a href="/staff">${say('enter.set-up')}</a>` : nothing}
     ${languageButtons()}
     ${links()}
   </main>`;

@@ -63,9 +63,10 @@ function card(/** @type {Reservation[]} */ series) {
       <div class="grow"><h2>${title}</h2>
         <p>${from}</p>
         <small>${whereIs(invitation)}</small>
-        <small>${status(invitation)}</small>
+        <p class=${given === 'CONFIRMED' ? 'done' : 'small'}>${status(invitation)}</p>
         ${isThere ? html`<small>${say('invitation.checked-in')}</small>`
-    : isPending(invitation) ? html`<small>${say('invitation.pending')}</small>` : nothing}</div>
+    : isPending(invitation) ? html`<small>${say('invitation.pending')}</small>`
+      : given === 'CONFIRMED' ? html`<small>${say('invitation.one-checks-in')}</small>` : nothing}</div>
       ${mayCheckIn ? html`
         <button class="main" @click=${() => change([invitation], 'checkIn')}>
           ${say('mine.check-in')}</button>` : nothing}

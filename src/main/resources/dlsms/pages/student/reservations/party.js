@@ -51,6 +51,15 @@ function typedIn(form) {
 }
 
 /**
+ * Raises the number of people as guests are entered.
+ * @param {Event} event
+ */
+function countGuests(event) {
+  const form = /** @type {HTMLFormElement} */ (/** @type {HTMLTextAreaElement} */ (event.target).form);
+  form.people.value = Math.min(typedIn(form).people, Number(form.people.max));
+}
+
+/**
  * Renders the form for the number of people and the guests. Its fields keep their input across renders.
  * @param {{seat: Seat | undefined, rules: BookingRules, known?: People}} room
  * @param {string} button
@@ -70,7 +79,7 @@ export function peopleForm({ seat, rules, known }, button, send) {
           value=${known?.people ?? least} required></label>
       <label>${say('party.guests')}
         <textarea name="guests" rows="2" autocapitalize="off" spellcheck="false" ?required=${needed > 0}
-          .defaultValue=${known?.guests.join('\n') ?? ''}></textarea></label>
+          @input=${countGuests} .defaultValue=${known?.guests.join('\n') ?? ''}></textarea></label>
       <p class="small">${needed ? count('rule.confirm', needed)
     : say('party.guests-optional')}</p>
       <button class="main wide">${button}</button>

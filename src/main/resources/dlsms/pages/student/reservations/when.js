@@ -1,7 +1,7 @@
 /** The time picker, a sheet with quick buttons, a draggable day bar and drop-down lists. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, date, libraryNow, moment, shortDay, timeOfDay } from '../../times.js';
+import { clock, date, libraryNow, moment, shortDay, span, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { daySlider } from './day.js';
 import { page, show, value } from '../page.js';
@@ -9,7 +9,7 @@ import { closeSheet } from '../seats/dock.js';
 import { weeksChoice } from './several.js';
 import { daysAfter } from './slots.js';
 import {
-  canHave, canStartNow, endAt, endsToChoose, lengthName, lengths, possibleStarts, someLengths, startAt,
+  canHave, canStartNow, endAt, endsToChoose, lengthName, lengths, possibleStarts, rulesThen, someLengths, startAt,
 } from './wish.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -34,6 +34,7 @@ export function timeChoice(wish, chosen) {
   const now = chosen && canHave(chosen, wish) ? chosen.now : undefined;
   const until = now ? endAt(wish, now) : wish.until;
   const days = possibleStarts();
+  const quota = rulesThen().day_minutes_max;
   const today = date(libraryNow());
   const quick = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
     <button class=${`chip ${name}`} aria-pressed=${!!page.start && date(page.start) === day} ?disabled=${!days.has(day)}
@@ -50,6 +51,7 @@ export function timeChoice(wish, chosen) {
       ${lists({ ...wish, until }, days)}
       ${wish.closing > wish.from ? daySlider(chosen?.seat, wish.from, until) : nothing}
       ${lengthChips(wish, now)}
+      ${quota ? html`<p class="small">${say('rule.day-minutes', { span: span(quota) })}</p>` : nothing}
       ${weeksChoice()}
     </div>`;
 }

@@ -48,7 +48,8 @@ function openDraw(day) {
 export const drawThen = () => page.start && openDraw(date(page.start));
 
 const least = (rules = rulesThen()) => Math.max(rules.minutes_min ?? 0, leastMinutes) * minute;
-const most = (rules = rulesThen()) => (rules.minutes_max ?? dayMinutes) * minute;
+const most = (rules = rulesThen()) => Math.min(rules.minutes_max ?? dayMinutes,
+  (!rules.sitting_down_is_free && rules.day_minutes_max) || dayMinutes) * minute;
 
 /**
  * Returns the allowed end times in order, or undefined if any end time is allowed.

@@ -64,7 +64,7 @@ export function header(wish, kind, showsSeats = true) {
           <select class="area" aria-label=${say('seats.area')}
               @change=${(/** @type {Event} */ e) => watchArea(value(e))}>
             ${areas().map(({ id, name }) => html`
-              <option value=${id} ?selected=${id === page.area}>${name}</option>`)}
+              <option value=${id} .selected=${id === page.area}>${name}</option>`)}
           </select>
         </div>
         <button class="quiet view" ?hidden=${!showsSeats}

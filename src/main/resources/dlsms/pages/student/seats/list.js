@@ -30,6 +30,8 @@ export function list(seats, chosen, wish) {
     <ul class="rows" aria-label=${say('seats.list')}>
       ${fitting.slice(0, rows).map((each) => (isRoom(each.seat) ? roomRow : row)(each, chosen.includes(each), wish))}
     </ul>
+    ${hasAxis && chosen.length ? html`
+      <p class="key small" aria-hidden="true"><i class="yours"></i>${say('room.your-time')}</p>` : nothing}
     ${fitting.length > rows ? html`
       <button class="further" @click=${() => { rows += rowsMore; show(); }}>
         ${say('seats.more-rows')}</button>` : nothing}</div>`;

@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, nameOf } from '../../standing.js';
 import { say } from '../../words.js';
+import { watchArea } from '../data.js';
 import { page, show } from '../page.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
@@ -48,5 +49,15 @@ export function sizeFilter(seats) {
     <select class="chip size" aria-label=${say('room.size')} @change=${choose}>
       ${[0, ...sizes].map((people) => html`<option value=${people} .selected=${people === wanted}>
         ${people ? say('room.size-min', { people }) : say('room.any-size')}</option>`)}
-    </select>` : nothing;
+    </select>` : roomsButton();
+}
+
+/** Leads from an area without group rooms to one that has some. */
+function roomsButton() {
+  const room = [...page.live?.seats.values() ?? []].find(isRoom);
+  const showRooms = () => {
+    /** @type {HTMLElement} */ (document.querySelector('select.area')).focus(); // this button disappears
+    watchArea(room?.area ?? '');
+  };
+  return room ? html`<button class="chip to-rooms" @click=${showRooms}>${say('room.all')}</button>` : nothing;
 }
