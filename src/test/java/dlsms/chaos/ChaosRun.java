@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.process.NodeClient;
 import dlsms.process.RealCluster;
+import dlsms.process.RealNode;
 import dlsms.wire.library.GetStatusResponse;
-import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,7 +86,9 @@ final class ChaosRun {
         if (views.stream().map(GetStatusResponse::getStateHash).distinct().count() != 1) {
             broken.add("hashes of the state differ: " + views);
         }
-        var ends = cluster.operators().stream().map(this::atTheEnd).toList();
+        var ends = cluster.nodes().stream()
+                .map(node -> atTheEnd(node, cluster.operator(node)))
+                .toList();
         broken.addAll(board.strange());
         var verdict = Checker.check(board.history(), board.horizon(), ends);
         broken.addAll(verdict.broken());
@@ -133,25 +135,19 @@ final class ChaosRun {
     }
 
     /** Reads the node's final reservations, and adds these reads to the history. */
-    private List<FinalState.Held> atTheEnd(NodeClient node) {
+    private List<FinalState.Held> atTheEnd(RealNode node, NodeClient client) {
+        var read = new FinalRead(node, client, Duration.ofSeconds(60));
         var held = new ArrayList<FinalState.Held>();
         for (int seat = 1; seat <= Board.SEATS; seat++) {
             int number = seat;
             long start = System.nanoTime();
-            var answer = patiently(node, new Asking.Question(seat, new Ask.Listing(), ""));
+            var answer = read.ask(new Asking.Question(seat, new Ask.Listing(), ""));
             board.add(
                     new Call("end", seat, start, System.nanoTime(), new Ask.Listing(), answer.told(), answer.index()));
-            Asking.all(node.within(Duration.ofSeconds(30)), seat)
+            Asking.all(client.within(Duration.ofSeconds(30)), seat)
                     .forEach(booking -> held.add(new FinalState.Held(number, booking)));
         }
         return held;
-    }
-
-    private static Asking.Answer patiently(NodeClient node, Asking.Question question) {
-        return await("an answer at the end")
-                .atMost(Duration.ofSeconds(60))
-                .ignoreException(StatusRuntimeException.class)
-                .until(() -> Asking.ask(node, question), answer -> true);
     }
 
     private List<String> lines(

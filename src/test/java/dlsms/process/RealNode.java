@@ -8,12 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A node process started by {@code bin/dlsms-node}. Only the accessors are thread-safe. */
 public final class RealNode {
@@ -228,6 +231,22 @@ public final class RealNode {
     public String tailOfLog(int lines) {
         var all = lines(err());
         return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));
+    }
+
+    /** Returns the stacks of the running process, one thread per line, with virtual threads first. */
+    public String threadDump() {
+        var file = plan.place().logs().resolve(id() + ".threads.log").toAbsolutePath();
+        var result = Tool.run(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                List.of(Long.toString(pid()), "Thread.dump_to_file", "-overwrite", file.toString()));
+        if (result.exitCode() != 0) {
+            throw new IllegalStateException("no thread dump of " + id() + ": " + result.output());
+        }
+        return Stream.of(String.join("\n", lines(file)).split("\n\n"))
+                .map(stack ->
+                        stack.replaceAll("\\s+at \\S+\\(([^ )]+)\\)", " $1").replaceAll("\\s+", " "))
+                .sorted(Comparator.comparing(stack -> !stack.contains("\" virtual ")))
+                .collect(Collectors.joining("\n"));
     }
 
     public List<String> outLines() {
