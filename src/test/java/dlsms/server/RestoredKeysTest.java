@@ -74,6 +74,7 @@ class RestoredKeysTest {
         issueEmailLink(1);
         try (var node = start("old")) {
             issueKeys(node, "first");
+            issueRoomKeys(node);
             issueCode(node, 3);
             rememberPushKey(node);
         }
@@ -295,6 +296,14 @@ class RestoredKeysTest {
                 "{'key':'%s','card':'04A1','direction':'IN','time':'%s'}".formatted(gate, Instant.now()));
         issueCalendar(node, name + " calendar", "student:api:" + name);
         return made.getAsJsonObject("user").get("id").getAsInt();
+    }
+
+    private void issueRoomKeys(ServedFolder node) {
+        String device = "{'name':'Room','kind':'%s','branch':'Main Library','seat_id':1}";
+        String lock = node.field("key", "POST /v1/deviceKeys", device.formatted("DOOR"));
+        remember("room lock", "", "POST /v1/door:open", "{'key':'%s','card':'04A1'}".formatted(lock));
+        String path = node.field("calendar_path", "POST /v1/deviceKeys", device.formatted("CALENDAR"));
+        remember("room calendar", "", "GET " + path, "");
     }
 
     private void issueCalendar(ServedFolder node, String name, String user) {

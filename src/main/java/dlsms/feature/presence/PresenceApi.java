@@ -1,15 +1,21 @@
 package dlsms.feature.presence;
 
+import com.google.api.HttpBody;
+import com.google.protobuf.ByteString;
 import dlsms.core.codec.NamedFieldCodec;
 import dlsms.core.seat.LocalName;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
 import dlsms.core.seat.value.SeatId;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.ApiKeys;
 import dlsms.feature.reservations.ReservationMessages;
 import dlsms.feature.reservations.Reservations;
+import dlsms.feature.reservations.RoomCalendars;
 import dlsms.integration.auth.DeviceKeys;
+import dlsms.service.Call;
 import dlsms.service.Gateway;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
@@ -24,7 +30,10 @@ import dlsms.wire.v1.FreePlace;
 import dlsms.wire.v1.FreeSeats;
 import dlsms.wire.v1.GetFreeSeatsRequest;
 import dlsms.wire.v1.GetPresenceStatusRequest;
+import dlsms.wire.v1.GetRoomCalendarRequest;
 import dlsms.wire.v1.GetScreenCodeRequest;
+import dlsms.wire.v1.OpenDoorRequest;
+import dlsms.wire.v1.OpenDoorResponse;
 import dlsms.wire.v1.PresenceServiceGrpc;
 import dlsms.wire.v1.PresenceStatus;
 import dlsms.wire.v1.ReportEmptySeatRequest;
@@ -37,6 +46,8 @@ import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Implements the gRPC service dlsms.v1.PresenceService. */
 public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
@@ -44,6 +55,9 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     private final Gateway gateway;
     private final Screens screens;
     private final Gates gates;
+    private final Doors doors;
+    private final RoomKeys roomKeys;
+    private final RoomCalendars calendars;
     private final Reservations reservations;
     private final dlsms.feature.seats.FreeSeats freeSeats;
     private final ApiKeys programs;
@@ -52,6 +66,9 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
         this.gateway = gateway;
         this.screens = screens;
         this.gates = gates;
+        this.doors = new Doors(gateway);
+        this.roomKeys = new RoomKeys(gateway);
+        this.calendars = new RoomCalendars(gateway);
         this.reservations = reservations;
         this.freeSeats = new dlsms.feature.seats.FreeSeats(gateway);
         this.programs = new ApiKeys(access);
@@ -63,16 +80,40 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
         Replies.send(
                 to,
                 incoming -> kind(request)
-                        .then(kind -> screens.place(incoming.read(), new Scope(request.getBranch(), request.getArea()))
-                                .thenCompose(result -> result.then(place -> programs.account(
-                                                incoming.call(""), request.getName(), request.getDays())
-                                        .thenApply(found -> found.map(
-                                                account -> new DeviceKeys.Device(kind, account, place, until)))))),
-                device -> DeviceKey.newBuilder()
-                        .setUserId(device.account().number())
-                        .setKey(screens.key(device))
-                        .setExpireTime(Convert.timestamp(until))
-                        .build());
+                        .then(kind -> kind.belongsToRoom()
+                                ? roomKey(incoming, request, kind, until)
+                                : placeKey(incoming, request, kind, until)),
+                key -> key.setExpireTime(Convert.timestamp(until)).build());
+    }
+
+    private CompletableFuture<Result<DeviceKey.Builder>> placeKey(
+            CallContext incoming, CreateDeviceKeyRequest request, DeviceKeys.Kind kind, Instant until) {
+        return Inputs.check(Inputs.unless(
+                        request.getSeatId() == 0, "seat_id", "seat_id is only for a door lock or a calendar"))
+                .then(valid -> screens.place(incoming.read(), new Scope(request.getBranch(), request.getArea())))
+                .thenCompose(result -> result.then(place -> key(
+                        incoming,
+                        request,
+                        account -> screens.key(new DeviceKeys.Device(kind, account, place, until)))));
+    }
+
+    private CompletableFuture<Result<DeviceKey.Builder>> roomKey(
+            CallContext incoming, CreateDeviceKeyRequest request, DeviceKeys.Kind kind, Instant until) {
+        Call call = incoming.read();
+        return roomKeys.room(call, new Scope(request.getBranch(), request.getArea()), request.getSeatId())
+                .thenCompose(result -> result.then(room -> key(
+                        incoming,
+                        request,
+                        account -> roomKeys.create(call, new DeviceKeys.RoomDevice(kind, account, room.id(), until)))))
+                .thenApply(result -> result.map(
+                        key -> kind.isCalendar() ? key.setCalendarPath(RoomCalendars.path(key.getKey())) : key));
+    }
+
+    private CompletableFuture<Result<DeviceKey.Builder>> key(
+            CallContext incoming, CreateDeviceKeyRequest request, Function<User, String> signer) {
+        return programs.account(incoming.call(""), request.getName(), request.getDays())
+                .thenApply(result -> result.map(account ->
+                        DeviceKey.newBuilder().setUserId(account.number()).setKey(signer.apply(account))));
     }
 
     private static Result<DeviceKeys.Kind> kind(CreateDeviceKeyRequest request) {
@@ -82,7 +123,12 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                 request.getArea().isEmpty()
                         ? Result.ok(DeviceKeys.Kind.GATE)
                         : Convert.badValue("area", "area must be empty: a gate belongs to a whole branch");
-            case KIND_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("kind", "kind must be SCREEN or GATE");
+            case DOOR -> Result.ok(DeviceKeys.Kind.DOOR);
+            case CALENDAR -> Result.ok(DeviceKeys.Kind.CALENDAR);
+            case CALENDAR_WITH_NAMES -> Result.ok(DeviceKeys.Kind.CALENDAR_WITH_NAMES);
+            case KIND_UNSPECIFIED, UNRECOGNIZED ->
+                Convert.badValue(
+                        "kind", "kind must be SCREEN or GATE, or for a room DOOR, CALENDAR or CALENDAR_WITH_NAMES");
         };
     }
 
@@ -140,6 +186,28 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                         .then(report -> gates.pass(incoming.call(""), request.getKey(), report)),
                 effect -> ReportPassageResponse.newBuilder()
                         .setEffect(ReportPassageResponse.Effect.valueOf(effect.name()))
+                        .build());
+    }
+
+    @Override
+    public void openDoor(OpenDoorRequest request, StreamObserver<OpenDoorResponse> to) {
+        Replies.send(
+                to,
+                incoming -> doors.open(incoming.call(""), request.getKey(), request.getCard()),
+                reason -> OpenDoorResponse.newBuilder()
+                        .setOpen(reason.opens())
+                        .setReason(OpenDoorResponse.Reason.valueOf(reason.name()))
+                        .build());
+    }
+
+    @Override
+    public void getRoomCalendar(GetRoomCalendarRequest request, StreamObserver<HttpBody> to) {
+        Replies.send(
+                to,
+                incoming -> calendars.read(incoming.read(), request.getAddress(), request.getLanguage()),
+                file -> HttpBody.newBuilder()
+                        .setContentType("text/calendar; charset=utf-8")
+                        .setData(ByteString.copyFrom(file))
                         .build());
     }
 

@@ -35,7 +35,11 @@ final class DataPlaceMessages {
                                 backups(),
                                 logs(),
                                 pages()),
-                        held.lends() ? Stream.of(draws()) : Stream.empty())
+                        Stream.concat(
+                                held.lends() ? Stream.of(draws()) : Stream.empty(),
+                                held.programs(account -> !account.isErased()) > 0
+                                        ? Stream.of(roomDevices())
+                                        : Stream.empty()))
                 .toList();
     }
 
@@ -173,6 +177,17 @@ final class DataPlaceMessages {
                         + " find that person's ticket.",
                 "The tickets are deleted " + DataCategoryMessages.count((int) LoanLimits.KEPT.toDays(), "day")
                         + " after the allocation's period. Readers may keep copies.");
+    }
+
+    /** Keys are not stored, so any program's account may have one for a room. */
+    private static DataPlace roomDevices() {
+        return place(
+                "room_devices",
+                "Door locks and room calendars",
+                List.of("any device or calendar service for which an administrator has created a room's key"),
+                "A door lock learns whether a card may open its room. A calendar shows when the room is taken, and the"
+                        + " hosts' names only if it was created with names.",
+                "A calendar drops a name when the reservation is over. Subscribers may keep copies.");
     }
 
     private DataPlace pages() {

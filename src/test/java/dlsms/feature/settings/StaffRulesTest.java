@@ -116,6 +116,40 @@ class StaffRulesTest {
     }
 
     @Test
+    void staffCreateADoorKeyAndCalendarsForARoom() {
+        int room = call(node.byStaff(MAIN + "/seats"), "{'area':'Locked rooms'}")
+                .get("id")
+                .getAsInt();
+        node.send(WebNode.patch(node.byStaff("/v1/seats/" + room), "{\"group_room\":true}"));
+        reserve(1, room, node.one.clock.now().plus(Duration.ofDays(3)), "");
+
+        String key = makeRoomKey("Create a key for a door lock", room, false);
+        JsonObject answer = call(node.request("/v1/door:open"), "{'key':'%s','card':'1'}".formatted(key));
+        assertThat(answer.get("reason").getAsString()).isEqualTo("NOT_RESERVED");
+        for (boolean hasNames : List.of(false, true)) {
+            String address = makeRoomKey("Create a room calendar", room, hasNames);
+            assertThat(node.send(node.request(address.substring(address.indexOf("/v1/"))))
+                            .body())
+                    .contains(hasNames ? "SUMMARY:Alice" : "SUMMARY:Reserved");
+        }
+    }
+
+    private static String makeRoomKey(String button, int room, boolean hasNames) {
+        open("screens");
+        browser.pressText(button);
+        browser.fill("dialog [name=name]", "Room device");
+        browser.set("dialog [name=room]", Integer.toString(room));
+        if (hasNames) {
+            browser.press("dialog [name=names]");
+            checkLayout("room-key-form");
+        }
+        browser.pressText("Create key");
+        browser.await("dialog", "api:Room device");
+        checkLayout("room-key");
+        return browser.find(".device-key").getText();
+    }
+
+    @Test
     void staffCanApproveOrRefuseAReservation() {
         open("today");
         assertThat(browser.texts(".approvals")).isEmpty();

@@ -1,12 +1,13 @@
-/** The page for a branch's devices: the addresses of displays and kiosks, and the keys of screens and gates. */
+/** The page for a branch's devices: the addresses of displays and kiosks, and the keys of all other devices. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { copyable } from '../../copy.js';
+import { isRoom } from '../../standing.js';
 import { lastDay, time } from '../../times.js';
-import { say } from '../../words.js';
+import { language, say } from '../../words.js';
 import { areaName, attempt, desk, look, may, open, path, show } from '../desk.js';
-import { areaChoices, field, form, select, value } from '../parts.js';
+import { areaChoices, box, field, form, seatChoices, select, value } from '../parts.js';
 import { dayAndTime } from '../reservations/reservation.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -45,7 +46,8 @@ export const screens = {
         </section>
         <section class="card"><h2>${say('screens.kiosk')}</h2><p>${say('screens.kiosk-how')}</p>
           ${copyable(`${location.origin}/hall?kiosk&${branch}`)}</section>
-        ${status ? presence(status) : nothing}</div>`;
+        ${status ? presence(status) : nothing}
+        ${seatChoices(isRoom).length ? rooms() : nothing}</div>`;
   },
 };
 
@@ -85,18 +87,49 @@ function makeKey() {
     ${kind === 'SCREEN' ? select(say('staff.device-area'), 'area', places()) : nothing}
     ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`, {
     text: say('staff.make-key-now'),
-    send: async ({ name, area, days }) => {
-      const body = { name, kind, branch: desk.branch, area, days: Number(days) };
-      const made = await ask('/v1/deviceKeys', { verb: 'POST', body });
-      open(() => keyOf(name, kind === 'SCREEN', made));
-      /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
-    },
+    send: ({ name, area, days }) => createKey({ name, kind, area, days: Number(days) }),
   }));
 }
 
-/** @param {string} name @param {boolean} isScreen @param {Schemas['DeviceKey']} made */
-const keyOf = (name, isScreen, { key = '', expire_time: expires }) => form(say('staff.key-of', { name }), html`
-  <p>${say(isScreen ? 'staff.screen-key-how' : 'staff.gate-key-how')}</p>
-  ${copyable(isScreen ? `${location.origin}/hall/here.html#key=${key}` : key, 'device-key')}
-  <p>${say('staff.key-once', { day: lastDay(time(expires)) })}</p>
-  <p>${say('staff.key-withdraw', { account: `api:${name}` })}</p>`);
+const rooms = () => html`
+  <section class="card room-devices"><h2>${say('screens.rooms')}</h2><p>${say('screens.rooms-how')}</p>
+    ${may('administer') ? html`<div class="row">
+      <button @click=${() => makeRoomKey('DOOR')}>${say('screens.door-key')}</button>
+      <button @click=${() => makeRoomKey('CALENDAR')}>${say('screens.calendar')}</button></div>`
+      : html`<p class="small">${say('screens.ask-administrator')}</p>`}</section>`;
+
+/** @param {'DOOR' | 'CALENDAR'} kind */
+function makeRoomKey(kind) {
+  const isDoor = kind === 'DOOR';
+  open(() => form(say(isDoor ? 'screens.door-key' : 'screens.calendar'), html`
+    ${field(say(isDoor ? 'staff.device-name' : 'screens.calendar-name'), 'name', '',
+      { isNeeded: true, max: 60, focus: true })}
+    ${select(say('screens.room'), 'room', seatChoices(isRoom))}
+    ${isDoor ? nothing : box(say('screens.calendar-names'), 'names')}
+    ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`, {
+    text: say('staff.make-key-now'),
+    send: ({ name, room, names, days }) => createKey(
+      { name, kind: names ? 'CALENDAR_WITH_NAMES' : kind, seat_id: Number(room), days: Number(days) }),
+  }));
+}
+
+/** @param {{name: string, kind: string, days: number, area?: string, seat_id?: number}} device */
+async function createKey(device) {
+  const made = await ask('/v1/deviceKeys', { verb: 'POST', body: { ...device, branch: desk.branch } });
+  const { how, text } = instructions(device.kind, made);
+  open(() => form(say('staff.key-of', { name: device.name }), html`
+    <p>${how}</p>
+    ${copyable(text, 'device-key')}
+    <p>${say('staff.key-once', { day: lastDay(time(made.expire_time)) })}</p>
+    <p>${say('staff.key-withdraw', { account: `api:${device.name}` })}</p>`));
+  /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
+}
+
+/** @param {string} kind @param {Schemas['DeviceKey']} made */
+function instructions(kind, { key = '', calendar_path: calendar }) {
+  if (calendar) {
+    return { how: say('screens.calendar-how'), text: `${location.origin}${calendar}?language=${language}` };
+  }
+  return kind === 'SCREEN' ? { how: say('staff.screen-key-how'), text: `${location.origin}/hall/here.html#key=${key}` }
+    : { how: say(kind === 'DOOR' ? 'screens.door-key-how' : 'staff.gate-key-how'), text: key };
+}

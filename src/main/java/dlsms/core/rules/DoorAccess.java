@@ -1,0 +1,94 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.SeatSchedule;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The decision whether a user may open a room.
+ *
+ * @param toCheckIn the reservation that must be checked in before the door opens
+ */
+public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
+
+    /** Why a door opens or stays locked. The constants' names are part of the API. */
+    public enum Reason {
+        RESERVED,
+        LENT,
+        NOT_RESERVED,
+        PENDING,
+        BLOCKED,
+        CLOSED;
+
+        public boolean opens() {
+            return this == RESERVED || this == LENT;
+        }
+    }
+
+    private DoorAccess(Reason reason) {
+        this(reason, Optional.empty());
+    }
+
+    /** @param holder empty for an unknown card, which gets the same answers as a user without a reservation */
+    public static DoorAccess of(SeatState state, SeatSchedule room, Optional<User> holder, Instant now) {
+        if (isClosed(room.seat(), now)) {
+            return new DoorAccess(Reason.CLOSED);
+        }
+        return holder.flatMap(user -> reserved(new RuleContext(state, Actor.of(user), now), room)
+                        .or(() -> lent(state, room.seat(), user, now))
+                        .map(access -> user.standing().blocked() ? new DoorAccess(Reason.BLOCKED) : access))
+                .orElse(new DoorAccess(Reason.NOT_RESERVED));
+    }
+
+    private static boolean isClosed(Seat room, Instant now) {
+        return room.maintenance()
+                || room.details().retired()
+                || room.details().closings().stream()
+                        .anyMatch(closure -> closure.slot().contains(now));
+    }
+
+    private static Optional<DoorAccess> reserved(RuleContext context, SeatSchedule room) {
+        UserId user = context.actor().user();
+        return room.after(context.now(), 1).stream()
+                .filter(next -> next.status().isOpen() && isDue(context, room, next))
+                .filter(due -> due.user().equals(user) || due.party().isConfirmedBy(user))
+                .findFirst()
+                .map(DoorAccess::ofDue);
+    }
+
+    private static DoorAccess ofDue(Reservation due) {
+        if (due.isPending()) {
+            return new DoorAccess(Reason.PENDING);
+        }
+        boolean isPresent = due.status() == Reservation.Status.CHECKED_IN && !due.isAway();
+        return new DoorAccess(Reason.RESERVED, isPresent ? Optional.empty() : Optional.of(due.id()));
+    }
+
+    /** Returns whether the reservation has started, or may be checked in early while the room is open and free. */
+    private static boolean isDue(RuleContext context, SeatSchedule room, Reservation next) {
+        Instant now = context.now();
+        Instant start = next.slot().start();
+        return !now.isBefore(start)
+                || !now.isBefore(BookingRuleChecks.checkInFrom(context, next))
+                        && !room.isTaken(new Slot(now, start))
+                        && context.state().calendars().at(room.seat()).isOpen(now, start);
+    }
+
+    private static Optional<DoorAccess> lent(SeatState state, Seat room, User user, Instant now) {
+        return state.loans()
+                .loansOf(user.id())
+                .filter(loan -> !loan.isOver(now) && loan.term().slot().contains(now))
+                .flatMap(loan -> state.loans().place(loan.place()).stream())
+                .filter(place -> place.seat().equals(Optional.of(room.id())))
+                .findFirst()
+                .map(place -> new DoorAccess(place.outOfOrder() ? Reason.CLOSED : Reason.LENT));
+    }
+}

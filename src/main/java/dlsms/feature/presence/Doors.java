@@ -1,0 +1,88 @@
+package dlsms.feature.presence;
+
+import dlsms.core.rules.DoorAccess;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.TextRule;
+import dlsms.integration.auth.DeviceKeys;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells door locks whether a card may open their room, and checks the group in. Thread-safe. */
+final class Doors {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Doors.class);
+
+    private final Gateway gateway;
+    private final DeviceKeys keys;
+
+    Doors(Gateway gateway) {
+        this.gateway = gateway;
+        this.keys = new DeviceKeys(gateway::secretsFor);
+    }
+
+    private record Found(DeviceKeys.RoomDevice lock, Optional<User> holder, DoorAccess access) {}
+
+    CompletableFuture<Result<DoorAccess.Reason>> open(Call call, String key, String card) {
+        // A check-in is refused if the reservation has changed since the read. A second read then finds the answer.
+        return find(call, key, card)
+                .thenCompose(read -> read.then(found -> checkIn(call, found)
+                        .thenCompose(result -> isRefused(result)
+                                ? retry(call, key, card)
+                                : CompletableFuture.completedFuture(result))));
+    }
+
+    private CompletableFuture<Result<DoorAccess.Reason>> retry(Call call, String key, String card) {
+        return find(call, key, card).thenCompose(read -> read.then(found -> checkIn(call, found)));
+    }
+
+    private static boolean isRefused(Result<?> result) {
+        return result instanceof Result.Failed<?> failed && failed.failure() instanceof Failure.Rejected;
+    }
+
+    private CompletableFuture<Result<Found>> find(Call call, String key, String card) {
+        return Inputs.check(Inputs.required(TextRule.CARD, card))
+                .then(valid -> gateway.read(call, state -> find(state, key, card)))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID)));
+    }
+
+    private Optional<Found> find(SeatState state, String key, String card) {
+        Instant now = gateway.now();
+        return keys.readRoom(key, DeviceKeys.Kind.DOOR, state::user, now).flatMap(lock -> {
+            Optional<User> holder = state.userWith(ProfileField.CARD, card);
+            return state.schedule(lock.room())
+                    .map(room -> new Found(lock, holder, DoorAccess.of(state, room, holder, now)));
+        });
+    }
+
+    /** Checks in as the card's holder, so that the rules refuse a guest who was removed since the read. */
+    private CompletableFuture<Result<DoorAccess.Reason>> checkIn(Call call, Found found) {
+        DoorAccess access = found.access();
+        if (access.toCheckIn().isEmpty()) {
+            return CompletableFuture.completedFuture(Result.ok(access.reason()));
+        }
+        User holder = found.holder().orElseThrow();
+        var command = new SeatCommand.CheckIn(access.toCheckIn().orElseThrow(), Optional.of(Proof.GATE));
+        return gateway.propose(call.by(new Actor(holder.id(), Role.STUDENT, holder.name())), command, answer -> {
+            LOG.info(
+                    "event=door-checked-in user={} seat={}",
+                    found.lock().account().id(),
+                    found.lock().room().value());
+            return access.reason();
+        });
+    }
+}

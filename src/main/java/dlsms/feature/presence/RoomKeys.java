@@ -1,0 +1,56 @@
+package dlsms.feature.presence;
+
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.TextRule;
+import dlsms.integration.auth.DeviceKeys;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the keys of door locks and room calendars. Thread-safe. */
+final class RoomKeys {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RoomKeys.class);
+
+    private final Gateway gateway;
+    private final DeviceKeys keys;
+
+    RoomKeys(Gateway gateway) {
+        this.gateway = gateway;
+        this.keys = new DeviceKeys(gateway::secretsFor);
+    }
+
+    /** Finds the room for a new key. This needs level 3, because nodes of earlier releases would refuse the key. */
+    CompletableFuture<Result<Seat>> room(Call call, Scope place, int seat) {
+        return Inputs.check(
+                        Inputs.required(TextRule.BRANCH, place.branch()),
+                        Inputs.unless(place.area().isEmpty(), "area", "area must be empty: this key belongs to a room"),
+                        Inputs.unless(seat > 0, "seat_id", "seat_id must be the number of the room"),
+                        gateway.tooNew(Level.THREE))
+                .then(valid -> gateway.readBranch(
+                        call,
+                        place.branch(),
+                        (state, branch) -> state.seat(new SeatId(seat))
+                                .filter(room -> room.branch().equals(branch)
+                                        && !room.details().retired())))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.SEAT_UNKNOWN)));
+    }
+
+    String create(Call call, DeviceKeys.RoomDevice device) {
+        LOG.info(
+                "event=room-key-created kind={} seat={} user={} by={}",
+                device.kind(),
+                device.room().value(),
+                device.account().id(),
+                call.actor().user());
+        return keys.write(device);
+    }
+}

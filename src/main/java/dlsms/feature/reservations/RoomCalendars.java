@@ -1,0 +1,146 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.SeatSchedule;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Slot;
+import dlsms.integration.auth.DeviceKeys;
+import dlsms.integration.language.Language;
+import dlsms.integration.sheet.CalendarFile;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Serves the times at which a room is taken as a calendar feed, whose address contains a device key. Thread-safe. */
+public final class RoomCalendars {
+
+    private static final String SUFFIX = ".ics";
+    private static final int ROOM_CALENDAR_RESERVATIONS_MAX = 2_000;
+    private static final Duration PAST = Duration.ofDays(1);
+
+    private final Gateway gateway;
+    private final DeviceKeys keys;
+
+    public RoomCalendars(Gateway gateway) {
+        this.gateway = gateway;
+        this.keys = new DeviceKeys(gateway::secretsFor);
+    }
+
+    /** Returns the path of the calendar that a key gives access to. */
+    public static String path(String key) {
+        return "/v1/roomCalendars/" + key + SUFFIX;
+    }
+
+    /** @param host the host's name, if the calendar may show it */
+    private record Entry(Reservation reservation, Optional<String> host) {}
+
+    /** @param language the language of the texts, such as {@code de}; unsupported languages fall back to English */
+    public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
+        String key = address.endsWith(SUFFIX) ? address.substring(0, address.length() - SUFFIX.length()) : "";
+        Language texts = gateway.translations().choose(language);
+        return gateway.read(call, state -> find(state, key, texts))
+                .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
+                        .then(feed -> gateway.runAsync(() -> Result.ok(feed.file()))));
+    }
+
+    private Optional<Feed> find(SeatState state, String key, Language texts) {
+        Instant now = gateway.now();
+        return keys.readRoom(key, DeviceKeys.Kind.CALENDAR, state::user, now)
+                .or(() -> keys.readRoom(key, DeviceKeys.Kind.CALENDAR_WITH_NAMES, state::user, now))
+                .flatMap(device ->
+                        state.schedule(device.room()).map(room -> feed(state, room, device.kind(), texts, now)));
+    }
+
+    private static Feed feed(SeatState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
+        boolean hasNames = kind == DeviceKeys.Kind.CALENDAR_WITH_NAMES;
+        List<Entry> entries = room.after(now.minus(PAST), ROOM_CALENDAR_RESERVATIONS_MAX).stream()
+                .map(each -> new Entry(each, hasNames ? host(state, each) : Optional.empty()))
+                .toList();
+        var branch = new Scope(room.seat().branch(), "");
+        PlaceDetails place = state.places().details().get(branch).orElse(PlaceDetails.none(0, branch));
+        String label = say(
+                texts,
+                room.seat().isRoom() ? "seat_room" : "seat",
+                Map.of("seat", room.seat().shown()));
+        String name = label + " · " + place.shown(texts.tag());
+        return new Feed(CalendarIds.in(state).installation(), room.seat(), name, entries, texts, now);
+    }
+
+    /** Returns the host's name until the reservation is over, so that no feed outlasts the retention of names. */
+    private static Optional<String> host(SeatState state, Reservation reservation) {
+        return state.user(reservation.user())
+                .filter(user -> reservation.status().isOpen() && !user.isErased())
+                .map(User::name)
+                .filter(name -> !name.isBlank());
+    }
+
+    private static String say(Language texts, String key, Map<String, String> values) {
+        return texts.say("email", key, values).orElseThrow();
+    }
+
+    /** The content of a calendar, copied from the state so that another thread can write the file. */
+    private record Feed(String installation, Seat room, String name, List<Entry> entries, Language texts, Instant now) {
+
+        byte[] file() {
+            List<CalendarFile.Event> events = new ArrayList<>();
+            entries.forEach(entry -> events.add(reserved(entry)));
+            room.details().lent().forEach(slot -> events.add(blocked("room-reserved", slot)));
+            room.details().closings().forEach(closure -> events.add(blocked("room-closed", closure.slot())));
+            if (room.maintenance() || room.details().retired()) {
+                Instant today = now.truncatedTo(ChronoUnit.DAYS);
+                events.add(blocked("room-closed", new Slot(today, today.plus(Policy.DEFAULT.aheadMax()))));
+            }
+            events.removeIf(event -> event.end().isBefore(now.minus(PAST)));
+            events.sort(Comparator.comparing(CalendarFile.Event::start));
+            return CalendarFile.write(name, now, events);
+        }
+
+        private CalendarFile.Event reserved(Entry entry) {
+            Reservation reservation = entry.reservation();
+            String title = entry.host().orElseGet(() -> say(texts, "room-reserved", Map.of()));
+            return event(
+                    reservation.number() + "/" + reservation.created(),
+                    CalendarFile.revision(reservation.created(), now),
+                    reservation.slot(),
+                    reservation.isPending() ? say(texts, "tentative", Map.of("title", title)) : title,
+                    reservation.isPending());
+        }
+
+        private CalendarFile.Event blocked(String text, Slot slot) {
+            return event(text + "/" + slot.start() + "/" + slot.end(), 0, slot, say(texts, text, Map.of()), false);
+        }
+
+        /** The UID differs from the one in the host's calendar, so that an app with both feeds doesn't merge them. */
+        private CalendarFile.Event event(String id, int revision, Slot slot, String title, boolean isTentative) {
+            String unique = installation + "/room/" + room.number() + "/" + id;
+            return new CalendarFile.Event(
+                    UUID.nameUUIDFromBytes(unique.getBytes(StandardCharsets.UTF_8))
+                            .toString(),
+                    revision,
+                    slot.start(),
+                    slot.end(),
+                    texts.directed(title),
+                    name,
+                    isTentative,
+                    "",
+                    PersonalCalendars.titleLanguage(texts));
+        }
+    }
+}
