@@ -67,7 +67,7 @@ window.testCrawl = (() => {
     const attributes = ['aria-label', 'aria-valuetext', 'title', 'placeholder', 'alt', 'label'];
     const elements = [...visible('*'), ...visible('select').flatMap((each) => [...each.querySelectorAll('*')])];
     return [document.querySelector('title'), ...elements]
-      .filter((each) => !each.closest('code, pre, [translate=no], body [lang], .original')) // translators see the original
+      .filter((each) => !each.closest('code, pre, [translate=no], body [lang], .original')) // a translator's source
       .flatMap((each) => [...attributes.map((name) => each.getAttribute(name)), ...[...each.childNodes]
         .filter((node) => node instanceof Text).map((node) => node.data)]
         .filter((text) => /[a-z]{2}/i.test(text?.replace(technical, '').replace(names, '') ?? ''))

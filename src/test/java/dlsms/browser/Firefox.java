@@ -27,7 +27,8 @@ public final class Firefox implements AutoCloseable {
     private static final String RECORD_ERRORS = """
             window.testErrors = [];
             for (const type of ['error', 'unhandledrejection', 'securitypolicyviolation']) {
-              addEventListener(type, (event) => testErrors.push(`${event.message ?? event.reason ?? event.blockedURI}`));
+              addEventListener(type, (event) =>
+                testErrors.push(`${event.message ?? event.reason ?? event.blockedURI}`));
             }
             """;
 

@@ -51,7 +51,8 @@ public final class PageCrawler {
             browser.ask("""
                     sessionStorage.clear();
                     localStorage.clear();
-                    Object.assign(localStorage, { 'dlsms.language': arguments[0], 'dlsms.signed-in': 'yes' });""", MadeUpLanguage.TAG);
+                    Object.assign(localStorage, { 'dlsms.language': arguments[0], 'dlsms.signed-in': 'yes' });
+                    """, MadeUpLanguage.TAG);
             browser.open(page);
             show(views.getFirst());
             browser.awaitThat("window.testMayWrite = true; return document.dir === 'rtl'");

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Adds a right-to-left language with long words by uploading one file. On every page, no English may remain, nothing may
- * be cut off even with 200 % text, the keyboard must reach every control, and axe must find nothing.
+ * Adds a right-to-left language with long words by uploading one file. On every page, no English may remain, nothing
+ * may be cut off even with 200 % text, the keyboard must reach every control, and axe must find nothing.
  */
 @NeedsBrowser
 class EveryPageTest {

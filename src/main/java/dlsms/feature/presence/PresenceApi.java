@@ -128,7 +128,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
             case CALENDAR_WITH_NAMES -> Result.ok(DeviceKeys.Kind.CALENDAR_WITH_NAMES);
             case KIND_UNSPECIFIED, UNRECOGNIZED ->
                 Convert.badValue(
-                        "kind", "kind must be SCREEN or GATE, or for a room DOOR, CALENDAR or CALENDAR_WITH_NAMES");
+                        "kind", "kind must be SCREEN or GATE");
         };
     }
 

@@ -186,8 +186,12 @@ function status(reservation) {
     return say('mine.there', { time: clock(time(reservation.check_in_time)), left: left(end) });
   }
   const days = daysUntil(start);
-  return canCheckIn ? say('mine.check-in-by', due) : days === 1 ? say('mine.begins-tomorrow', due)
+  const begins = days === 1 ? say('mine.begins-tomorrow', due)
     : say('mine.begins', { ...due, left: days ? count('span.days', days) : left(start) });
+  if (canCheckIn) {
+    return say('mine.check-in-by', due);
+  }
+  return isPending(reservation) ? begins : `${say('mine.reserved')} ${begins}`;
 }
 
 /** Renders an offline notice with the time of the last update, or nothing while online. */
