@@ -91,6 +91,9 @@ public final class Dispatch implements AutoCloseable {
     /** Stores the results of finished attempts, and starts the next attempts. */
     void advance() {
         settle();
+        if (!senders.isEmpty()) {
+            gateway.translations(); // the first call reads the language files, which must not stall the main loop
+        }
         Instant now = gateway.now();
         List<Ready> due = read(state -> Stream.of(MessageChannel.values())
                 .flatMap(channel -> works(channel) ? due(state, channel, now) : expired(state, channel, now))
