@@ -79,6 +79,12 @@ class PhoneLayoutTest {
         assertThat(browser.ask(TAPPABLE)).isEqualTo((long) SEATS);
         assertThat(browser.texts(".main")).containsExactly("Check in");
         checkOtherScreens("busy");
+        for (String language : List.of("de", "zh", "fr", "es", "en")) {
+            browser.ask("localStorage['dlsms.language'] = arguments[0]", language);
+            alice.open("/");
+            browser.find(":lang(" + language + ") .dock .mine");
+            checkShare("busy-" + language);
+        }
     }
 
     private void timeIsChosenInOneSheet() {
