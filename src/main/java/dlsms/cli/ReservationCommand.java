@@ -236,13 +236,24 @@ final class ReservationCommand {
     @Command(
             name = "import",
             description = {
-                "Imports past reservations from a spreadsheet, for example from another system. Nobody is"
-                        + " notified. Shows only a preview unless --yes is given.",
-                "Columns: student_id, branch, area, label (or number), start, end, status (completed, no-show or"
-                        + " cancelled); optionally date, created, checked_in. Times are the library's local times."
+                "Imports past and future reservations from another system, and updates those imported before."
+                        + " Nobody is notified. Shows only a preview unless --yes is given.",
+                "Columns: branch, area, label (or number), start, end; optionally student_id, email, card, name,"
+                        + " source_id, status (confirmed, completed, no-show or cancelled), date, created, checked_in."
+                        + " Times are the library's local times."
             })
-    int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
-        return table.importTable(ImportServiceGrpc.getImportReservationsMethod(), options, Optional.empty());
+    int take(
+            @Mixin TableFiles table,
+            @Mixin TableFiles.ImportOptions options,
+            @Option(names = "--skip-conflicts", description = "leave out future reservations that break a rule")
+                    boolean skipConflicts,
+            @Option(names = "--remove-missing", description = "delete the reservations that are listed as missing")
+                    boolean removeMissing) {
+        return table.importTable(
+                ImportServiceGrpc.getImportReservationsMethod(),
+                options,
+                Optional.empty(),
+                TableFiles.request().setSkipConflicts(skipConflicts).setRemoveMissing(removeMissing));
     }
 
     static int print(Output output, List<Reservation> reservations) {

@@ -213,7 +213,27 @@ final class TableFiles {
                         report.getMissing(),
                         report.getProblemCount(),
                         outcome(report));
-        return table + "\n" + counts.strip();
+        return table + "\n" + review(report) + counts.strip();
+    }
+
+    /** Lists every reported conflict, because staff must decide on each. */
+    private static String review(ImportReport report) {
+        String nameless = report.getNameless() == 0
+                ? ""
+                : report.getNameless() + " rows match no account and count without a name\n";
+        if (report.getConflictCount() == 0) {
+            return nameless;
+        }
+        String table = TextTable.of(
+                List.of("ROW", "", "RESERVATION", "CONFLICT"),
+                report.getConflictsList(),
+                each -> List.of(
+                        Integer.toString(each.getRow()),
+                        each.getLeftOut() ? "left out" : "included",
+                        each.getTitle(),
+                        each.getText()));
+        return table + "\n" + report.getConflictCount() + " conflicts, " + report.getLeftOut() + " of them left out\n"
+                + nameless;
     }
 
     private static String outcome(ImportReport report) {

@@ -117,7 +117,11 @@ final class CommandTexts {
             case SeatCommand.OwnMessages own -> describe(own);
             case NamesCommand names -> NamesCodec.describe(names);
             case MessagingCommand messages -> describe(messages);
-            case ImportReservations list -> "import " + list.rows().size() + " past reservations";
+            case ImportReservations list ->
+                "import " + list.rows().size()
+                        + (list.since() == Level.TWO
+                                ? " past reservations"
+                                : " reservations, withdraw " + list.withdrawn().size());
             case PrivacyCommand.RenewCalendar(UserId user) -> "renew the calendar address of user " + user;
             case PrivacyCommand.SetTerms set -> set.correction() ? "correct the terms of use" : "set the terms of use";
             case PrivacyCommand.AcceptTerms(int version) -> "accept version " + version + " of the terms of use";

@@ -1,5 +1,6 @@
 package dlsms.core.codec;
 
+import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
@@ -48,6 +49,10 @@ public final class ReservationCodec {
 
     private static void put(ReservationRecord.Builder record, ReservationDetails details) {
         record.setProof(PresenceCodec.encode(details.proof())).setUncounted(details.uncounted());
+        details.source().ifPresent(source -> {
+            var encoded = record.getSourceBuilder().setId(source.id());
+            source.openUntil().map(Micros::of).ifPresent(encoded::setOpenUntil);
+        });
         details.report()
                 .ifPresent(
                         report -> record.setReported(Micros.of(report.time())).setReportOpen(report.isOpen()));
@@ -79,6 +84,10 @@ public final class ReservationCodec {
                 details(reservation));
     }
 
+    private static ImportSource decode(dlsms.wire.command.ImportSource source) {
+        return new ImportSource(source.getId(), ValueCodec.optional(source.hasOpenUntil(), source.getOpenUntil()));
+    }
+
     private static ReservationDetails details(ReservationRecord record) {
         return new ReservationDetails(
                 record.getFirstId() == 0
@@ -87,6 +96,7 @@ public final class ReservationCodec {
                                 new ReservationId(record.getFirstId()), Micros.toInstant(record.getFirstCreated()))),
                 PresenceCodec.proof(record.getProof()),
                 record.getUncounted(),
+                record.hasSource() ? Optional.of(decode(record.getSource())) : Optional.empty(),
                 ValueCodec.optional(record.hasReported(), record.getReported())
                         .map(time -> new ReservationDetails.EmptyReport(time, record.getReportOpen())),
                 record.hasParty() ? PartyCodec.decode(record.getParty()) : Party.NONE,
@@ -174,6 +184,7 @@ public final class ReservationCodec {
     static dlsms.wire.command.ImportReservations encode(ImportReservations command) {
         var list = dlsms.wire.command.ImportReservations.newBuilder().setComparedUpTo(command.comparedUpTo());
         command.rows().forEach(row -> list.addReservations(encode(row.numbered(0))));
+        command.withdrawn().forEach(id -> list.addWithdrawn(id.value()));
         return list.build();
     }
 
@@ -182,7 +193,8 @@ public final class ReservationCodec {
                 command.getReservationsList().stream()
                         .map(record -> ImportReservations.Row.of(decode(record)))
                         .toList(),
-                command.getComparedUpTo());
+                command.getComparedUpTo(),
+                command.getWithdrawnList().stream().map(ReservationId::new).toList());
     }
 
     static SitDown encode(SeatCommand.SitDown command) {

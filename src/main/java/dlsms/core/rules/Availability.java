@@ -26,19 +26,24 @@ final class Availability {
         RuleContext context = asked.context();
         Seat seat = asked.seat();
         SeatRequest request = asked.request();
+        Slot slot = asked.added();
+        return closed(seat, slot)
+                .or(() -> firstTaken(context, seat, request, slot).map(Refusal.SEAT_TAKEN::rejected))
+                .or(() -> OfferRules.refused(context, request.user(), seat, slot));
+    }
+
+    /** Refuses a seat that is closed or lent. */
+    static Optional<Outcome.Rejected> closed(Seat seat, Slot slot) {
         if (seat.maintenance()) {
             return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
         }
-        Slot slot = asked.added();
         if (seat.isClosed(slot)) {
             Optional<Slot> lent = seat.lentIn(slot);
             Slot closed = lent.orElseGet(() -> seat.closureIn(slot).orElseThrow());
             Refusal why = lent.isPresent() ? Refusal.SEAT_LENT : Refusal.SEAT_CLOSED_THEN;
             return Optional.of(why.rejected(closed).from(closed.end()));
         }
-        return firstTaken(context, seat, request, slot)
-                .map(Refusal.SEAT_TAKEN::rejected)
-                .or(() -> OfferRules.refused(context, request.user(), seat, slot));
+        return Optional.empty();
     }
 
     /** Returns the slot of the earliest conflicting reservation, including reservations made by the same command. */

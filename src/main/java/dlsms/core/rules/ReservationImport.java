@@ -1,10 +1,12 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.ImportReservations.Row;
 import dlsms.core.seat.state.SeatState;
@@ -12,15 +14,17 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Imports past reservations. Booking rules, opening hours and closures are ignored, because they may have been
+ * Imports reservations. Booking rules, opening hours and closures are ignored, because they may have been
  * different then. Completed reservations enter the state, so that new ones can't overlap them, and leave it as usual.
  */
 final class ReservationImport {
@@ -39,13 +43,22 @@ final class ReservationImport {
         if (last - command.comparedUpTo() > ImportReservations.UNCOMPARED_MAX) {
             return Decision.of(Refusal.limitReached("uncomparedReservationsMax", ImportReservations.UNCOMPARED_MAX));
         }
-        SortedMap<SeatId, List<Row>> bySeat = after(state, command.comparedUpTo());
-        var changes = new ImportedChanges();
-        int live = state.liveReservations();
+        SortedMap<ReservationId, Reservation> withdrawn = new TreeMap<>();
+        command.withdrawn().forEach(id -> find(state, id).ifPresent(found -> withdrawn.put(id, found)));
+        return withdrawn.values().stream().allMatch(ImportSource::isReplaceable)
+                ? replace(context, command, withdrawn)
+                : Decision.of(Refusal.SEAT_TAKEN.rejected());
+    }
+
+    private Decision replace(
+            RuleContext context, ImportReservations command, SortedMap<ReservationId, Reservation> withdrawn) {
+        SeatState state = context.state();
+        SortedMap<SeatId, List<Row>> bySeat = after(state, command.comparedUpTo(), withdrawn.keySet());
+        List<Reservation> added = new ArrayList<>();
         for (int at = 0; at < command.rows().size(); at++) {
             Row row = command.rows().get(at);
             List<Row> others = bySeat.computeIfAbsent(row.seat(), seat -> new ArrayList<>());
-            state.overlapping(row.seat(), row.slot()).map(Row::of).ifPresent(others::add);
+            overlapping(state, row, withdrawn.keySet()).map(Row::of).ifPresent(others::add);
             boolean isNew = others.stream().noneMatch(row::isSame);
             Optional<Outcome.Rejected> refused =
                     impossible(context, row).or(() -> isNew ? taken(row, others) : Optional.empty());
@@ -53,29 +66,69 @@ final class ReservationImport {
                 return Decision.of(refused.get().ofItem(at + 1));
             }
             if (isNew) {
-                others.add(row);
-                changes.add(Cause.RESERVATION_IMPORTED, row.numbered(last + changes.added() + 1));
-                live += row.status().blocks() ? 1 : 0;
+                added.add(stored(context, row.numbered(state.lastIds().reservation() + added.size() + 1)));
+                if (!row.isRepeatable()) {
+                    others.add(row);
+                }
             }
         }
+        long live = state.liveReservations()
+                + added.stream().filter(each -> each.status().blocks()).count();
         return live > policy.liveReservationsMax()
                 ? Decision.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()))
-                : changes.decision(List.of());
+                : decision(context, withdrawn.values(), added);
+    }
+
+    private static Decision decision(RuleContext context, Collection<Reservation> withdrawn, List<Reservation> added) {
+        List<SeatEvent> events = new ArrayList<>();
+        withdrawn.forEach(each -> events.add(SeatEvent.Changed.removed(Cause.IMPORT_WITHDRAWN, each)));
+        added.forEach(each -> events.add(SeatEvent.Changed.added(
+                each.status().isOpen() ? Cause.UPCOMING_IMPORTED : Cause.RESERVATION_IMPORTED, each)));
+        events.addAll(OfferRules.taken(
+                context, added.stream().filter(each -> each.status().isOpen()).toList(), new DoneSoFar()));
+        return new Decision(new Outcome.Imported(added.size(), 0), List.copyOf(events));
+    }
+
+    /** Exempts an open reservation from checking in, because its user may not know this system yet. */
+    private static Reservation stored(RuleContext context, Reservation row) {
+        if (!row.status().isOpen()) {
+            return row;
+        }
+        Reservation open = row.with(row.details().withNoCheckIn(true)).confirmed();
+        return open.slot().start().isAfter(context.now())
+                ? open
+                : open.checkedInAt(context.notAfterNow(row.checkedIn().orElse(row.usableFrom())));
+    }
+
+    private Optional<Reservation> find(SeatState state, ReservationId id) {
+        return state.reservation(id).or(() -> past.apply(id));
+    }
+
+    /** Returns the earliest live reservation that overlaps the row and is not withdrawn. */
+    private static Optional<Reservation> overlapping(SeatState state, Row row, Set<ReservationId> withdrawn) {
+        Optional<Reservation> found = state.overlapping(row.seat(), row.slot());
+        while (found.isPresent() && withdrawn.contains(found.get().id())) {
+            var rest = new Slot(found.get().slot().end(), row.slot().end());
+            found = rest.length().isPositive() ? state.overlapping(row.seat(), rest) : Optional.empty();
+        }
+        return found;
     }
 
     /** Returns the live and past reservations with numbers above the given one, by seat. */
-    private SortedMap<SeatId, List<Row>> after(SeatState state, int number) {
+    private SortedMap<SeatId, List<Row>> after(SeatState state, int number, Set<ReservationId> withdrawn) {
         SortedMap<SeatId, List<Row>> bySeat = new TreeMap<>();
         IntStream.rangeClosed(number + 1, state.lastIds().reservation())
                 .mapToObj(ReservationId::new)
-                .flatMap(id -> state.reservation(id).or(() -> past.apply(id)).stream())
+                .filter(id -> !withdrawn.contains(id))
+                .flatMap(id -> find(state, id).stream())
                 .forEach(each -> bySeat.computeIfAbsent(each.seat(), seat -> new ArrayList<>())
                         .add(Row.of(each)));
         return bySeat;
     }
 
     private Optional<Outcome.Rejected> impossible(RuleContext context, Row row) {
-        if (context.state().user(row.user()).isEmpty()) {
+        boolean isNameless = row.sourceId().isPresent() && row.user().equals(Reservation.NAMELESS);
+        if (!isNameless && context.state().user(row.user()).isEmpty()) {
             return Optional.of(Refusal.USER_UNKNOWN.rejected());
         }
         if (context.state().seat(row.seat()).isEmpty()) {
@@ -86,6 +139,11 @@ final class ReservationImport {
         }
         if (row.slot().length().compareTo(policy.reservationMax()) > 0) {
             return Optional.of(Refusal.TOO_LONG.rejected(policy.reservationMax().toHours()));
+        }
+        if (row.sourceId().isPresent() && row.status() != Reservation.Status.COMPLETED) {
+            return row.status().isOpen()
+                    ? ImportConflicts.obstacle(context.state(), context.now(), row)
+                    : Optional.empty();
         }
         return row.status().isOpen() || row.slot().end().isAfter(context.now())
                 ? Optional.of(Refusal.NOT_OVER.rejected())

@@ -93,6 +93,7 @@ final class SpanOffers {
 
     private void look(SeatEvent.Changed changed) {
         switch (changed.record()) {
+            case Reservation gone when changed.after().isEmpty() -> look(gone, gone.with(Reservation.Status.CANCELLED));
             case Reservation after ->
                 changed.before().map(Reservation.class::cast).ifPresent(before -> look(before, after));
             case Seat seat -> {

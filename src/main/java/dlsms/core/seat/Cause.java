@@ -222,6 +222,10 @@ public enum Cause {
     DRAW_LOSSES_COUNTED,
     /** The totals of a daily draw were updated or deleted. */
     DRAW_COUNTED,
+    /** A reservation that is not over was imported from another system. */
+    UPCOMING_IMPORTED,
+    /** An imported reservation was deleted, because a later import corrects or lacks it. */
+    IMPORT_WITHDRAWN,
     /** Staff published, corrected or removed the terms of use. */
     TERMS_SET,
     /** The user accepted the terms of use. */

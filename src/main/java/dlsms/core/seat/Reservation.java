@@ -30,6 +30,13 @@ public record Reservation(
         ReservationDetails details)
         implements StateRecord {
 
+    /** The user of imported history that belongs to no account. */
+    public static final UserId NAMELESS = new UserId(0);
+
+    public boolean isNameless() {
+        return user.equals(NAMELESS);
+    }
+
     @Override
     public int number() {
         return id.value();

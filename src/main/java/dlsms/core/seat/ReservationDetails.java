@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  * @param proof the proof of presence given at check-in
  * @param uncounted true if usage limits ignore the reservation, because it was imported or the user sat down without
  *     reserving
+ * @param source present if the reservation was imported at level 3 or later
  * @param report the latest report that the seat is empty
  * @param series the id of the first of several reservations that were made in one step; needs level 3
  * @param interrupted true if a closure shortened or ended the stay, so that limits on the number of reservations ignore
@@ -28,6 +29,7 @@ public record ReservationDetails(
         Optional<Origin> origin,
         Optional<Proof> proof,
         boolean uncounted,
+        Optional<ImportSource> source,
         Optional<EmptyReport> report,
         Party party,
         Stay stay,
@@ -42,6 +44,7 @@ public record ReservationDetails(
             Optional.empty(),
             Optional.empty(),
             false,
+            Optional.empty(),
             Optional.empty(),
             Party.NONE,
             Stay.WHOLE,
@@ -71,6 +74,7 @@ public record ReservationDetails(
     public static ReservationDetails movedFrom(Reservation before) {
         return before.details().changed(copy -> {
             copy.origin = Optional.of(Origin.of(before));
+            copy.source = Optional.empty();
             copy.report = Optional.empty();
             copy.stay = Stay.WHOLE;
             copy.interrupted = false;
@@ -84,6 +88,10 @@ public record ReservationDetails(
 
     public ReservationDetails withUncounted(boolean other) {
         return changed(copy -> copy.uncounted = other);
+    }
+
+    public ReservationDetails withSource(Optional<ImportSource> other) {
+        return changed(copy -> copy.source = other);
     }
 
     public ReservationDetails with(EmptyReport other) {
@@ -125,6 +133,7 @@ public record ReservationDetails(
                 copy.origin,
                 copy.proof,
                 copy.uncounted,
+                copy.source,
                 copy.report,
                 copy.party,
                 copy.stay,
@@ -141,6 +150,7 @@ public record ReservationDetails(
         Optional<Origin> origin = origin();
         Optional<Proof> proof = proof();
         boolean uncounted = uncounted();
+        Optional<ImportSource> source = source();
         Optional<EmptyReport> report = report();
         Party party = party();
         Stay stay = stay();
@@ -158,6 +168,7 @@ public record ReservationDetails(
         if (uncounted) {
             hash.add("uncounted");
         }
+        source.ifPresent(imported -> imported.hashInto(hash));
         report.ifPresent(
                 latest -> hash.add("report").add(Micros.of(latest.time())).add(latest.isOpen()));
         if (!party.equals(Party.NONE)) {

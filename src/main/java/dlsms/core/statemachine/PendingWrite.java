@@ -64,6 +64,10 @@ final class PendingWrite {
                 drop(dropped);
             } else if (event instanceof NamesEvent.NamesDropped dropped) {
                 drop(dropped.records());
+            } else if (event instanceof SeatEvent.Changed changed
+                    && changed.after().isEmpty()
+                    && changed.record() instanceof Reservation gone) {
+                drop(List.of(gone));
             }
         }
     }

@@ -162,7 +162,11 @@ public final class SeatStore implements SeatRecords, StoredHistory {
         ColumnFamily family = RecordKind.of(record).family();
         byte[] key = RecordKind.of(record).key(record.number());
         if (changed.after().isEmpty()) {
-            batch.delete(family, key);
+            if (record instanceof Reservation gone) {
+                past.drop(batch, gone);
+            } else {
+                batch.delete(family, key);
+            }
             return;
         }
         switch (record) {

@@ -84,7 +84,11 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void importReservations(ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> reservations.take(incoming.call(""), upload(request), request.getValidateOnly()),
+                incoming -> reservations.take(
+                        incoming.call(""),
+                        upload(request),
+                        request.getValidateOnly(),
+                        new ReservationImports.Choices(request.getSkipConflicts(), request.getRemoveMissing())),
                 ImportApi::message);
     }
 
@@ -161,6 +165,16 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .toList();
     }
 
+    private static void addReview(ImportReport.Builder message, dlsms.feature.imports.ImportReport.Review review) {
+        message.setConflictCount(review.count()).setLeftOut(review.leftOut()).setNameless(review.nameless());
+        review.conflicts()
+                .forEach(each -> message.addConflictsBuilder()
+                        .setRow(each.row())
+                        .setTitle(each.title())
+                        .setText(each.text())
+                        .setLeftOut(each.isLeftOut()));
+    }
+
     private static ImportReport message(dlsms.feature.imports.ImportReport report) {
         var message = ImportReport.newBuilder()
                 .setFormat(report.format())
@@ -172,6 +186,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .setProblemCount(report.counts().problems())
                 .setDone(report.done())
                 .addAllNewAccounts(accounts(report.codes()));
+        addReview(message, report.review());
         report.changes()
                 .forEach(each -> message.addRows(ImportedRow.newBuilder()
                         .setRow(each.row())

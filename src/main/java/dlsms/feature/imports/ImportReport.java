@@ -25,7 +25,22 @@ public record ImportReport(
         List<Problem> problems,
         boolean done,
         List<Code> codes,
-        Columns columns) {
+        Columns columns,
+        Review review) {
+
+    /**
+     * What staff should review in an import of reservations. None of it prevents the import.
+     *
+     * @param count the number of conflicts, including those that are not listed
+     * @param nameless the number of new or changed rows that are stored without a person
+     */
+    public record Review(List<Conflict> conflicts, int count, int leftOut, int nameless) {
+
+        static final Review NONE = new Review(List.of(), 0, 0, 0);
+    }
+
+    /** A row that breaks a rule or can't be imported. */
+    public record Conflict(int row, String title, String text, boolean isLeftOut) {}
 
     /**
      * The columns of a table.
@@ -61,7 +76,7 @@ public record ImportReport(
     public enum Kind {
         ADDED,
         CHANGED,
-        /** The record exists but is not in the file. It is left unchanged. */
+        /** The record exists but is not in the file. */
         MISSING
     }
 
@@ -96,7 +111,8 @@ public record ImportReport(
     /** Creates the report of a table that has been checked but not imported. */
     static ImportReport checked(
             String format, List<String> ignored, List<Change> changes, Counts counts, List<Problem> problems) {
-        return new ImportReport(format, ignored, changes, counts, problems, false, List.of(), Columns.NONE);
+        return new ImportReport(
+                format, ignored, changes, counts, problems, false, List.of(), Columns.NONE, Review.NONE);
     }
 
     /** Omits the middle of a long text, because the explanation follows the quoted cell. */
@@ -117,10 +133,14 @@ public record ImportReport(
     }
 
     ImportReport done(List<Code> made) {
-        return new ImportReport(format, ignored, changes, counts, problems, true, made, columns);
+        return new ImportReport(format, ignored, changes, counts, problems, true, made, columns, review);
     }
 
     ImportReport with(Columns found) {
-        return new ImportReport(format, ignored, changes, counts, problems, done, codes, found);
+        return new ImportReport(format, ignored, changes, counts, problems, done, codes, found, review);
+    }
+
+    ImportReport with(Review found) {
+        return new ImportReport(format, ignored, changes, counts, problems, done, codes, columns, found);
     }
 }

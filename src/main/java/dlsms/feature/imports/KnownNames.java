@@ -34,14 +34,27 @@ final class KnownNames {
         this.cells = cells;
     }
 
+    /** Returns the user with exactly this student ID, or else all users with another spelling of it. */
+    List<User> withId(String id) {
+        List<User> alike = users.getOrDefault(TypedText.key(id), List.of());
+        return alike.stream()
+                .filter(user -> user.studentId().equals(id))
+                .findFirst()
+                .map(List::of)
+                .orElse(alike);
+    }
+
+    /** Returns how a spreadsheet has damaged an unknown ID, or empty if it looks intact. */
+    Optional<String> damage(String id) {
+        return ids.problem(id, false);
+    }
+
     Optional<User> user(SheetFile.Line line) {
         String id = Digits.repaired(line.cell(PeopleColumns.ID));
-        List<User> alike = users.getOrDefault(TypedText.key(id), List.of());
-        Optional<User> found = alike.stream()
-                .filter(user -> alike.size() == 1 || user.studentId().equals(id))
-                .findFirst();
+        Optional<User> found =
+                withId(id).stream().findFirst().filter(any -> withId(id).size() == 1);
         if (found.isEmpty()) {
-            String why = ids.problem(id, false).orElse("has no account: import the people first");
+            String why = damage(id).orElse("has no account: import the people first");
             cells.problem(line, PeopleColumns.ID, id.isEmpty() ? "the student ID is missing" : "'" + id + "' " + why);
         }
         return found;

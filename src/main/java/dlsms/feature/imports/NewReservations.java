@@ -3,62 +3,80 @@ package dlsms.feature.imports;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.command.ImportReservations.Row;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
 import dlsms.feature.imports.ReservationTable.Entry;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Compares the rows of a table with each other and with existing reservations. Not thread-safe. */
+/**
+ * Compares the rows of a table with each other and with existing reservations. Call {@link #compare} for each
+ * reservation, and then {@link #match}. Not thread-safe.
+ */
 final class NewReservations {
 
     private static final long LENGTH_SECONDS_MAX =
             Policy.DEFAULT.reservationMax().toSeconds();
 
     private final List<Entry> entries;
-    private final TableRows cells;
-    private final Map<SeatId, List<Entry>> bySeat = new HashMap<>(); // each ordered by start
-    private final BitSet known = new BitSet(); // the row numbers of existing reservations
-    private final BitSet colliding = new BitSet();
+    private final boolean mayReplace;
+    private final Map<Integer, List<Entry>> bySeat = new HashMap<>(); // each ordered by start
+    private final Map<String, Entry> byId = new HashMap<>();
+    private final Set<String> sharedIds = new HashSet<>(); // a series, or one booking of several rooms
+    private final List<StoredReservation> unmatched = new ArrayList<>();
 
-    /** @param cells receives the collisions */
-    NewReservations(List<Entry> read, TableRows cells) {
+    // These are keyed by row number.
+    private final Map<Integer, StoredReservation> earlier = new HashMap<>();
+    private final Map<Integer, StoredReservation> collisions = new HashMap<>();
+    private final BitSet known = new BitSet();
+    private final BitSet leftOut = new BitSet();
+    private final BitSet sent = new BitSet();
+
+    /** @param mayReplace false below level 3 */
+    NewReservations(List<Entry> read, boolean mayReplace) {
         // Sort by start, because lists and searches assume that newer reservations have higher numbers.
         this.entries =
                 read.stream().sorted(Comparator.comparingLong(Entry::start)).toList();
-        this.cells = cells;
+        this.mayReplace = mayReplace;
         entries.forEach(this::add);
     }
 
     private void add(Entry entry) {
         Row row = entry.wanted();
-        if (near(row).anyMatch(other -> row.isSame(other.wanted()))) {
+        if (!row.isRepeatable()
+                && starting(entry.seat().number(), entry.start(), entry.start())
+                        .anyMatch(other ->
+                                row.isSame(other.wanted()) && entry.person().equals(other.person()))) {
             known.set(entry.row());
             return;
         }
-        near(row)
-                .filter(other -> row.collides(other.wanted()))
-                .findFirst()
-                .ifPresent(other -> collide(entry, "row " + other.row(), other.slot()));
-        bySeat.computeIfAbsent(row.seat(), seat -> new ArrayList<>()).add(entry);
+        bySeat.computeIfAbsent(entry.seat().number(), seat -> new ArrayList<>()).add(entry);
+        if (!entry.id().isEmpty() && byId.put(entry.id(), entry) != null) {
+            sharedIds.add(entry.id());
+        }
     }
 
-    /** Returns the rows for the same seat that may overlap the given row. */
-    private Stream<Entry> near(Row row) {
+    /** Returns the seat's undecided rows that start in a period, both bounds included. */
+    private Stream<Entry> starting(int seat, long from, long until) {
         ImportJob.checkCancelled();
-        List<Entry> ofSeat = bySeat.getOrDefault(row.seat(), List.of());
-        return ofSeat
-                .subList(
-                        firstFrom(ofSeat, row.slot().start().getEpochSecond() - LENGTH_SECONDS_MAX),
-                        firstFrom(ofSeat, row.slot().end().getEpochSecond() + 1))
-                .stream();
+        List<Entry> ofSeat = bySeat.getOrDefault(seat, List.of());
+        return ofSeat.subList(firstFrom(ofSeat, from), firstFrom(ofSeat, until + 1)).stream()
+                .filter(this::isUndecided);
+    }
+
+    private boolean isUndecided(Entry entry) {
+        return !known.get(entry.row()) && !leftOut.get(entry.row());
+    }
+
+    private Stream<Entry> atSeatAndStart(StoredReservation stored) {
+        return starting(stored.seat(), stored.start(), stored.start()).filter(entry -> !stored.hasOtherIdThan(entry));
     }
 
     /** Returns the position of the first entry that starts at or after a time, by binary search. */
@@ -76,45 +94,155 @@ final class NewReservations {
         return low;
     }
 
-    private void collide(Entry entry, String other, Slot slot) {
-        if (!colliding.get(entry.row())) {
-            colliding.set(entry.row());
-            cells.problem(entry.row(), "", other + " has this seat from " + entry.text(slot));
+    void compare(Reservation existing) {
+        var stored = StoredReservation.of(existing);
+        boolean isImported = mayReplace
+                && (stored.isReplaceable() || existing.details().source().isPresent());
+        if (!recognizes(existing, stored)
+                && isImported
+                && (stored.wasOpen()
+                        || byId.containsKey(stored.id())
+                        || atSeatAndStart(stored).findAny().isPresent())) {
+            unmatched.add(stored);
+        } else {
+            keep(stored);
         }
     }
 
-    void compare(Reservation existing) {
+    /** Compares a reservation that was added after {@link #match}, and returns whether it has taken a row's seat. */
+    boolean collidesWithNewer(Reservation added) {
+        var stored = StoredReservation.of(added);
+        recognizes(added, stored);
+        return colliding(stored).anyMatch(entry -> !sent.get(entry.row()));
+    }
+
+    /** Marks the row that describes the reservation as it is, and returns whether there is one. */
+    private boolean recognizes(Reservation existing, StoredReservation stored) {
         Row row = Row.of(existing);
-        near(row).forEach(entry -> {
-            if (row.isSame(entry.wanted())) {
-                known.set(entry.row());
-            } else if (row.collides(entry.wanted())) {
-                collide(entry, "reservation " + existing.number(), existing.slot());
-            }
+        Optional<Entry> same = atSeatAndStart(stored)
+                .filter(entry -> entry.wanted().isSame(row))
+                .filter(entry -> !mayReplace || !stored.isReplaceable() || !addsTo(entry, row))
+                .findFirst();
+        same.ifPresent(entry -> known.set(entry.row()));
+        return same.isPresent();
+    }
+
+    /** Returns whether an optional cell differs from the reservation. Empty cells change nothing. */
+    private static boolean addsTo(Entry entry, Row stored) {
+        Row row = entry.wanted();
+        return !entry.id().isEmpty() && !row.sourceId().equals(stored.sourceId())
+                || entry.hasCreated() && !row.created().equals(stored.created())
+                || !row.status().isOpen()
+                        && row.checkedIn().isPresent()
+                        && !row.checkedIn().equals(stored.checkedIn());
+    }
+
+    private Stream<Entry> colliding(StoredReservation stored) {
+        return starting(stored.seat(), stored.start() - LENGTH_SECONDS_MAX, stored.end())
+                .filter(stored::collides);
+    }
+
+    /** Records that a reservation stays, so that no row can have its seat. */
+    void keep(StoredReservation stored) {
+        colliding(stored).forEach(entry -> collisions.putIfAbsent(entry.row(), stored));
+    }
+
+    /**
+     * Pairs changed rows with the reservations that an earlier import made for them, the most certain pairs first.
+     *
+     * @return the reservations without a row, which the caller must either {@link #keep} or delete
+     */
+    List<StoredReservation> match(Function<StoredReservation, String> branchOf) {
+        Set<String> seen = new HashSet<>();
+        unmatched.stream()
+                .map(StoredReservation::id)
+                .filter(id -> !seen.add(id))
+                .forEach(sharedIds::add);
+        pair(stored -> atSeatAndStart(stored)
+                .filter(entry -> !entry.id().isEmpty() && entry.id().equals(stored.id())));
+        // The systems of two branches may use the same ids, so an id alone is not enough.
+        pair(stored -> Stream.ofNullable(byId.get(stored.id()))
+                .filter(entry -> !sharedIds.contains(entry.id()))
+                .filter(entry -> stored.hasUserOf(entry) && !entry.isNameless()
+                        || branchOf.apply(stored).equals(entry.seat().branch())));
+        pair(stored -> atSeatAndStart(stored).filter(stored::hasUserOf));
+        // One person's cancellation and another's stay are two reservations.
+        pair(stored -> atSeatAndStart(stored)
+                .filter(entry ->
+                        stored.isReplaceable() && (stored.status() == entry.status() || stored.collides(entry))));
+        return unmatched;
+    }
+
+    private void pair(Function<StoredReservation, Stream<Entry>> candidates) {
+        unmatched.removeIf(stored -> {
+            Optional<Entry> found = candidates
+                    .apply(stored)
+                    .filter(entry -> isUndecided(entry) && !earlier.containsKey(entry.row()))
+                    .findFirst();
+            found.ifPresent(entry -> pair(entry, stored));
+            return found.isPresent();
         });
     }
 
-    Optional<Instant> earliest() {
-        return entries.stream().findFirst().map(entry -> entry.slot().start());
+    private void pair(Entry entry, StoredReservation stored) {
+        boolean onlyLacksAccount = entry.isNameless()
+                && !stored.hasUserOf(entry)
+                && stored.seat() == entry.seat().number()
+                && stored.slot().equals(entry.slot())
+                && (stored.status() == entry.status() || stored.collides(entry));
+        if (onlyLacksAccount) {
+            known.set(entry.row());
+        } else {
+            earlier.put(entry.row(), stored);
+        }
+        if (onlyLacksAccount || !stored.isReplaceable()) {
+            keep(stored);
+        }
+    }
+
+    /** Returns the reservation that an earlier import made for the row, if they differ. */
+    Optional<StoredReservation> earlier(Entry entry) {
+        return Optional.ofNullable(earlier.get(entry.row()));
+    }
+
+    /** Returns the reservations that the file corrects, including those whose new row is left out. */
+    Stream<StoredReservation> outdated() {
+        return earlier.values().stream().filter(StoredReservation::isReplaceable);
+    }
+
+    /** Describes the reservation or the earlier row that has the row's seat. */
+    Optional<String> collision(Entry entry) {
+        return Optional.ofNullable(collisions.get(entry.row()))
+                .map(other -> "reservation " + other.number() + " has this seat from " + entry.text(other.slot()))
+                .or(() -> starting(entry.seat().number(), entry.start() - LENGTH_SECONDS_MAX, entry.start())
+                        .takeWhile(other -> entry.status().blocks() && other.row() != entry.row())
+                        .filter(other -> other.status().blocks() && other.end() > entry.start())
+                        .findFirst()
+                        .map(other -> "row " + other.row() + " has this seat from " + entry.text(other.slot())));
+    }
+
+    void leaveOut(Entry entry) {
+        leftOut.set(entry.row());
+    }
+
+    /** Returns all rows, ordered by start. */
+    List<Entry> all() {
+        return entries;
     }
 
     /** Returns the rows that have yet to be imported, ordered by start. */
-    Stream<Entry> missing() {
-        return entries.stream().filter(entry -> !known.get(entry.row()) && !colliding.get(entry.row()));
+    Stream<Entry> pending() {
+        return entries.stream().filter(entry -> isUndecided(entry) && !sent.get(entry.row()));
     }
 
-    /** Returns the next rows to import, and marks them as existing. */
-    List<Row> take(int max) {
-        List<Entry> next = missing().limit(max).toList();
-        next.forEach(entry -> known.set(entry.row()));
-        return next.stream().map(Entry::wanted).toList();
+    /** Returns the next rows to import, which are then no longer pending. */
+    List<Entry> take(int max) {
+        List<Entry> next = pending().limit(max).toList();
+        next.forEach(entry -> sent.set(entry.row()));
+        return next;
     }
 
     int unchanged() {
         return known.cardinality();
-    }
-
-    boolean hasCollisions() {
-        return !colliding.isEmpty();
     }
 }

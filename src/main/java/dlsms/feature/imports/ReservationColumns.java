@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The columns of a past-reservations table, with the titles and status values that booking systems use. */
+/** The columns of a reservations table, with the titles and status values that booking systems use. */
 final class ReservationColumns {
 
     static final Column DATE = column("date", "Day, Booking date, Reservation date, Datum, Tag, 日期, 预约日期");
@@ -34,9 +34,16 @@ final class ReservationColumns {
             "checked_in",
             "Checked in at, Check-in, Check-in time, Arrived, Eingecheckt, Eingecheckt am, Ankunft, 签到时间");
 
+    static final Column SOURCE_ID =
+            column("source_id", "Booking ID, Booking number, Reservation ID, Reference number, Buchungsnummer, 预约编号");
+
     static final SheetReader READER = new SheetReader(
             List.of(
                     PeopleColumns.ID,
+                    PeopleColumns.EMAIL,
+                    PeopleColumns.CARD,
+                    PeopleColumns.NAME,
+                    SOURCE_ID,
                     SeatTable.BRANCH,
                     SeatTable.AREA,
                     SeatTable.LABEL,
@@ -53,7 +60,7 @@ final class ReservationColumns {
     private static final Map<String, Status> STATUSES = new HashMap<>();
 
     static {
-        // Treat a past "checked in" reservation as completed. "Confirmed" is ambiguous, so it is not accepted.
+        words(Status.CONFIRMED, "confirmed, booked, reserved, bestätigt, gebucht, reserviert, 已确认, 已预约");
         words(Status.COMPLETED, "completed, complete, used, attended, finished, ended, done, checked in, checked out");
         words(Status.COMPLETED, "abgeschlossen, beendet, genutzt, wahrgenommen, erschienen, eingecheckt, ausgecheckt");
         words(Status.COMPLETED, "已完成, 完成, 已结束, 已使用, 已签到, 已签退, 已履约");
@@ -73,7 +80,7 @@ final class ReservationColumns {
         Stream.of(words.split(", ")).forEach(word -> STATUSES.put(key(word), status));
     }
 
-    /** Returns the final status that the text names, or empty if it names none. */
+    /** Returns the status that the text names, or empty if it names none. */
     static Optional<Status> status(String text) {
         return Optional.ofNullable(STATUSES.get(key(text)));
     }

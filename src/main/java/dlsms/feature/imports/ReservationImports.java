@@ -13,7 +13,9 @@ import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.state.Timetable;
 import dlsms.core.seat.value.Figure;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.feature.imports.ReservationTable.Entry;
 import dlsms.integration.sheet.SheetFile;
@@ -24,17 +26,30 @@ import dlsms.service.PastReservations;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Imports past reservations: compares them with the history, and then adds them in batches. Thread-safe. */
+/** Imports reservations: compares them with the history, and then adds them in batches. Thread-safe. */
 public final class ReservationImports {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReservationImports.class);
 
     private final Gateway gateway;
     private final ImportQueue queue;
@@ -45,28 +60,47 @@ public final class ReservationImports {
     }
 
     /**
+     * What staff have decided after a preview.
+     *
+     * @param skipConflicts whether to leave out future rows that break a rule
+     * @param removeMissing whether to delete reservations that were imported before their end and that the file lacks
+     */
+    public record Choices(boolean skipConflicts, boolean removeMissing) {
+
+        static final Choices USUAL = new Choices(false, false);
+    }
+
+    /**
      * Imports the file, unless it contains any error.
      *
      * @param validateOnly whether to validate only, without adding anything
      */
-    public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, boolean validateOnly) {
+    public CompletableFuture<Result<ImportReport>> take(
+            Call call, Upload upload, boolean validateOnly, Choices choices) {
         return queue.submit(call, "RESERVATIONS", upload, validateOnly, job -> switch (job.readFile(
                 ReservationColumns.READER::read)) {
             case SheetFile.Unreadable unreadable -> ImportReport.unreadable(unreadable.why());
             case SheetFile.Table table ->
                 ReservationTable.lacking(table)
                         .map(ImportReport::unreadable)
-                        .orElseGet(() -> take(job, table.without(ReservationTable::isNote), validateOnly));
+                        .orElseGet(() -> take(job, table.without(ReservationTable::isNote), validateOnly, choices));
         });
     }
 
-    private ImportReport take(ImportJob job, SheetFile.Table table, boolean validateOnly) {
+    private ImportReport take(ImportJob job, SheetFile.Table table, boolean validateOnly, Choices choices) {
         ExistingData known = job.read(ExistingData::of);
-        Preview preview = preview(job, table, known, gateway.now());
+        Preview preview = preview(job, table, known, gateway.now(), choices);
         if (validateOnly || !preview.report().isValid()) {
             return preview.report();
         }
-        write(job, preview.rows(), known.last());
+        write(job, preview, known.last());
+        ImportReport.Review review = preview.report().review();
+        LOG.info(
+                "event=reservations-imported withdrawn={} nameless={} conflicts={} skipped={}",
+                preview.withdrawn().size(),
+                review.nameless(),
+                review.count(),
+                review.leftOut());
         return preview.report().done(List.of());
     }
 
@@ -86,6 +120,10 @@ public final class ReservationImports {
                     state.lastIds().reservation());
         }
 
+        Seat seatOf(StoredReservation stored) {
+            return seats.seat(new SeatId(stored.seat())).orElseThrow().seat();
+        }
+
         /** Returns whether retention would already have deleted the reservation. */
         boolean isTooOld(Entry entry, Instant now) {
             return !retention.isForEver()
@@ -93,14 +131,17 @@ public final class ReservationImports {
         }
     }
 
-    private record Preview(NewReservations rows, ImportReport report) {}
+    private record Preview(NewReservations rows, List<StoredReservation> withdrawn, ImportReport report) {}
 
-    private Preview preview(ImportJob job, SheetFile.Table table, ExistingData known, Instant now) {
+    private Preview preview(ImportJob job, SheetFile.Table table, ExistingData known, Instant now, Choices choices) {
         var cells = new TableRows(known.calendars());
         List<SeatSchedule> seats = known.seats().seats();
         var names = new KnownNames(
                 known.users(), seats.stream().map(SeatSchedule::seat).toList(), cells);
-        var reader = new ReservationTable(table, names, known.calendars(), now, cells);
+        boolean isLevelThree = gateway.tooNew(Level.THREE).isEmpty();
+        Optional<ReservationPeople> people =
+                isLevelThree ? Optional.of(new ReservationPeople(known.users(), names, cells)) : Optional.empty();
+        var reader = new ReservationTable(table, names, people, known.calendars(), now, cells);
         List<Entry> read = new ArrayList<>();
         for (int at = 0; at < table.lines().size(); at++) {
             job.at(ImportProgress.Step.CHECKING, at, table.lines().size());
@@ -109,11 +150,9 @@ public final class ReservationImports {
         List<Entry> kept =
                 read.stream().filter(entry -> !known.isTooOld(entry, now)).toList();
         List<Entry> uncounted = withoutCounted(kept, known);
-        var rows = new NewReservations(uncounted, cells);
-        rows.earliest().ifPresent(start -> {
-            seats.forEach(seat -> seat.after(start, Integer.MAX_VALUE).forEach(rows::compare));
-            PastReservations.since(gateway.machine(), start, known.last(), Integer.MAX_VALUE, rows::compare);
-        });
+        var rows = new NewReservations(uncounted, isLevelThree);
+        List<StoredReservation> missing = compare(rows, known, now, choices.removeMissing());
+        ImportReport.Review review = new ReservationReview(rows, now, choices.skipConflicts()).run(job, cells);
         String tooOld = kept.size() == read.size()
                 ? ""
                 : ", without " + (read.size() - kept.size()) + " rows that are older than the "
@@ -121,7 +160,66 @@ public final class ReservationImports {
         String counted = uncounted.size() == kept.size()
                 ? ""
                 : ", without " + (kept.size() - uncounted.size()) + " rows of days that are in the totals already";
-        return new Preview(rows, report(table, tooOld + counted, rows, cells));
+        List<StoredReservation> withdrawn = Stream.concat(
+                        rows.outdated(), missing.stream().filter(any -> choices.removeMissing()))
+                .toList();
+        Stream<ImportReport.Change> absent = missing.stream().map(each -> missing(each, known, choices));
+        return new Preview(
+                rows,
+                withdrawn,
+                report(table, tooOld + counted, rows, absent.toList(), cells).with(review));
+    }
+
+    /** Compares the rows with the existing reservations, and returns those that the file should have but lacks. */
+    private List<StoredReservation> compare(NewReservations rows, ExistingData known, Instant now, boolean removes) {
+        if (rows.all().isEmpty()) {
+            return List.of();
+        }
+        Entry first = rows.all().getFirst();
+        // A reservation that has left the memory since the read is also found on the disk.
+        var seen = new BitSet();
+        Consumer<Reservation> once = each -> {
+            if (!seen.get(each.number())) {
+                seen.set(each.number());
+                rows.compare(each);
+            }
+        };
+        known.seats()
+                .seats()
+                .forEach(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).forEach(once));
+        long from = Math.min(first.start(), now.getEpochSecond());
+        PastReservations.since(gateway.machine(), Instant.ofEpochSecond(from), known.last(), Integer.MAX_VALUE, once);
+        long last = rows.all().getLast().start();
+        long until = last > now.getEpochSecond() ? Long.MAX_VALUE : last;
+        Set<String> branches =
+                rows.all().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
+        List<StoredReservation> missing = new ArrayList<>();
+        for (StoredReservation each : rows.match(stored -> known.seatOf(stored).branch())) {
+            boolean isMissing = each.wasOpen()
+                    && each.isReplaceable()
+                    && each.start() >= from
+                    && each.start() <= until
+                    && branches.contains(known.seatOf(each).branch());
+            if (isMissing) {
+                missing.add(each);
+            }
+            if (!isMissing || !removes) {
+                rows.keep(each);
+            }
+        }
+        return missing;
+    }
+
+    private static ImportReport.Change missing(StoredReservation stored, ExistingData known, Choices choices) {
+        Seat seat = known.seatOf(stored);
+        var start = stored.slot()
+                .start()
+                .atZone(ZoneId.of(known.calendars().at(seat).zone().zone()));
+        return new ImportReport.Change(
+                0,
+                ImportReport.Kind.MISSING,
+                "reservation " + stored.number() + " at " + new SeatTable().title(seat),
+                start.toLocalDate() + " " + start.toLocalTime() + (choices.removeMissing() ? ", deleted" : ", kept"));
     }
 
     private record AreaDay(Scope area, LocalDate day) {}
@@ -156,18 +254,39 @@ public final class ReservationImports {
                         each.area().equals(when.area()) && each.figures().containsKey(Figure.RESERVATIONS));
     }
 
-    private static ImportReport report(SheetFile.Table table, String remark, NewReservations rows, TableRows cells) {
+    private static ImportReport report(
+            SheetFile.Table table,
+            String remark,
+            NewReservations rows,
+            List<ImportReport.Change> missing,
+            TableRows cells) {
+        Map<Boolean, List<Entry>> byChanged = rows.pending()
+                .sorted(Comparator.comparing(Entry::row))
+                .collect(Collectors.partitioningBy(each -> rows.earlier(each).isPresent()));
+        List<Entry> changed = byChanged.get(true);
+        List<Entry> added = byChanged.get(false);
+        Stream<ImportReport.Change> written =
+                Stream.concat(changed.stream(), added.stream()).map(each -> change(each, rows.earlier(each)));
         return ImportReport.checked(
                 table.format() + remark,
                 table.ignored(),
-                rows.missing()
-                        .sorted(Comparator.comparing(Entry::row))
+                Stream.concat(missing.stream(), written)
                         .limit(ImportReport.SHOWN_MAX)
-                        .map(each -> new ImportReport.Change(
-                                each.row(), ImportReport.Kind.ADDED, each.title(), each.details()))
                         .toList(),
-                new ImportReport.Counts((int) rows.missing().count(), 0, rows.unchanged(), 0, cells.problemCount()),
+                new ImportReport.Counts(
+                        added.size(), changed.size(), rows.unchanged(), missing.size(), cells.problemCount()),
                 cells.problems());
+    }
+
+    private static ImportReport.Change change(Entry entry, Optional<StoredReservation> earlier) {
+        String before = earlier.map(
+                        old -> "reservation " + old.number() + ", " + entry.text(old.slot(), old.status()) + " → ")
+                .orElse("");
+        return new ImportReport.Change(
+                entry.row(),
+                earlier.isPresent() ? ImportReport.Kind.CHANGED : ImportReport.Kind.ADDED,
+                entry.title(),
+                before + entry.details());
     }
 
     /**
@@ -176,18 +295,44 @@ public final class ReservationImports {
      *
      * @param compared the number of the newest reservation with which the rows have been compared
      */
-    private void write(ImportJob job, NewReservations rows, int compared) {
-        int total = (int) rows.missing().count();
+    private void write(ImportJob job, Preview preview, int compared) {
+        NewReservations rows = preview.rows();
+        var withdrawn = new TreeSet<>(
+                Comparator.comparingLong(StoredReservation::start).thenComparingInt(StoredReservation::number));
+        withdrawn.addAll(preview.withdrawn());
+        int total = (int) rows.pending().count();
         int last = compared;
-        for (int done = 0; done < total; done += ImportJob.BATCH_ROWS) {
-            job.at(ImportProgress.Step.WRITING, done, total);
+        for (int done = 0; done < total || !withdrawn.isEmpty(); done += ImportJob.BATCH_ROWS) {
+            job.at(ImportProgress.Step.WRITING, Math.min(done, total), total);
             last = compareWithNewer(job, rows, last);
-            var batch = new ImportReservations(rows.take(ImportJob.BATCH_ROWS), last);
-            if (batch.rows().isEmpty()) {
-                return;
+            List<Entry> batch = rows.take(ImportJob.BATCH_ROWS);
+            List<ReservationId> ids = takeWithdrawn(withdrawn, batch, rows);
+            while (ids.size() > ImportJob.BATCH_ROWS) {
+                List<ReservationId> some =
+                        ids.subList(ImportJob.BATCH_ROWS, Math.min(ids.size(), 2 * ImportJob.BATCH_ROWS));
+                job.write(
+                        new ImportReservations(List.of(), last, some),
+                        UUID.randomUUID().toString());
+                some.clear();
             }
-            job.write(batch, UUID.randomUUID().toString());
+            job.write(
+                    new ImportReservations(batch.stream().map(Entry::wanted).toList(), last, ids),
+                    UUID.randomUUID().toString());
         }
+    }
+
+    /** Removes and returns the reservations that a batch replaces or may overlap. An empty batch takes all. */
+    private static List<ReservationId> takeWithdrawn(
+            SortedSet<StoredReservation> withdrawn, List<Entry> batch, NewReservations rows) {
+        List<ReservationId> ids = new ArrayList<>();
+        batch.forEach(entry -> rows.earlier(entry)
+                .filter(withdrawn::remove)
+                .ifPresent(old -> ids.add(new ReservationId(old.number()))));
+        long end = batch.stream().mapToLong(Entry::end).max().orElse(Long.MAX_VALUE);
+        while (!withdrawn.isEmpty() && withdrawn.first().start() < end) {
+            ids.add(new ReservationId(withdrawn.removeFirst().number()));
+        }
+        return ids;
     }
 
     /**
@@ -212,9 +357,8 @@ public final class ReservationImports {
     /** Compares the rows with the reservations above a number, and returns the newest number. */
     private int compareWithNewer(ImportJob job, NewReservations rows, int number) {
         Newer newer = job.read(state -> Newer.of(state, number));
-        newer.live().forEach(rows::compare);
-        newer.past().forEach(id -> gateway.machine().past(id).ifPresent(rows::compare));
-        if (rows.hasCollisions()) {
+        Stream<Reservation> past = newer.past().stream().flatMap(id -> gateway.machine().past(id).stream());
+        if (Stream.concat(newer.live().stream(), past).anyMatch(rows::collidesWithNewer)) {
             throw new ImportJob.Stopped(new Failure.Rejected(Refusal.SEAT_TAKEN.rejected()));
         }
         return newer.last();

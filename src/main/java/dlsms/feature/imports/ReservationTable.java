@@ -4,16 +4,20 @@ import static dlsms.feature.imports.ReservationColumns.CHECKED_IN;
 import static dlsms.feature.imports.ReservationColumns.CREATED;
 import static dlsms.feature.imports.ReservationColumns.DATE;
 import static dlsms.feature.imports.ReservationColumns.END;
+import static dlsms.feature.imports.ReservationColumns.SOURCE_ID;
 import static dlsms.feature.imports.ReservationColumns.START;
 import static dlsms.feature.imports.ReservationColumns.STATUS;
 
+import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.ImportReservations.Row;
 import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.DateCells;
 import dlsms.integration.sheet.MomentCells;
@@ -30,10 +34,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Parses the rows of a past-reservations table. Not thread-safe. */
+/** Parses the rows of a reservations table. Not thread-safe. */
 final class ReservationTable {
 
     private static final int NOON_MINUTES = 720;
+    private static final Optional<String> NO_ID = Optional.of("");
     private static final Duration LONGEST = Policy.DEFAULT.reservationMax();
 
     /** Placeholders that database exports use for a missing value. */
@@ -41,6 +46,8 @@ final class ReservationTable {
 
     private final MomentCells moments;
     private final KnownNames names;
+    private final Optional<ReservationPeople> people;
+    private final boolean hasStatus;
     private final Calendars calendars;
     private final Instant now;
     private final TableRows cells;
@@ -49,19 +56,33 @@ final class ReservationTable {
      * A row that has passed row-level validation. Times are in epoch seconds, because objects would triple its size.
      *
      * @param row the spreadsheet's row number
+     * @param person names the user in the report; empty for nameless history
+     * @param sourceId see {@link Row#sourceId}
+     * @param hasCreated false if the file doesn't say when the reservation was made
      */
     record Entry(
             int row,
-            User user,
+            UserId user,
+            String person,
+            Optional<String> sourceId,
             Seat seat,
             ZoneId zone,
             Status status,
             long start,
             long end,
             long created,
+            boolean hasCreated,
             long checkedIn) {
 
         private static final long NEVER = Long.MIN_VALUE;
+
+        String id() {
+            return sourceId.orElse("");
+        }
+
+        boolean isNameless() {
+            return user.equals(Reservation.NAMELESS);
+        }
 
         Slot slot() {
             return new Slot(Instant.ofEpochSecond(start), Instant.ofEpochSecond(end));
@@ -70,30 +91,53 @@ final class ReservationTable {
         Row wanted() {
             Optional<Instant> came =
                     checkedIn == NEVER ? Optional.empty() : Optional.of(Instant.ofEpochSecond(checkedIn));
-            return new Row(user.id(), seat.id(), slot(), status, Instant.ofEpochSecond(created), came);
+            return new Row(user, seat.id(), slot(), status, Instant.ofEpochSecond(created), came, sourceId);
         }
 
         String title() {
-            return user.studentId() + " at " + new SeatTable().title(seat);
+            return (person.isEmpty() ? "no name" : person) + " at " + new SeatTable().title(seat);
         }
 
         String details() {
-            return text(slot()) + ", " + status.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return text(slot(), status)
+                    + (hasCreated ? ", created " + text(created) : "")
+                    + (checkedIn == NEVER ? "" : ", checked in " + text(checkedIn))
+                    + (id().isEmpty() ? "" : ", source id " + id());
+        }
+
+        private String text(long seconds) {
+            return Instant.ofEpochSecond(seconds)
+                    .atZone(zone)
+                    .toLocalDateTime()
+                    .toString()
+                    .replace('T', ' ');
+        }
+
+        String text(Slot slot, Status how) {
+            return text(slot) + ", " + how.name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         /** Formats a period in the seat's local time. */
         String text(Slot slot) {
-            return (slot.start().atZone(zone).toLocalDateTime() + " to "
-                            + slot.end().atZone(zone).toLocalDateTime())
-                    .replace('T', ' ');
+            return text(slot.start().getEpochSecond()) + " to "
+                    + text(slot.end().getEpochSecond());
         }
     }
 
-    ReservationTable(SheetFile.Table table, KnownNames names, Calendars calendars, Instant now, TableRows cells) {
+    /** @param people empty below level 3, where each row must be over and have a known student ID */
+    ReservationTable(
+            SheetFile.Table table,
+            KnownNames names,
+            Optional<ReservationPeople> people,
+            Calendars calendars,
+            Instant now,
+            TableRows cells) {
         this.moments = new MomentCells(table.lines().stream()
                 .flatMap(
                         line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN).map(line::cell)));
         this.names = names;
+        this.people = people;
+        this.hasStatus = table.columns().contains(STATUS.name());
         this.calendars = calendars;
         this.now = now;
         this.cells = cells;
@@ -102,7 +146,7 @@ final class ReservationTable {
     /** Returns an error message naming the missing required columns, or empty if all are present. */
     static Optional<String> lacking(SheetFile.Table table) {
         Column seat = table.columns().contains(SeatTable.NUMBER.name()) ? SeatTable.NUMBER : SeatTable.LABEL;
-        List<String> lacking = Stream.of(PeopleColumns.ID, seat, END, STATUS)
+        List<String> lacking = Stream.of(seat, END)
                 .map(Column::name)
                 .filter(name -> !table.columns().contains(name))
                 .toList();
@@ -118,11 +162,13 @@ final class ReservationTable {
     /** Parses a row, or reports its problems and returns empty. */
     Optional<Entry> read(SheetFile.Line line) {
         int problems = cells.problemCount();
-        Optional<User> user = names.user(line);
+        Optional<User> user = people.isPresent() ? people.get().find(line) : names.user(line);
         Optional<Seat> seat = names.seat(line);
-        Optional<Status> status = ReservationColumns.status(line.cell(STATUS));
+        Optional<Status> status =
+                hasStatus ? ReservationColumns.status(line.cell(STATUS)) : Optional.of(Status.CONFIRMED);
         if (status.isEmpty()) {
-            cells.problem(line, STATUS, "'" + line.cell(STATUS) + "' is none of completed, no-show and cancelled");
+            cells.problem(
+                    line, STATUS, "'" + line.cell(STATUS) + "' is none of confirmed, completed, no-show and cancelled");
         }
         if (seat.isEmpty()) {
             return Optional.empty(); // without the seat there is no time zone
@@ -130,24 +176,43 @@ final class ReservationTable {
         // Use the JDK's time zone rules, because the offsets in the state go back only to last year.
         ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
         return slot(line, zone)
-                .flatMap(slot -> {
-                    Instant created = during(line, CREATED, slot, zone).orElse(slot.start());
-                    Optional<Instant> came = during(line, CHECKED_IN, slot, zone);
-                    if (came.isPresent() && status.equals(Optional.of(Status.NO_SHOW))) {
-                        cells.problem(line, CHECKED_IN, "a no-show can't have a check-in");
-                    }
-                    return user.flatMap(who -> status.map(how -> new Entry(
-                            line.row(),
-                            who,
-                            seat.get(),
-                            zone,
-                            how,
-                            slot.start().getEpochSecond(),
-                            slot.end().getEpochSecond(),
-                            created.getEpochSecond(),
-                            came.map(Instant::getEpochSecond).orElse(Entry.NEVER))));
-                })
+                .flatMap(slot -> status.map(given -> entry(line, user, seat.get(), zone, slot, given)))
                 .filter(any -> cells.problemCount() == problems);
+    }
+
+    private Entry entry(SheetFile.Line line, Optional<User> user, Seat seat, ZoneId zone, Slot slot, Status given) {
+        Optional<Instant> created = during(line, CREATED, slot, zone).filter(time -> !time.isAfter(now));
+        Optional<Instant> came = during(line, CHECKED_IN, slot, zone);
+        if (came.isPresent() && given == Status.NO_SHOW) {
+            cells.problem(line, CHECKED_IN, "a no-show can't have a check-in");
+        }
+        boolean isAhead = slot.start().isAfter(now);
+        if (isAhead && came.isEmpty() && (given == Status.COMPLETED || given == Status.NO_SHOW)) {
+            cells.problem(line, STATUS, "'" + line.cell(STATUS) + "' is impossible before the start");
+        }
+        Status held = slot.end().isAfter(now) ? Status.CONFIRMED : Status.COMPLETED;
+        Status status = given.blocks() ? held : given;
+        return new Entry(
+                line.row(),
+                user.map(User::id).orElse(Reservation.NAMELESS),
+                user.map(User::studentId).orElseGet(() -> status.isOpen() ? ReservationPeople.described(line) : ""),
+                people.flatMap(any -> sourceId(line)),
+                seat,
+                zone,
+                status,
+                slot.start().getEpochSecond(),
+                slot.end().getEpochSecond(),
+                created.orElse(isAhead ? now : slot.start()).getEpochSecond(),
+                created.isPresent(),
+                came.map(Instant::getEpochSecond).orElse(Entry.NEVER));
+    }
+
+    private Optional<String> sourceId(SheetFile.Line line) {
+        String id = line.cell(SOURCE_ID);
+        if (id.length() > ImportSource.ID_CHARS_MAX) {
+            cells.problem(line, SOURCE_ID, "the id has more than " + ImportSource.ID_CHARS_MAX + " characters");
+        }
+        return NOTHING.contains(id.toLowerCase(Locale.ROOT)) ? NO_ID : Optional.of(Digits.repairedNumber(id));
     }
 
     private Optional<Slot> slot(SheetFile.Line line, ZoneId zone) {
@@ -178,8 +243,8 @@ final class ReservationTable {
         if (slot.start().isBefore(Instant.EPOCH)) {
             return Optional.of("lies before 1970");
         }
-        return Optional.of("is not over yet: only past reservations can be imported")
-                .filter(any -> slot.end().isAfter(now));
+        return Optional.of("is not over yet: only past reservations can be imported until the upgrade is complete")
+                .filter(any -> people.isEmpty() && slot.end().isAfter(now));
     }
 
     private Optional<LocalDate> day(SheetFile.Line line) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Counts check-ins, late check-ins and no-shows for a report. Confined to one thread. */
 public final class Attendance {
@@ -64,7 +65,7 @@ public final class Attendance {
     }
 
     public int people() {
-        return (int) users.values().stream().filter(each -> each.used() > 0).count();
+        return (int) named().filter(each -> each.used() > 0).count();
     }
 
     public int noShowPeople() {
@@ -76,8 +77,14 @@ public final class Attendance {
     }
 
     private int withNoShows(int min) {
-        return (int)
-                users.values().stream().filter(each -> each.noShows() >= min).count();
+        return (int) named().filter(each -> each.noShows() >= min).count();
+    }
+
+    /** Omits nameless history, which belongs to an unknown number of people. */
+    private Stream<Counts> named() {
+        return users.entrySet().stream()
+                .filter(each -> !each.getKey().equals(Reservation.NAMELESS))
+                .map(Map.Entry::getValue);
     }
 
     /** Returns the counts by user group, ordered by descending number of no-shows. */

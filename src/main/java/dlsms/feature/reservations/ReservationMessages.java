@@ -42,6 +42,7 @@ public final class ReservationMessages {
                 .details()
                 .origin()
                 .ifPresent(first -> message.setFirstId(first.id().value()));
+        reservation.details().source().ifPresent(source -> message.setSourceId(source.id()));
         reservation.details().series().ifPresent(first -> message.setSeriesId(first.value()));
         reservation.details().proof().map(Proof::field).ifPresent(message::setProof);
         if (!reservation.party().equals(dlsms.core.seat.Party.NONE)) {

@@ -241,7 +241,7 @@ public final class RuleTrials {
             return piece.stream().anyMatch(each -> each.endsSearchSince(since));
         });
         return found.values().stream()
-                .filter(each -> !each.isContinued())
+                .filter(each -> !each.isContinued() && !each.isNameless())
                 .map(RuleTrial::asWholeStay)
                 .sorted(Comparator.comparing(Reservation::created))
                 .toList();

@@ -11,6 +11,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.AccountFlag;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.LocalName;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
@@ -121,6 +122,10 @@ final class RecordColumns {
                             .map(first -> first.id().value())),
             new Column<>("proof", reservation -> reservation.details().proof().map(Proof::field)),
             flag("uncounted", reservation -> reservation.details().uncounted()),
+            new Column<>(
+                    "source_id",
+                    reservation ->
+                            reservation.details().source().map(ImportSource::id).map(Cells::text)),
             optionalTime(
                     "reported_at",
                     reservation -> reservation.details().report().map(ReservationDetails.EmptyReport::time)),

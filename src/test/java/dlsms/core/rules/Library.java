@@ -151,6 +151,10 @@ public final class Library {
             dropped.forEach(each -> past.remove(each.id()));
         } else if (event instanceof NamesEvent.NamesDropped dropped) {
             dropped.reservations().forEach(past::remove);
+        } else if (event instanceof SeatEvent.Changed changed
+                && changed.after().isEmpty()
+                && changed.record() instanceof Reservation gone) {
+            past.remove(gone.id());
         }
     }
 
@@ -173,7 +177,7 @@ public final class Library {
 
     private List<Reservation> live() {
         // A completed reservation may outlive its account.
-        return IntStream.rangeClosed(1, state.lastIds().user())
+        return IntStream.rangeClosed(Reservation.NAMELESS.value(), state.lastIds().user())
                 .boxed()
                 .flatMap(user -> state.reservationsOf(new UserId(user)).stream())
                 .toList();

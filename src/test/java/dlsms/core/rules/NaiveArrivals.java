@@ -241,6 +241,7 @@ final class NaiveArrivals {
                 Optional.of(arrival.proof()),
                 false,
                 Optional.empty(),
+                Optional.empty(),
                 missed.party(),
                 Stay.WHOLE,
                 missed.details().series(),

@@ -122,7 +122,13 @@ final class NewerCommands {
             default -> Reservation.Status.COMPLETED;
         };
         return new ImportReservations.Row(
-                new UserId(step.user()), new SeatId(step.seat()), slot, status, slot.start(), Optional.empty());
+                new UserId(step.user()),
+                new SeatId(step.seat()),
+                slot,
+                status,
+                slot.start(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns a change that opens a seat and gives it a capacity of two or three people. */

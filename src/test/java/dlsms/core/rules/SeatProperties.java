@@ -156,6 +156,7 @@ class SeatProperties {
         var seen = new TreeSet<>(List.of("ClusterInitialized")); // No command in this test initializes a cluster.
         var causes = EnumSet.copyOf(LendingProperties.CAUSES);
         causes.addAll(DailyDrawProperties.CAUSES);
+        causes.addAll(ReimportProperties.CAUSES);
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
                 .limit(RARE_SAMPLES_MAX)

@@ -110,6 +110,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
             case User gone when changed.after().isEmpty() -> users.remove(gone.id());
             case User user -> users.put(user.id(), user);
             case Seat seat -> seats.put(seat.id(), seat);
+            case Reservation gone when changed.after().isEmpty() -> drop(gone);
             case Reservation reservation when reservation.status().blocks() -> live.put(reservation.id(), reservation);
             case Reservation over -> end(over);
             case WaitlistEntry entry when changed.after().isEmpty() -> waitlist.remove(entry.id());

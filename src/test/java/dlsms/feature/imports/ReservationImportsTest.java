@@ -15,6 +15,7 @@ import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
@@ -35,9 +36,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -56,6 +61,7 @@ class ReservationImportsTest {
     private static final String TITLES = "student_id,number,start,end,status\n";
 
     private final Instant began = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    private ReservationImports.Choices choices = ReservationImports.Choices.USUAL;
     private OneNode one;
 
     @BeforeEach
@@ -122,30 +128,31 @@ class ReservationImportsTest {
                 S2021002,,6,2023-07-13 09:00,2023-07-13 12:00,completed
                 S2021003,,6,2023-07-13 11:00,2023-07-13 13:00,completed
                 S2021003,,5,2023-07-13 11:00,2023-07-13 13:00,completed
-                S9,A5,,2023-07-13 09:00,2023-07-13 12:00,confirmed
+                1.2E+11,A5,,2023-07-13 09:00,2023-07-13 12:00,maybe
                 S2021002,B1,,2023-07-13 09:00,2023-07-13 12:00,no-show
                 S2021002,,7,03/04/2023 09:00,soon,cancelled
                 S2021002,,7,2023-07-13 9:00,5:00,completed
                 S2021002,,7,2023-07-13 09:00,2023-07-15 09:00,completed
-                S2021002,,7,2099-07-13 09:00,2099-07-13 10:00,cancelled
+                S2021002,,7,2099-07-13 09:00,2099-07-13 10:00,no-show
                 """, false);
 
         assertThat(report.problems().stream().map(each -> each.row() + " " + each.column() + ": " + each.text()))
                 .containsExactly(
                         "3 : row 2 has this seat from 2023-07-13 09:00 to 2023-07-13 12:00",
                         "4 : reservation 1 has this seat from 2023-07-13 09:00 to 2023-07-13 12:00",
-                        "5 student_id: 'S9' has no account: import the people first",
+                        "5 student_id: '1.2E+11' was rounded by a spreadsheet: make the column a text there,"
+                                + " and fill it once more",
                         "5 label: 'A5' can be 2 seats: add the branch and the area, or the number",
-                        "5 status: 'confirmed' is none of completed, no-show and cancelled",
+                        "5 status: 'maybe' is none of confirmed, completed, no-show and cancelled",
                         "6 label: there is no seat 'B1': import the seats first",
                         "7 start: '03/04/2023 09:00' can be two dates: write it like 2026-12-24 08:00",
                         "7 end: 'soon' is no time: write it like 2026-12-24 08:00",
                         "8 end: '5:00' is not after the start",
                         "9 end: '2023-07-15 09:00' is more than 24 hours after the start",
-                        "10 end: '2099-07-13 10:00' is not over yet: only past reservations can be imported");
+                        "10 status: 'no-show' is impossible before the start");
         assertThat(read(state -> state.lastIds().reservation())).isOne();
         assertThat(take("student_id,start,end\n", true).problems().getFirst().text())
-                .isEqualTo("no column has the title 'label' or 'status'");
+                .isEqualTo("no column has the title 'label'");
     }
 
     @Test
@@ -239,6 +246,198 @@ class ReservationImportsTest {
                                         Refusal.limitReached("uncomparedReservationsMax", 5_000))));
     }
 
+    @Test
+    void peopleAreFoundByIdEmailOrCardAndOthersCountWithoutAName() {
+        var people = ByteString.copyFromUtf8("student_id,name,email,card\nada,Ada,ada@uni.example,0077\n");
+        ok(one.imports
+                .take(call(STAFF), Imports.Kind.PEOPLE, new Upload(people, ""), false)
+                .join());
+        String titles = "student_id,email,card,name,number,start,end\n";
+        List<String> who = List.of("ada,,,", "old,ADA@uni.example,,", ",,77,", "left,,,", ",,,Ada", ",,,");
+        String table = titles
+                + IntStream.range(0, 6)
+                        .mapToObj(at -> who.get(at) + "," + (at + 1) + hours(-72, -71) + "\n")
+                        .collect(Collectors.joining());
+
+        assertThat(take(table, false).review().nameless()).isEqualTo(3);
+        assertThat(stored()).extracting(Reservation::isNameless).containsExactly(false, false, false, true, true, true);
+        assertThat(take(table, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 6, 0, 0));
+        var report = ok(one.useCases
+                .reports()
+                .of(call(STAFF), MAIN, new Reports.Days(Optional.empty(), Optional.empty()))
+                .join());
+        assertThat(report.areas().stream().mapToInt(BranchReport.Area::used).sum())
+                .isEqualTo(6);
+        assertThat(take(titles + "S2021001,,77,,7" + hours(-9, -8), true).problems())
+                .extracting(ImportReport.Problem::text)
+                .containsExactly("'77' and 'S2021001' belong to different accounts");
+        ok(propose(STAFF, new NamesCommand.KeepNames(1)));
+        await().until(() -> stored().isEmpty());
+    }
+
+    @Test
+    void equalCancellationsOfNamelessPeopleAllCountOnce() {
+        String table = TITLES + (",1" + hours(-72, -71) + ",cancelled\n").repeat(510);
+        take(table, false);
+        assertThat(take(table, false).counts().unchanged()).isEqualTo(510);
+        assertThat(stored()).hasSize(510);
+    }
+
+    @Test
+    void correctedRowIsMatchedBySeatAndStart() {
+        take(TITLES + "S2021002,1" + hours(-72, -71) + ",cancelled", false);
+        take(TITLES + "S2021001,1" + hours(-72, -71) + ",no-show", false);
+        assertThat(take(TITLES + "S2021001,1" + hours(-72, -70) + ",Confirmed", false)
+                        .counts())
+                .isEqualTo(new ImportReport.Counts(0, 1, 0, 0, 0));
+        assertThat(take(TITLES + "unknown,1" + hours(-72, -70) + ",Confirmed", false)
+                        .counts()
+                        .unchanged())
+                .isOne();
+        assertThat(stored())
+                .extracting(each -> each.user() + " " + each.status())
+                .containsExactly("2 CANCELLED", "1 COMPLETED");
+    }
+
+    @Test
+    void reservationsEqualTheLatestExportHoweverItsBookingsMove() {
+        var random = new Random(1);
+        List<Integer> places = new ArrayList<>(IntStream.range(0, 1_400).boxed().toList());
+        for (int round = 0; round < 3; round++) {
+            Collections.shuffle(places, random);
+            var table = new StringBuilder("source_id," + TITLES);
+            Set<String> expected = new TreeSet<>();
+            for (int id = 0; id < 1_200; id++) {
+                int seat = 1 + places.get(id) % 5;
+                int hour = places.get(id) / 5 - 200;
+                boolean isUsed = random.nextInt(4) > 0;
+                table.append(id + ",S202100" + random.nextInt(1, 4) + "," + seat + hours(hour, hour + 1)
+                        + (isUsed ? ",confirmed\n" : ",cancelled\n"));
+                expected.add(id + " " + seat + " " + ago(-60 * hour) + isUsed);
+            }
+            assertThat(take(table.toString(), false).done()).isTrue();
+            assertThat(stored().stream()
+                            .map(each -> each.details().source().orElseThrow().id() + " " + each.seat() + " "
+                                    + each.slot().start() + each.status().blocks())
+                            .sorted())
+                    .containsExactlyElementsOf(expected);
+            assertThat(take(table.toString(), false).counts().unchanged()).isEqualTo(1_200);
+        }
+        assertThat(one.personalNotices().forMessages(0, user -> true).notices()).isEmpty();
+    }
+
+    @Test
+    void conflictsOfFutureRowsAreListedForStaffToDecide() {
+        ok(propose(
+                STAFF,
+                new SeatCommand.SetBookingRules(
+                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1)))));
+        ok(propose(ALICE, new SeatCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(ago(-120), ago(-180)))));
+        var closed = ByteString.copyFromUtf8("number,branch,area,closed\n4,Main Library,Rooms,yes\n");
+        assertThat(ok(one.imports
+                                .take(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), false)
+                                .join())
+                        .problems())
+                .isEmpty();
+        String table = String.join(
+                "\n",
+                "student_id,name,number,start,end",
+                "S2021002,,2" + hours(2, 3),
+                "S2021002,,2" + hours(4, 5),
+                "S2021003,,1" + hours(2, 3),
+                ",Ada Lind,3" + hours(2, 3),
+                "S2021003,,4" + hours(2, 3),
+                "S2021003,,2" + hours(2, 4),
+                "S2021003,,2" + hours(20_000, 20_001));
+
+        List<ImportReport.Conflict> conflicts = take(table, true).review().conflicts();
+        assertThat(conflicts)
+                .extracting(each -> each.row() + " " + each.isLeftOut())
+                .containsExactly("3 false", "4 true", "5 true", "6 true", "7 true", "8 true");
+        assertThat(conflicts.get(2).title()).startsWith("Ada Lind at ");
+        choices = new ReservationImports.Choices(true, false);
+        assertThat(take(table, false).counts().added()).isOne();
+        choices = ReservationImports.Choices.USUAL;
+        assertThat(take(table, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 1, 0, 0));
+        assertThat(stored()).hasSize(3).allMatch(each -> each.status() == Reservation.Status.CONFIRMED);
+    }
+
+    @Test
+    void importKeepsWhatUsersHaveChangedHere() {
+        String table = TITLES
+                + row(1, -180, -120, "confirmed")
+                + row(2, -300, -240, "confirmed")
+                + row(3, -420, -360, "confirmed");
+        take(table, false);
+        ok(propose(ALICE, new SeatCommand.Cancel(new ReservationId(1))));
+        ok(propose(
+                ALICE, new SeatCommand.Move(new ReservationId(2), new SeatId(6), Optional.empty(), Optional.empty())));
+        ok(propose(ALICE, new SeatCommand.ChangeEnd(new ReservationId(3), ago(-450))));
+        List<Reservation> before = stored();
+
+        choices = new ReservationImports.Choices(false, true);
+        assertThat(take(table, false).review().leftOut()).isEqualTo(3);
+        assertThat(stored()).isEqualTo(before);
+    }
+
+    @Test
+    void bookingThatANewerExportLacksIsDeletedOnlyOnRequest() {
+        take(TITLES + row(1, -180, -120, "confirmed"), false);
+        String newer = TITLES + "S2021002,1" + hours(1, 4) + ",confirmed";
+
+        assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 0, 1, 0));
+        choices = new ReservationImports.Choices(false, true);
+        assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 0, 1, 0));
+        assertThat(stored()).extracting(Reservation::user).containsExactly(new UserId(2));
+    }
+
+    @Test
+    void reservationThatPassesAfterARehearsalIsNoNoShowAndCanBeCorrected() {
+        take(TITLES + row(1, -180, -120, "confirmed"), false);
+        one.clock.forward(Duration.ofHours(4));
+        await().until(() -> ok(propose(STAFF, new SeatCommand.Tick())) != null
+                && !stored().getFirst().status().isOpen());
+        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.COMPLETED);
+
+        take(TITLES + row(1, -180, -120, "cancelled"), false);
+        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.CANCELLED);
+    }
+
+    @Test
+    void levelTwoTakesOnlyNamedHistoryWhichLevelThreeCanCorrect(@TempDir Path folder) {
+        one.close();
+        one = OneNode.ofTheFirstLevel(folder);
+        one.raiseTo(Level.TWO);
+        assertThat(take(TITLES + row(1, -180, -120, "confirmed") + "left,1" + hours(-9, -8) + ",used", false)
+                        .problems())
+                .hasSize(2);
+        assertThat(take(TITLES + row(1, 60, 120, "no-show"), false).done()).isTrue();
+        assertThat(stored().getFirst().details().source()).isEmpty();
+
+        one.raiseTo(Level.THREE);
+        assertThat(take(TITLES + row(1, 60, 120, "completed"), false).counts().changed())
+                .isOne();
+    }
+
+    /** Returns the cells of a start and an end, in hours from now. */
+    private String hours(int start, int end) {
+        return "," + ago(-60 * start) + "," + ago(-60 * end);
+    }
+
+    private List<Reservation> stored() {
+        return ok(one.gateway
+                .read(
+                        call(STAFF),
+                        state -> IntStream.rangeClosed(1, state.lastIds().reservation())
+                                .mapToObj(ReservationId::new)
+                                .flatMap(id -> state
+                                        .reservation(id)
+                                        .or(() -> one.gateway.machine().past(id))
+                                        .stream())
+                                .toList())
+                .join());
+    }
+
     /** Returns a table row for a reservation of Alice, with times in minutes before now. */
     private String row(int seat, int end, int start, String status) {
         Instant until = ago(end);
@@ -255,7 +454,7 @@ class ReservationImportsTest {
 
     private Result<ImportReport> take(Actor actor, byte[] file, boolean previewOnly) {
         return new ReservationImports(one.gateway, one.importQueue)
-                .take(call(actor), new Upload(ByteString.copyFrom(file), ""), previewOnly)
+                .take(call(actor), new Upload(ByteString.copyFrom(file), ""), previewOnly, choices)
                 .join();
     }
 

@@ -159,7 +159,7 @@ class ProjectorTest {
         var slot = new Slot(Library.START.minus(Duration.ofHours(50)), Library.START.minus(Duration.ofHours(48)));
         var rows = Stream.of(Reservation.Status.NO_SHOW, Reservation.Status.COMPLETED)
                 .map(status -> new ImportReservations.Row(
-                        new UserId(1), new SeatId(2), slot, status, slot.start(), Optional.empty()));
+                        new UserId(1), new SeatId(2), slot, status, slot.start(), Optional.empty(), Optional.empty()));
         site.library.apply(new ImportReservations(rows.toList(), 0));
         site.library.reserve(1, 1, 0, 2);
         site.caughtUp();
@@ -168,6 +168,21 @@ class ProjectorTest {
                 .containsExactly("1|2|NO_SHOW|t", "2|2|COMPLETED|t", "3|1|CONFIRMED|f");
         assertThat(site.rows("SELECT after->>'id' FROM audit_log WHERE event = 'ReservationImported' ORDER BY 1"))
                 .containsExactly("1", "2");
+
+        site.library.apply(new SeatCommand.RaiseLevel(Level.THREE, 0));
+        var corrected = new ImportReservations.Row(
+                Reservation.NAMELESS,
+                new SeatId(2),
+                slot,
+                Reservation.Status.COMPLETED,
+                slot.start(),
+                Optional.empty(),
+                Optional.of("cs_1"));
+        site.library.apply(
+                new ImportReservations(List.of(corrected), 3, List.of(new ReservationId(1), new ReservationId(2))));
+        site.caughtUp();
+        assertThat(site.rows("SELECT id, user_id, source_id FROM reservations WHERE seat_id = 2"))
+                .containsExactly("4|0|cs_1");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.ReservationCodec;
 import dlsms.core.seat.Guest;
+import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
@@ -48,6 +49,9 @@ class ReservationFieldsTest {
                             true))),
             Map.entry("series_id", ReservationDetails.USUAL.withSeries(Optional.of(new ReservationId(1)))),
             Map.entry("interrupted", ReservationDetails.USUAL.withInterrupted(true)),
+            Map.entry(
+                    "source_id",
+                    ReservationDetails.USUAL.withSource(Optional.of(new ImportSource("cs_1", Optional.of(NOW))))),
             Map.entry("uncounted", ReservationDetails.USUAL.withUncounted(true)),
             Map.entry("reported_at", ReservationDetails.USUAL.with(new ReservationDetails.EmptyReport(NOW, true))),
             Map.entry(

@@ -1,7 +1,9 @@
 package dlsms.core.seat.command;
 
+import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -11,12 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Imports past reservations atomically. Rows that already exist are skipped.
+ * Imports reservations atomically. Rows that already exist are skipped.
  *
  * @param comparedUpTo the proposer has compared the rows with all reservations up to this number, and the rules compare
  *     them with the newer ones. The main loop can't search the whole history on disk
+ * @param withdrawn imported reservations that are deleted first. Those that no longer exist are skipped
  */
-public record ImportReservations(List<Row> rows, int comparedUpTo)
+public record ImportReservations(List<Row> rows, int comparedUpTo, List<ReservationId> withdrawn)
         implements SeatCommand.SinceTwo, SeatCommand.ForStaff {
 
     /** The rules read at most this many reservations after {@code comparedUpTo}. */
@@ -24,12 +27,26 @@ public record ImportReservations(List<Row> rows, int comparedUpTo)
 
     public ImportReservations {
         rows = List.copyOf(rows);
+        withdrawn = List.copyOf(withdrawn);
+    }
+
+    public ImportReservations(List<Row> rows, int comparedUpTo) {
+        this(rows, comparedUpTo, List.of());
+    }
+
+    @Override
+    public Level since() {
+        return withdrawn.isEmpty()
+                        && rows.stream().allMatch(row -> row.sourceId().isEmpty())
+                ? Level.TWO
+                : Level.THREE;
     }
 
     /**
      * A reservation to import, which has no number yet.
      *
      * @param checkedIn the time of the check-in; empty if there was none or the spreadsheet doesn't give it
+     * @param sourceId see {@link ImportSource#id}. Absent at level 2, where a row must be over and have an account
      */
     public record Row(
             UserId user,
@@ -37,11 +54,18 @@ public record ImportReservations(List<Row> rows, int comparedUpTo)
             Slot slot,
             Reservation.Status status,
             Instant created,
-            Optional<Instant> checkedIn) {
+            Optional<Instant> checkedIn,
+            Optional<String> sourceId) {
 
         public static Row of(Reservation known) {
             return new Row(
-                    known.user(), known.seat(), known.slot(), known.status(), known.created(), known.checkedIn());
+                    known.user(),
+                    known.seat(),
+                    known.slot(),
+                    known.status(),
+                    known.created(),
+                    known.checkedIn(),
+                    known.details().source().map(ImportSource::id));
         }
 
         public Reservation numbered(int number) {
@@ -54,7 +78,10 @@ public record ImportReservations(List<Row> rows, int comparedUpTo)
                     created,
                     checkedIn,
                     Optional.empty(),
-                    ReservationDetails.USUAL.withUncounted(true));
+                    ReservationDetails.USUAL
+                            .withUncounted(true)
+                            .withSource(sourceId.map(id ->
+                                    new ImportSource(id, Optional.of(slot.end()).filter(any -> status.isOpen())))));
         }
 
         /** Returns whether both rows describe the same reservation. */
@@ -62,7 +89,16 @@ public record ImportReservations(List<Row> rows, int comparedUpTo)
             return user.equals(other.user)
                     && seat.equals(other.seat)
                     && slot.equals(other.slot)
-                    && status == other.status;
+                    && (status == other.status || status.isOpen() && other.status.isOpen())
+                    && (status.blocks()
+                            || sourceId.orElse("").isEmpty()
+                            || other.sourceId.orElse("").isEmpty()
+                            || sourceId.equals(other.sourceId));
+        }
+
+        /** Returns whether equal rows may be different reservations: several nameless people can cancel one slot. */
+        public boolean isRepeatable() {
+            return user.equals(Reservation.NAMELESS) && !status.blocks() && sourceId.equals(Optional.of(""));
         }
 
         /** Returns whether both rows occupy the same seat at the same time. */

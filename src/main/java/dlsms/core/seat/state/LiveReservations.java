@@ -51,7 +51,7 @@ final class LiveReservations {
         remove(get(id).orElseThrow(() -> new IllegalStateException("reservation " + id + " is not live")));
     }
 
-    /** Removes a completed reservation from memory, if it is there. */
+    /** Removes a reservation from memory, if it is there. */
     void drop(ReservationId id) {
         get(id).ifPresent(this::remove);
     }

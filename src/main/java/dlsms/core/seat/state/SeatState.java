@@ -122,6 +122,7 @@ public final class SeatState {
             case User gone when changed.after().isEmpty() -> users.remove(gone.id());
             case User user -> restore(user);
             case Seat seat -> restore(seat);
+            case Reservation gone when changed.after().isEmpty() -> reservations.drop(gone.id());
             case Reservation past when isInHistory(changed.before().orElseThrow()) -> {}
             case Reservation reservation -> update(reservation);
             case WaitlistEntry entry -> {

@@ -186,6 +186,7 @@ public final class PinnedState {
                 Optional.of(new ReservationDetails.Origin(new ReservationId(2), time(1))),
                 Optional.of(Proof.GATE),
                 true,
+                Optional.empty(),
                 Optional.of(new ReservationDetails.EmptyReport(time(2), true)),
                 new Party(4, guests, 2, some(3), some(4), true),
                 Stay.WHOLE,

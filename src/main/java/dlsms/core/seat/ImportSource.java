@@ -1,0 +1,39 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.StableHash;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a later import needs to know about an imported reservation. Needs level 3.
+ *
+ * @param id the booking's id in the other system, or an empty string. Several reservations may share it
+ * @param openUntil the reservation's original end, if it was still open when it was imported
+ */
+public record ImportSource(String id, Optional<Instant> openUntil) {
+
+    public static final int ID_CHARS_MAX = 100;
+
+    /** Returns whether the reservation was imported and nobody has changed it since, so an import may replace it. */
+    public static boolean isReplaceable(Reservation reservation) {
+        ReservationDetails details = reservation.details();
+        if (details.source().isEmpty()) {
+            // Level 2 marks imports and walk-ins alike, but a walk-in is checked in at the time of its creation.
+            return details.equals(ReservationDetails.USUAL.withUncounted(true))
+                    && !reservation.status().isOpen()
+                    && !reservation.checkedIn().equals(Optional.of(reservation.created()));
+        }
+        return !reservation.isContinued()
+                && details.party().equals(Party.NONE)
+                && !details.interrupted()
+                && details.source().get().openUntil().stream()
+                        .allMatch(end -> reservation.status() != Reservation.Status.CANCELLED
+                                && end.equals(reservation.slot().end()));
+    }
+
+    void hashInto(StableHash hash) {
+        hash.add("source").add(id);
+        openUntil.ifPresent(end -> hash.add(Micros.of(end)));
+    }
+}

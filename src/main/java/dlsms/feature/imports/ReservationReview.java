@@ -1,0 +1,111 @@
+package dlsms.feature.imports;
+
+import dlsms.core.rules.ImportConflicts;
+import dlsms.core.seat.command.ImportReservations.Row;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.imports.ReservationTable.Entry;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides which new and changed rows can be imported, and lists the conflicts for staff. Not thread-safe. */
+final class ReservationReview {
+
+    private static final int LISTED_MAX = 5_000;
+
+    /** The number of rows in one read, and of a user's earlier rows that count. It keeps the main loop free. */
+    private static final int CHECKED_ROWS_MAX = 100;
+
+    private final NewReservations rows;
+    private final Instant now;
+    private final boolean skipsConflicts;
+    private final Map<UserId, List<Row>> accepted = new HashMap<>();
+    private final List<ImportReport.Conflict> listed = new ArrayList<>();
+    private int count;
+    private int leftOut;
+
+    ReservationReview(NewReservations rows, Instant now, boolean skipsConflicts) {
+        this.rows = rows;
+        this.now = now;
+        this.skipsConflicts = skipsConflicts;
+    }
+
+    /** @param cells receives the collisions of past rows, which are errors in the file */
+    ImportReport.Review run(ImportJob job, TableRows cells) {
+        List<Entry> upcoming = new ArrayList<>();
+        for (Entry entry : rows.pending().toList()) {
+            Optional<StoredReservation> changed = rows.earlier(entry).filter(each -> !each.isReplaceable());
+            if (changed.isPresent()) {
+                list(entry, "reservation " + changed.get().number() + " has been changed here since its import", true);
+            } else if (!entry.status().isOpen()) {
+                rows.collision(entry).ifPresent(text -> {
+                    cells.problem(entry.row(), "", text);
+                    rows.leaveOut(entry);
+                });
+            } else if (entry.isNameless()) {
+                list(entry, "no account has this student ID, email address or card", true);
+            } else {
+                upcoming.add(entry);
+            }
+        }
+        for (int from = 0; from < upcoming.size(); from += CHECKED_ROWS_MAX) {
+            job.at(ImportProgress.Step.CHECKING, from, upcoming.size());
+            check(job, upcoming.subList(from, Math.min(from + CHECKED_ROWS_MAX, upcoming.size())));
+        }
+        listed.sort(Comparator.comparing(ImportReport.Conflict::row));
+        return new ImportReport.Review(List.copyOf(listed), count, leftOut, (int)
+                rows.pending().filter(Entry::isNameless).count());
+    }
+
+    private record Finding(Entry entry, String text, boolean isLeftOut) {}
+
+    private void check(ImportJob job, List<Entry> batch) {
+        List<Entry> free = new ArrayList<>();
+        batch.forEach(
+                entry -> rows.collision(entry).ifPresentOrElse(text -> list(entry, text, true), () -> free.add(entry)));
+        // The job's thread waits for the read, so the main loop has exclusive access to this object meanwhile.
+        job.read(state -> free.stream()
+                        .flatMap(entry -> check(state, entry).stream())
+                        .toList())
+                .forEach(found -> list(found.entry(), found.text(), found.isLeftOut()));
+    }
+
+    private Optional<Finding> check(SeatState state, Entry entry) {
+        Row row = entry.wanted();
+        List<Row> before = accepted.computeIfAbsent(row.user(), user -> new ArrayList<>());
+        Optional<ReservationId> replaced = rows.earlier(entry).map(each -> new ReservationId(each.number()));
+        Optional<Finding> found = ImportConflicts.obstacle(state, now, row)
+                .map(why -> new Finding(entry, why.text(), true))
+                .or(() -> ImportConflicts.brokenRule(state, now, row, replaced, before)
+                        .map(why -> new Finding(entry, why.text(), skipsConflicts)));
+        if (found.filter(Finding::isLeftOut).isEmpty()) {
+            before.add(row);
+        }
+        if (before.size() > CHECKED_ROWS_MAX) {
+            before.removeFirst();
+        }
+        return found;
+    }
+
+    private void list(Entry entry, String text, boolean isLeftOut) {
+        count += 1;
+        if (isLeftOut) {
+            leftOut += 1;
+            rows.leaveOut(entry);
+        }
+        if (listed.size() < LISTED_MAX) {
+            String outdated = rows.earlier(entry)
+                    .filter(each -> isLeftOut && each.isReplaceable())
+                    .map(each -> "; its outdated reservation " + each.number() + " is deleted")
+                    .orElse("");
+            listed.add(new ImportReport.Conflict(
+                    entry.row(), entry.title() + ", " + entry.text(entry.slot()), text + outdated, isLeftOut));
+        }
+    }
+}

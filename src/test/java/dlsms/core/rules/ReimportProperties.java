@@ -1,0 +1,94 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** Mixes imports that add future reservations and withdraw earlier ones with random other commands. */
+class ReimportProperties {
+
+    static final Set<Cause> CAUSES = Set.of(Cause.UPCOMING_IMPORTED, Cause.IMPORT_WITHDRAWN);
+
+    @Provide
+    Arbitrary<List<Step>> steps() {
+        return Arbitraries.oneOf(Step.lists(150), NewerSteps.lists(150));
+    }
+
+    @Property(tries = 200)
+    void onlyImportedReservationsAreWithdrawnAndNoSeatIsHeldTwice(
+            @ForAll("steps") List<Step> steps, @ForAll long seed) {
+        Library library = run(steps, new Random(seed));
+
+        List<Reservation> held = library.reservations().stream()
+                .filter(each -> each.status().blocks())
+                .toList();
+        held.forEach(one -> assertThat(held)
+                .filteredOn(
+                        other -> other.seat().equals(one.seat()) && other.slot().overlaps(one.slot()))
+                .hasSize(1));
+        Set<Integer> imported = new HashSet<>();
+        changes(library).forEach(changed -> {
+            if (changed.cause() == Cause.UPCOMING_IMPORTED || changed.cause() == Cause.RESERVATION_IMPORTED) {
+                imported.add(changed.record().number());
+            } else if (changed.cause() == Cause.IMPORT_WITHDRAWN) {
+                assertThat(imported.remove(changed.record().number())).isTrue();
+            }
+        });
+        assertThat(library.restarted(Limits.forProperties()).state.hash()).isEqualTo(library.state.hash());
+    }
+
+    @Example
+    void randomImportsCoverBothCauses() {
+        assertThat(steps().sampleStream()
+                        .limit(50)
+                        .flatMap(steps -> changes(run(steps, new Random(1))))
+                        .map(SeatEvent.Changed::cause))
+                .containsAll(CAUSES);
+    }
+
+    private static Stream<SeatEvent.Changed> changes(Library library) {
+        return library.events.stream().flatMap(event -> event.changed().stream());
+    }
+
+    private static Library run(List<Step> steps, Random random) {
+        Library library = SeatChecks.library();
+        library.raiseLevel(Level.THREE);
+        for (Step step : steps) {
+            SeatChecks.run(library, step);
+            if (random.nextInt(3) == 0) {
+                var row = new ImportReservations.Row(
+                        new UserId(random.nextInt(4)),
+                        new SeatId(step.seat()),
+                        step.slot(library.now()),
+                        Status.values()[random.nextInt(Status.values().length)],
+                        library.now(),
+                        Optional.empty(),
+                        Optional.of(""));
+                var withdrawn = new ReservationId(library.state.lastIds().reservation() - random.nextInt(-2, 4));
+                library.does(new ImportReservations(List.of(row), 0, List.of(withdrawn)));
+            }
+        }
+        return library;
+    }
+}
