@@ -8,6 +8,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.core.seat.value.Times;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,6 +103,23 @@ class LibraryCommandsTest {
         assertThat(node.type("report", "Main Library", "--year", "2023-10").out())
                 .contains("2023-10-01 to 2024-09-30", "OCCUPANCY", "2024-02", "0.0 %", "ISO 11620");
         assertThat(node.type("report", "Main Library", "--year", "last").text()).contains("--year is a year");
+    }
+
+    @Test
+    void reservationImportListsConflictsAndNamelessRows() throws IOException {
+        Instant now = Instant.now();
+        Path file = Files.writeString(
+                folder.resolve("bookings.csv"),
+                "name,number,start,end\nAda Lind,1,%s,%s\nBen,1,%s,%s"
+                        .formatted(
+                                now.plusSeconds(3_600),
+                                now.plusSeconds(7_200),
+                                now.minusSeconds(90_000),
+                                now.minusSeconds(86_400)));
+
+        assertThat(node.type("reservation", "import", file.toString(), "--skip-conflicts", "--remove-missing")
+                        .out())
+                .contains("Ada Lind at", "1 conflicts, 1 of them left out", "1 rows match no account", "1 new");
     }
 
     @Test

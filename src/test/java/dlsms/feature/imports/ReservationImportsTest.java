@@ -333,7 +333,7 @@ class ReservationImportsTest {
                 new SeatCommand.SetBookingRules(
                         Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1)))));
         ok(propose(ALICE, new SeatCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(ago(-120), ago(-180)))));
-        var closed = ByteString.copyFromUtf8("number,branch,area,closed\n4,Main Library,Rooms,yes\n");
+        var closed = ByteString.copyFromUtf8("number,branch,area,closed\n4,Main Library,Silent Study Zone,yes\n");
         assertThat(ok(one.imports
                                 .take(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), false)
                                 .join())
