@@ -14,6 +14,8 @@ import dlsms.wire.v1.ImportReport;
 import dlsms.wire.v1.ImportRequest;
 import dlsms.wire.v1.ImportedRow;
 import dlsms.wire.v1.NewAccount;
+import dlsms.wire.v1.TableColumn;
+import dlsms.wire.v1.TableWord;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,12 +23,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -69,6 +74,41 @@ final class TableFiles {
                 defaultValue = "",
                 description = "encoding of a CSV file, such as windows-1250; detected by default")
         private String encoding;
+
+        @Option(
+                names = "--column",
+                paramLabel = "TITLE=NAME",
+                description = "read a column of the file as NAME, such as Desk=label; an empty NAME ignores it")
+        private Map<String, String> columns = new LinkedHashMap<>();
+
+        @Option(
+                names = "--set",
+                paramLabel = "NAME=VALUE",
+                description = "use a fixed value for all rows, such as branch=Main")
+        private Map<String, String> fixed = new LinkedHashMap<>();
+
+        @Option(
+                names = "--word",
+                paramLabel = "NAME:WORD=MEANING",
+                description = "replace a word in the column NAME, such as status:Denied=cancelled")
+        private Map<String, String> words = new LinkedHashMap<>();
+
+        private void addTo(ImportRequest.Builder request) {
+            request.setEncoding(encoding).putAllFixedValues(fixed);
+            columns.forEach((title, name) ->
+                    request.addColumns(TableColumn.newBuilder().setTitle(title).setName(name)));
+            words.forEach((word, meaning) -> {
+                String[] parts = word.split(":", 2);
+                if (parts.length < 2) {
+                    throw new FatalCondition(
+                            ExitCode.USAGE, "--word needs a column, such as status:" + word + "=" + meaning);
+                }
+                request.addWords(TableWord.newBuilder()
+                        .setColumn(parts[0])
+                        .setWord(parts[1])
+                        .setMeaning(meaning));
+            });
+        }
     }
 
     /** Returns an import request that only validates the file. */
@@ -86,7 +126,7 @@ final class TableFiles {
             ImportOptions options,
             Optional<Path> codes,
             ImportRequest.Builder request) {
-        request.setFile(read(file)).setEncoding(options.encoding);
+        options.addTo(request.setFile(read(file)));
         try (LibraryClient client = cluster.openForImport()) {
             ImportReport report = send(client, method, request.build());
             if (options.yes && report.getProblemCount() == 0) {
@@ -193,6 +233,12 @@ final class TableFiles {
 
     private int print(ImportReport report) {
         output.print(() -> text(report), () -> Json.of(report));
+        if (report.getProblemCount() > 0 && report.getColumnsCount() > 0) {
+            output.remark(report.getColumnsList().stream()
+                    .map(each -> each.getTitle() + "=" + each.getName())
+                    .collect(Collectors.joining(
+                            ", ", "Columns: ", ". To map the file, use --column, --set and --word.")));
+        }
         return report.getProblemCount() == 0 ? ExitCode.OK.number() : ExitCode.PROBLEMS_FOUND.number();
     }
 

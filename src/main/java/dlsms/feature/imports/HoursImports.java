@@ -5,16 +5,11 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
 import dlsms.integration.sheet.SheetFile;
-import dlsms.integration.sheet.SheetReader;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
-import dlsms.service.Failure;
 import dlsms.service.Gateway;
-import dlsms.service.Inputs;
 import dlsms.service.Result;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,40 +33,19 @@ public final class HoursImports {
      * @param onlyLook whether to validate only, without changing anything
      * @param cancelReservations whether to cancel reservations at times that would be closed; otherwise such
      *     reservations block the import
-     * @param columns the caller's mapping from titles in this spreadsheet to column names
      */
-    public record How(boolean onlyLook, boolean cancelReservations, Map<String, String> columns) {
-
-        How(boolean onlyLook, boolean cancelReservations) {
-            this(onlyLook, cancelReservations, Map.of());
-        }
-    }
+    public record How(boolean onlyLook, boolean cancelReservations) {}
 
     /** Imports the file, unless it contains any error. */
     public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, How how) {
-        SheetReader reader = HoursTable.READER.with(how.columns());
-        return Inputs.check(unknown(how.columns().values(), reader.names()))
-                .then(valid -> queue.submit(
-                        call, "OPENING_HOURS", upload, List.of(how), how.onlyLook(), job -> take(job, reader, how)));
-    }
-
-    private static Optional<Failure> unknown(Collection<String> chosen, List<String> names) {
-        return chosen.stream()
-                .filter(name -> !name.isEmpty() && !names.contains(name))
-                .findFirst()
-                .map(name -> Failure.Invalid.of(
-                        Failure.Flaw.BAD_VALUE,
-                        "columns",
-                        "there is no column '" + name + "'. Names are " + String.join(", ", names)));
-    }
-
-    private static ImportReport take(ImportJob job, SheetReader reader, How how) {
-        SheetFile file = job.readFile(reader::read);
-        ImportReport report = switch (file) {
-            case SheetFile.Unreadable unreadable -> ImportReport.unreadable(unreadable.why());
-            case SheetFile.Table table -> take(job, table, how);
-        };
-        return report.with(ImportReport.Columns.of(file, reader));
+        var source = new TableSource("OPENING_HOURS", HoursTable.READER, line -> false);
+        return queue.submit(
+                call,
+                source.kind(),
+                upload,
+                List.of(how),
+                how.onlyLook(),
+                job -> source.take(job, table -> take(job, table, how)));
     }
 
     /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */

@@ -2,6 +2,7 @@ package dlsms.feature.imports;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
+import dlsms.integration.sheet.Mapping;
 import dlsms.service.Gateway;
 import dlsms.service.Problem;
 import dlsms.service.grpc.Replies;
@@ -16,6 +17,7 @@ import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ImportedRow;
 import dlsms.wire.v1.NewAccount;
 import dlsms.wire.v1.TableColumn;
+import dlsms.wire.v1.TableWord;
 import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,10 +69,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 incoming -> hours.take(
                         incoming.call(""),
                         upload(request),
-                        new HoursImports.How(
-                                request.getValidateOnly(),
-                                request.getCancelReservations(),
-                                columns(request.getColumnsList()))),
+                        new HoursImports.How(request.getValidateOnly(), request.getCancelReservations())),
                 ImportApi::message);
     }
 
@@ -111,7 +110,12 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     }
 
     private static Upload upload(ImportRequest request) {
-        return new Upload(request.getFile(), request.getEncoding());
+        List<Mapping.Word> words = request.getWordsList().stream()
+                .map(each -> new Mapping.Word(each.getColumn(), each.getWord(), each.getMeaning()))
+                .toList();
+        var mapping =
+                new Mapping(columns(request.getColumnsList()), new LinkedHashMap<>(request.getFixedValuesMap()), words);
+        return new Upload(request.getFile(), request.getEncoding(), mapping);
     }
 
     private void take(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
@@ -202,6 +206,12 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .titles()
                 .forEach((title, name) -> message.addColumns(
                         TableColumn.newBuilder().setTitle(title).setName(name)));
+        report.columns()
+                .words()
+                .forEach(each -> message.addWords(TableWord.newBuilder()
+                        .setColumn(each.column())
+                        .setWord(each.word())
+                        .setMeaning(each.meaning())));
         return message.addAllKnownColumns(report.columns().known()).build();
     }
 }

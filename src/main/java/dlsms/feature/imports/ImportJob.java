@@ -8,6 +8,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.UserId;
+import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.service.Call;
 import dlsms.service.CallTimes;
@@ -40,6 +41,7 @@ final class ImportJob {
     private final Gateway gateway;
     private final Call call;
     private final boolean isSmall;
+    private final Mapping mapping;
     private Upload upload;
     private long index;
     private volatile ImportProgress progress = ImportProgress.WAITING;
@@ -50,6 +52,7 @@ final class ImportJob {
         // Each step has its own timeout, independent of the caller's connection.
         this.call = new Call(call.actor(), id, CallTimes.MAX, call.freshness());
         this.upload = upload;
+        this.mapping = upload.mapping();
         this.isSmall = upload.isSmall();
     }
 
@@ -87,6 +90,10 @@ final class ImportJob {
     /** Returns the caller's request id, or a random id if the call had none. */
     String id() {
         return call.requestId();
+    }
+
+    Mapping mapping() {
+        return mapping;
     }
 
     boolean isSmall() {

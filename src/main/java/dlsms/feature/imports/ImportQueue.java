@@ -109,7 +109,7 @@ public final class ImportQueue {
         if (validateOnly) {
             return preview(call, upload, work);
         }
-        List<?> content = List.of(kind, upload.checksum(), upload.encoding(), options);
+        List<?> content = List.of(kind, upload.checksum(), upload.encoding(), upload.mapping(), options);
         Optional<Kept> earlier =
                 kept(call, call.requestId()).filter(each -> each.content().equals(content) && each.answersRetry());
         if (earlier.isPresent()) {

@@ -1,7 +1,6 @@
 package dlsms.feature.imports;
 
-import dlsms.integration.sheet.SheetFile;
-import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.Mapping;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -47,23 +46,11 @@ public record ImportReport(
      *
      * @param titles maps each title to the name of the column that it was recognized as, or to an empty string
      * @param known the names of all columns that this kind of table can have
+     * @param words the values of the columns that have few different ones
      */
-    public record Columns(SequencedMap<String, String> titles, List<String> known) {
+    public record Columns(SequencedMap<String, String> titles, List<String> known, List<Mapping.Word> words) {
 
-        static final Columns NONE = new Columns(new LinkedHashMap<>(), List.of());
-
-        static Columns of(SheetFile file, SheetReader reader) {
-            return new Columns(
-                    switch (file) {
-                        case SheetFile.Table table -> table.titles();
-                        case SheetFile.Unreadable unreadable -> {
-                            var titles = new LinkedHashMap<String, String>();
-                            unreadable.titles().forEach(title -> titles.put(title, ""));
-                            yield titles;
-                        }
-                    },
-                    reader.names());
-        }
+        static final Columns NONE = new Columns(new LinkedHashMap<>(), List.of(), List.of());
     }
 
     /** The maximum number of changes or problems listed in a report. */

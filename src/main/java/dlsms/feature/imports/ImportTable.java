@@ -6,7 +6,6 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.SeatState;
 import dlsms.integration.sheet.SheetFile;
-import dlsms.integration.sheet.SheetReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
  */
 interface ImportTable<W, R extends StateRecord> {
 
-    SheetReader reader();
+    TableSource source();
 
     /** Returns an error message if the table as a whole cannot be imported, or empty otherwise. */
     default Optional<String> refusal(SheetFile.Table table) {

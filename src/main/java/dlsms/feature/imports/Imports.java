@@ -3,6 +3,7 @@ package dlsms.feature.imports;
 import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.Calendars;
+import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
@@ -48,26 +49,29 @@ public final class Imports {
     }
 
     private ImportReport take(ImportJob job, ImportTable<?, ?> table, boolean validateOnly) {
-        return switch (job.readFile((file, encoding) -> read(table, file, encoding))) {
-            case SheetFile.Unreadable unreadable -> ImportReport.unreadable(unreadable.why());
-            case SheetFile.Table file -> {
-                var rows = new TableImport<>(job, table, file);
-                ImportReport report = rows.preview(table.max(gateway.machine().policy()));
-                yield validateOnly || !report.isValid()
-                        ? report
-                        : report.done(rows.write(new ImportCodes(gateway, job.user(), job.id())));
-            }
-        };
+        return table.source()
+                .take(
+                        job,
+                        file -> table.refusal(file)
+                                .map(ImportReport::unreadable)
+                                .orElseGet(() -> {
+                                    var rows = new TableImport<>(job, table, file);
+                                    ImportReport report = rows.preview(
+                                            table.max(gateway.machine().policy()));
+                                    return validateOnly || !report.isValid()
+                                            ? report
+                                            : report.done(rows.write(new ImportCodes(gateway, job.user(), job.id())));
+                                }));
     }
 
-    /** Reads the table in a file, skipping remark lines such as totals. */
+    /** Reads the table in a file without a mapping from the user, skipping remark lines such as totals. */
     static SheetFile read(ImportTable<?, ?> table, byte[] file, Optional<Charset> encoding) {
-        return switch (table.reader().read(file, encoding)) {
+        return switch (table.source().read(file, encoding, Mapping.NONE)) {
             case SheetFile.Unreadable why -> why;
             case SheetFile.Table found ->
                 table.refusal(found)
                         .<SheetFile>map(SheetFile.Unreadable::new)
-                        .orElseGet(() -> found.without(table::isNote));
+                        .orElseGet(() -> Mapping.NONE.applyTo(found));
         };
     }
 

@@ -54,8 +54,8 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     private static final Pattern COLON = Pattern.compile("[:：=]");
 
     @Override
-    public SheetReader reader() {
-        return READER;
+    public TableSource source() {
+        return new TableSource("PEOPLE", READER, this::isNote);
     }
 
     /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */

@@ -77,14 +77,18 @@ public final class ReservationImports {
      */
     public CompletableFuture<Result<ImportReport>> take(
             Call call, Upload upload, boolean validateOnly, Choices choices) {
-        return queue.submit(call, "RESERVATIONS", upload, validateOnly, job -> switch (job.readFile(
-                ReservationColumns.READER::read)) {
-            case SheetFile.Unreadable unreadable -> ImportReport.unreadable(unreadable.why());
-            case SheetFile.Table table ->
-                ReservationTable.lacking(table)
-                        .map(ImportReport::unreadable)
-                        .orElseGet(() -> take(job, table.without(ReservationTable::isNote), validateOnly, choices));
-        });
+        var source = new TableSource("RESERVATIONS", ReservationColumns.READER, ReservationTable::isNote);
+        return queue.submit(
+                call,
+                source.kind(),
+                upload,
+                List.of(choices),
+                validateOnly,
+                job -> source.take(
+                        job,
+                        table -> ReservationTable.lacking(table)
+                                .map(ImportReport::unreadable)
+                                .orElseGet(() -> take(job, table, validateOnly, choices))));
     }
 
     private ImportReport take(ImportJob job, SheetFile.Table table, boolean validateOnly, Choices choices) {

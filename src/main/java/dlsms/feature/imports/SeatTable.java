@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,18 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     static final Column NUMBER = Column.of("number", "Seat number", "Nummer", "Platznummer", "编号");
     private static final Column POWER = Column.of("power", "Socket", "Strom", "Steckdose", "电源", "插座");
     private static final Column MONITOR = Column.of("monitor", "Screen", "Bildschirm", "显示器");
-    private static final Column CLOSED = Column.of("closed", "Maintenance", "Gesperrt", "Geschlossen", "关闭");
+    private static final Column CLOSED =
+            Column.of("closed", "Maintenance", "Gesperrt", "Geschlossen", "关闭").orElse("Inactive", "Inaktiv");
+
+    /** The opposite of {@link #CLOSED}, as other systems list it. */
+    static final Column ACTIVE =
+            Column.of("active", "Active/Inactive", "Enabled", "Aktiv", "启用").orElse("Status", "状态");
+
+    private static final Map<String, String> ACTIVE_WORDS =
+            Map.of("active", "yes", "aktiv", "yes", "启用", "yes", "inactive", "no", "inaktiv", "no", "停用", "no");
+
+    /** The number of people, as other systems list it: more than one implies a group room, and 0 means unknown. */
+    private static final Column CAPACITY = Column.of("capacity", "Kapazität", "容量", "容纳人数");
 
     private static final Column CLOSED_FROM =
             Column.of("closed_from", "Closed from", "Gesperrt ab", "Gesperrt von", "关闭开始");
@@ -82,33 +94,49 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                             Stream.of(X, Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
                             features(Level.ONE).values().stream(),
                             TEXTS.values().stream(),
-                            features(Level.TWO).values().stream())
+                            features(Level.TWO).values().stream(),
+                            Stream.of(CAPACITY, ACTIVE))
                     .flatMap(columns -> columns)
                     .toList(),
             BRANCH);
 
-    private static final List<Column> NUMERIC =
-            Stream.concat(Stream.of(NUMBER, X, Y), QUANTITIES.values().stream()).toList();
+    private static final List<Column> NUMERIC = Stream.concat(
+                    Stream.of(NUMBER, X, Y, CAPACITY), QUANTITIES.values().stream())
+            .toList();
 
     /** The maximum number of rows, which leaves room for retired seats. */
     private static final int ROWS_MAX = 50_000;
 
     private static final Pattern DIGITS = Pattern.compile("[1-9][0-9]{0,8}");
 
+    /** Matches labels that begin like a remark. */
+    private static final Pattern ROW_LABEL = Pattern.compile("(?:row|stand) [^:.]+", Pattern.CASE_INSENSITIVE);
+
     @Override
-    public SheetReader reader() {
-        return READER;
+    public TableSource source() {
+        return new TableSource("SEATS", READER, this::isNote);
     }
 
     @Override
     public Optional<String> refusal(SheetFile.Table table) {
         return Optional.of("a table of seats has at most " + ROWS_MAX + " rows")
-                .filter(any -> table.lines().size() > ROWS_MAX);
+                .filter(any -> table.lines().size() > ROWS_MAX)
+                .or(() -> Stream.of(BRANCH, AREA)
+                        .map(Column::name)
+                        .filter(name -> !table.columns().contains(name))
+                        .findFirst()
+                        .map(name ->
+                                "the file has no column '" + name + "': map one, or set a fixed value for all rows"));
     }
 
     @Override
     public boolean isNote(SheetFile.Line line) {
-        return RemarkLines.isOne(line, BRANCH);
+        if (line.cells().containsKey(BRANCH.name())) {
+            return RemarkLines.isOne(line, BRANCH);
+        }
+        Column key = line.cell(LABEL).isEmpty() ? NUMBER : LABEL;
+        return RemarkLines.isOne(line, key)
+                && !ROW_LABEL.matcher(line.cell(key)).matches();
     }
 
     @Override
@@ -117,7 +145,8 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         for (Column column : NUMERIC) {
             repaired = repaired.with(column, Digits.repairedNumber(line.cell(column)));
         }
-        return repaired;
+        String active = line.cell(ACTIVE);
+        return repaired.with(ACTIVE, ACTIVE_WORDS.getOrDefault(active.toLowerCase(Locale.ROOT), active));
     }
 
     @Override
@@ -138,13 +167,22 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         if (!retired.orElse(false)) { // retired seats may share a label
             rows.once(line, LABEL, label.map(text -> place(branch, area, text)).orElse(""));
         }
+        SortedMap<SeatFeature, Boolean> features = features(line, rows);
+        SortedMap<SeatQuantity, Integer> quantities = quantities(line, rows);
+        if (!quantities.containsKey(SeatQuantity.PEOPLE) && !line.cell(CAPACITY).equals("0")) {
+            Optional<Integer> capacity = whole(line, CAPACITY, SeatQuantity.PEOPLE.max(), rows);
+            capacity.ifPresent(people -> quantities.put(SeatQuantity.PEOPLE, people));
+            if (capacity.orElse(1) > 1) {
+                features.putIfAbsent(SeatFeature.GROUP_ROOM, true);
+            }
+        }
         var change = new SeatChange(
                 label,
                 rows.answer(line, POWER),
                 rows.answer(line, MONITOR),
-                rows.answer(line, CLOSED),
-                features(line, rows),
-                quantities(line, rows),
+                rows.answer(line, CLOSED).or(() -> rows.answer(line, ACTIVE).map(active -> !active)),
+                features,
+                quantities,
                 closing(line, new Scope(branch, area), rows),
                 position(line, rows),
                 retired,

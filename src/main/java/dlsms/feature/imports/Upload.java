@@ -1,6 +1,7 @@
 package dlsms.feature.imports;
 
 import com.google.protobuf.ByteString;
+import dlsms.integration.sheet.Mapping;
 import dlsms.service.Failure;
 import java.nio.charset.Charset;
 import java.util.Optional;
@@ -12,19 +13,23 @@ import java.util.zip.CRC32C;
  *
  * @param encoding the character encoding of a text file; empty to detect it
  */
-public record Upload(ByteString file, String encoding) {
+public record Upload(ByteString file, String encoding, Mapping mapping) {
 
     /** The maximum size of a file. 200,000 reservations with all columns take about 22 MiB as CSV. */
     public static final int FILE_BYTES_MAX = 32 << 20;
 
     private static final int SMALL_BYTES_MAX = 64 << 10;
 
+    public Upload(ByteString file, String encoding) {
+        this(file, encoding, Mapping.NONE);
+    }
+
     /** Returns whether this is a short text. A workbook, which begins with "PK", may unpack to far more. */
     boolean isSmall() {
         return file.size() <= SMALL_BYTES_MAX && !file.startsWith(ByteString.copyFromUtf8("PK"));
     }
 
-    /** Returns a failure if the file is too large or the encoding is unknown. */
+    /** Returns a failure if the file or the mapping is too large, or the encoding is unknown. */
     Optional<Failure> flaw() {
         if (file.size() > FILE_BYTES_MAX) {
             String text = "the file has more than " + FILE_BYTES_MAX + " bytes";
@@ -33,7 +38,9 @@ public record Upload(ByteString file, String encoding) {
         }
         try {
             charset();
-            return Optional.empty();
+            return mapping.exceededLimit()
+                    .map(why ->
+                            Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "columns", "the mapping is too large: " + why));
         } catch (IllegalArgumentException e) {
             return Optional.of(
                     Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "encoding", "nobody knows the encoding " + encoding));

@@ -2,7 +2,6 @@ package dlsms.integration.sheet;
 
 import java.text.Normalizer;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,26 +32,8 @@ public record Column(String name, Set<String> titles, Set<String> vague) {
         return titles.map(Column::key).collect(Collectors.toUnmodifiableSet());
     }
 
-    /**
-     * Returns a copy with the titles that the user has assigned by hand.
-     *
-     * @param assigned maps titles in the file to column names
-     */
-    Column titled(Map<String, String> assigned) {
-        Set<String> taken = assigned.keySet().stream().map(Column::key).collect(Collectors.toSet());
-        return new Column(
-                name,
-                Stream.concat(
-                                titles.stream().filter(title -> !taken.contains(title)),
-                                assigned.entrySet().stream()
-                                        .filter(each -> each.getValue().equals(name))
-                                        .map(each -> key(each.getKey())))
-                        .collect(Collectors.toUnmodifiableSet()),
-                vague.stream().filter(title -> !taken.contains(title)).collect(Collectors.toUnmodifiableSet()));
-    }
-
     /** Returns a title in the form that {@link #titles} and {@link #vague} contain. */
-    static String key(String title) {
+    public static String key(String title) {
         return MARKS.matcher(CellText.normalized(title, Normalizer.Form.NFKC))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);

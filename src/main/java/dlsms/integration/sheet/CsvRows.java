@@ -1,8 +1,11 @@
 package dlsms.integration.sheet;
 
+import dlsms.core.seat.command.ImportReservations.Row;
+import dlsms.service.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +27,15 @@ final class CsvRows implements RawRows {
 
     private static final int SEPARATOR_LINE_CHARS_MAX = 16;
 
+    /**
+     * Matches the header of LibreBooking's resources, in which one title lacks its closing quotation mark. The rows
+     * have no cell for that title, so only the titles before it, in group 1, are usable.
+     */
+    private static final Pattern UNCLOSED_HEADER =
+            Pattern.compile("\"(.*)\",\"Maximum Concurrent Reservations(?:,\".*)?\\R");
+
+    private static final int UNCLOSED_HEADER_CHARS_MAX = 4_000;
+
     private final TextFile text;
     private final char separator;
     private final int separatorLineChars;
@@ -39,14 +51,17 @@ final class CsvRows implements RawRows {
     /** Returns one way to read the file for each possible separator. */
     static List<RawRows> of(byte[] file, Optional<Charset> encoding, ReadBudget budget) throws IOException {
         TextFile text = encoding.map(charset -> new TextFile(file, charset)).orElseGet(() -> TextFile.of(file));
-        char[] start = new char[SEPARATOR_LINE_CHARS_MAX];
-        int length = Math.max(0, text.open().read(start));
-        Matcher declared = SEPARATOR_LINE.matcher(new String(start, 0, length));
+        Matcher declared = SEPARATOR_LINE.matcher(start(text, SEPARATOR_LINE_CHARS_MAX));
         return declared.lookingAt()
                 ? List.of(new CsvRows(text, declared.group(1).charAt(0), declared.end(), budget))
                 : SEPARATORS.stream()
                         .<RawRows>map(separator -> new CsvRows(text, separator, 0, budget))
                         .toList();
+    }
+
+    private static String start(TextFile text, int charsMax) throws IOException {
+        char[] start = new char[charsMax];
+        return new String(start, 0, Math.max(0, text.open().read(start)));
     }
 
     @Override
@@ -66,10 +81,18 @@ final class CsvRows implements RawRows {
         var reader = new TokenReader(text.open(), FileLimit.ROW_CHARS);
         reader.skip(separatorLineChars);
         int number = separatorLineChars == 0 ? 1 : 2;
+        Matcher unclosed = UNCLOSED_HEADER.matcher(start(text, UNCLOSED_HEADER_CHARS_MAX));
+        if (separator == ',' && unclosed.lookingAt()) {
+            reader.skip(unclosed.end());
+            if (!visitor.test(row(number++, List.of(unclosed.group(1).split("\",\""))))) {
+                return Optional.empty();
+            }
+        }
         try (var parser =
                 CSVParser.builder().setReader(reader).setFormat(format).get()) {
             Iterator<CSVRecord> records = parser.iterator();
-            while (records.hasNext() && visitor.test(row(number, records.next()))) {
+            while (records.hasNext()
+                    && visitor.test(row(number, Arrays.asList(records.next().values())))) {
                 reader.startToken();
                 number += 1;
             }
@@ -84,7 +107,7 @@ final class CsvRows implements RawRows {
         }
     }
 
-    private Row row(int number, CSVRecord cells) {
+    private Row row(int number, List<String> cells) {
         var row = new RowBuilder(budget);
         for (int place = 0; place < cells.size(); place++) {
             FileLimit.CELL_CHARS.check(cells.get(place).length());

@@ -25,6 +25,9 @@ enum FileLimit {
     XML_DEPTH("xmlDepthMax", 32, "levels of XML elements", Advice.CSV),
     XML_NAMES_CHARS("xmlNamesCharsMax", 20_000, "characters of different XML names", Advice.CSV),
 
+    MAPPING_ENTRIES("mappingEntriesMax", 1_000, "mapped columns, fixed values and words"),
+    MAPPING_CHARS("mappingCharsMax", 500, "characters in a mapped title, value or word"),
+
     CALENDAR_BYTES("calendarBytesMax", 4 << 20, "bytes", Advice.HOLIDAYS),
     CALENDAR_EVENTS("calendarEventsMax", 5_000, "events", Advice.HOLIDAYS),
     /** Counts the properties that are used, with their parameters and list items. */

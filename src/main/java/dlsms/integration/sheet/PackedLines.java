@@ -30,16 +30,16 @@ final class PackedLines {
     private static final String SEPARATOR = "\t";
 
     private final List<String> titles;
-    private final Map<Integer, Column> columns;
+    private final Map<Integer, String> columns;
     private final Set<String> leftOut;
     private final PackedTexts rows;
     private int othersChars;
 
     /**
-     * @param columns the recognized columns, by position
+     * @param columns the names of the recognized columns, by position. Cells with the same name are joined
      * @param leftOut the titles of the columns that the user chose to ignore
      */
-    PackedLines(List<String> titles, Map<Integer, Column> columns, Set<String> leftOut, ReadBudget budget) {
+    PackedLines(List<String> titles, Map<Integer, String> columns, Set<String> leftOut, ReadBudget budget) {
         this.titles = titles;
         this.columns = columns;
         this.leftOut = leftOut;
@@ -102,7 +102,7 @@ final class PackedLines {
                 Arrays.asList(rows.get(index).split(SEPARATOR, -1)).iterator();
         int number = Integer.parseInt(fields.next());
         var cells = new HashMap<String, String>();
-        columns.values().forEach(column -> cells.put(column.name(), fields.next()));
+        columns.values().forEach(name -> cells.merge(name, fields.next(), (one, next) -> (one + " " + next).strip()));
         var others = new LinkedHashMap<String, String>();
         while (fields.hasNext()) {
             int place = Integer.parseInt(fields.next());

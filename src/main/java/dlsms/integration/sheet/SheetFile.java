@@ -3,11 +3,14 @@ package dlsms.integration.sheet;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,18 +26,48 @@ public sealed interface SheetFile {
      *
      * @param format a description of the format and encoding, which helps users diagnose garbled characters
      * @param columns the names of the recognized columns
-     * @param ignored the titles of unknown columns
      * @param titles all column titles in order, each mapped to the recognized column's name or to an empty string
+     * @param product the stored mapping that fits the titles, if any
      * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
      *     collecting them.
      */
     record Table(
             String format,
             List<String> columns,
-            List<String> ignored,
             SequencedMap<String, String> titles,
+            Optional<ProductMapping> product,
             List<Line> lines)
             implements SheetFile {
+
+        /** Returns the titles of the columns that are not used. */
+        public List<String> ignored() {
+            return titles.keySet().stream()
+                    .filter(title -> titles.get(title).isEmpty())
+                    .toList();
+        }
+
+        /** Returns the table with a column under another name, or ignored if that name is empty. */
+        public Table renamed(Column column, String name) {
+            UnaryOperator<String> rename = old -> old.equals(column.name()) ? name : old;
+            var names = new LinkedHashMap<>(titles);
+            names.replaceAll((title, old) -> rename.apply(old));
+            return edited(
+                    columns.stream().map(rename).filter(each -> !each.isEmpty()).toList(), names, cells -> {
+                        cells.put(name, cells.remove(column.name()));
+                        cells.remove("");
+                    });
+        }
+
+        /** @param edit changes a copy of a line's cells whenever the line is read */
+        Table edited(
+                List<String> newColumns, SequencedMap<String, String> newTitles, Consumer<Map<String, String>> edit) {
+            return new Table(format, newColumns, newTitles, product, new LineView(lines.size(), index -> {
+                Line line = lines.get(index);
+                var cells = new HashMap<>(line.cells());
+                edit.accept(cells);
+                return new Line(line.row(), cells, line.others());
+            }));
+        }
 
         /**
          * Returns the table without remark rows such as totals. The skipped rows are listed in the format description.
@@ -61,8 +94,8 @@ public sealed interface SheetFile {
             return new Table(
                     format + ", without " + named + (more > 0 ? " and " + more + " more" : ""),
                     columns,
-                    ignored,
                     titles,
+                    product,
                     new LineView(kept.length, index -> lines.get(kept[index])));
         }
     }
@@ -71,12 +104,12 @@ public sealed interface SheetFile {
      * The file has no usable table.
      *
      * @param why the error message for the user
-     * @param titles the probable column titles
+     * @param titles the probable column titles, each with the recognized column's name or an empty string
      */
-    record Unreadable(String why, List<String> titles) implements SheetFile {
+    record Unreadable(String why, SequencedMap<String, String> titles) implements SheetFile {
 
         public Unreadable(String why) {
-            this(why, List.of());
+            this(why, new LinkedHashMap<>());
         }
     }
 

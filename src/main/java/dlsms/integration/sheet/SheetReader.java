@@ -4,17 +4,12 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -29,32 +24,24 @@ public final class SheetReader {
 
     private final List<Column> known;
     private final List<Column> needed;
-    private final Set<String> leftOut; // titles of ignored columns
+    private final Mapping mapping;
+    private final List<ProductMapping> products;
 
     /** @param needed a table must have at least one of these columns */
     public SheetReader(List<Column> known, Column... needed) {
-        this(known, List.of(needed), Set.of());
+        this(known, List.of(needed), Mapping.NONE, List.of());
     }
 
-    private SheetReader(List<Column> known, List<Column> needed, Set<String> leftOut) {
+    private SheetReader(List<Column> known, List<Column> needed, Mapping mapping, List<ProductMapping> products) {
         this.known = known;
         this.needed = needed;
-        this.leftOut = leftOut;
+        this.mapping = mapping;
+        this.products = products;
     }
 
-    /**
-     * Returns a reader for a table whose columns the user has assigned by hand.
-     *
-     * @param assigned maps titles in the table to column names; an empty name means that the column is ignored
-     */
-    public SheetReader with(Map<String, String> assigned) {
-        UnaryOperator<Column> titled = column -> column.titled(assigned);
-        return new SheetReader(
-                known.stream().map(titled).toList(),
-                needed.stream().map(titled).toList(),
-                assigned.keySet().stream()
-                        .filter(title -> assigned.get(title).isEmpty())
-                        .collect(Collectors.toSet()));
+    /** Returns a reader that finds columns with these mappings. {@link Mapping#applyTo} then changes the cells. */
+    public SheetReader with(Mapping chosen, List<ProductMapping> stored) {
+        return new SheetReader(known, needed, chosen, stored);
     }
 
     /** Returns the names of the columns that a table may have. */
@@ -62,19 +49,15 @@ public final class SheetReader {
         return known.stream().map(Column::name).toList();
     }
 
-    /**
-     * A candidate header row.
-     *
-     * @param columns the recognized columns, by position
-     */
-    private record Header(RawRows rows, int at, List<String> titles, Map<Integer, Column> columns) {
+    /** A candidate header row. */
+    private record Header(RawRows rows, int at, TitleRow top) {
 
         /** Reads the rows below the header, except empty rows and the headers that reports repeat on each page. */
         Optional<RawRows.Failure> readData(Predicate<RawRows.Row> visitor) throws IOException {
             var position = new AtomicInteger();
             return rows.read(row -> position.getAndIncrement() <= at
                     || row.cells().isEmpty()
-                    || row.cells().equals(titles)
+                    || row.cells().equals(top.titles())
                     || visitor.test(row));
         }
 
@@ -122,7 +105,7 @@ public final class SheetReader {
         for (RawRows rows : candidates) {
             header(rows)
                     .ifPresent(header -> byColumns
-                            .computeIfAbsent(header.columns().size(), count -> new ArrayList<>())
+                            .computeIfAbsent(header.top().columns().size(), count -> new ArrayList<>())
                             .add(rows));
         }
         return byColumns.isEmpty() ? List.of() : byColumns.lastEntry().getValue();
@@ -159,10 +142,12 @@ public final class SheetReader {
                             .toList())
                     .reduce(fullest, (most, next) -> next.size() > most.size() ? next : most);
         }
+        String name = needed.getFirst().name();
         return new SheetFile.Unreadable(
-                "none of the first " + HEADER_ROWS + " rows has the title of a column '"
-                        + needed.getFirst().name() + "'. Titles are " + String.join(", ", names()),
-                fullest);
+                "none of the first " + HEADER_ROWS + " rows has the title of a column"
+                        + (mapping.fixed().containsKey(name) ? "" : " '" + name + "'") + ". Titles are "
+                        + String.join(", ", names()),
+                titleRow(fullest).names());
     }
 
     private static Optional<RawRows.Failure> readTop(RawRows rows, List<RawRows.Row> top) throws IOException {
@@ -177,77 +162,42 @@ public final class SheetReader {
         List<RawRows.Row> top = new ArrayList<>();
         readTop(rows, top); // a failure is reported only if this candidate is chosen
         return IntStream.range(0, top.size())
-                .mapToObj(at -> new Header(rows, at, top.get(at).cells(), columns(top.get(at))))
-                .filter(header -> needed.stream().anyMatch(header.columns()::containsValue))
-                .max(Comparator.comparing(header -> header.columns().size()));
+                .mapToObj(at -> new Header(rows, at, titleRow(top.get(at).cells())))
+                .filter(header -> isHeader(header.top()))
+                .max(Comparator.comparing(header -> header.top().columns().size()));
     }
 
-    private Map<Integer, Column> columns(RawRows.Row row) {
-        List<String> keys = row.cells().stream().map(Column::key).toList();
-        Map<Integer, Column> columns = columns(keys, Column::titles);
-        Set<Column> found = Set.copyOf(columns.values());
-        columns(keys, Column::vague).forEach((place, column) -> {
-            if (!found.contains(column)) {
-                columns.putIfAbsent(place, column);
-            }
-        });
-        return columns;
+    private TitleRow titleRow(List<String> titles) {
+        return new TitleRow(titles, known, mapping, products);
     }
 
-    private Map<Integer, Column> columns(List<String> keys, Function<Column, Set<String>> accepted) {
-        var columns = new TreeMap<Integer, Column>();
-        for (int place = 0; place < keys.size(); place++) {
-            String key = keys.get(place);
-            Optional<Column> column = known.stream()
-                    .filter(each -> accepted.apply(each).contains(key))
-                    .findFirst();
-            if (column.isPresent()) {
-                columns.put(place, column.get());
-            }
-        }
-        return columns;
+    private boolean isHeader(TitleRow row) {
+        return row.product().isPresent()
+                || !row.columns().isEmpty()
+                        && needed.stream()
+                                .map(Column::name)
+                                .anyMatch(name -> row.columns().containsValue(name)
+                                        || mapping.fixed().containsKey(name));
     }
 
     private SheetFile table(RawRows rows, ReadBudget budget) throws IOException {
         Header header = header(rows).orElseThrow();
-        var lines = new PackedLines(header.titles(), header.columns(), leftOut, budget);
+        TitleRow top = header.top();
+        var lines = new PackedLines(top.titles(), top.columns(), top.leftOut(), budget);
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
             return true;
         });
-        return failure.isPresent() ? new SheetFile.Unreadable(failure.get().why()) : table(header, lines.lines());
-    }
-
-    private static SheetFile table(Header header, List<SheetFile.Line> lines) {
-        List<String> names =
-                header.columns().values().stream().map(Column::name).toList();
-        Optional<String> twice = names.stream()
-                .filter(name -> names.indexOf(name) != names.lastIndexOf(name))
-                .findFirst();
-        List<String> titles = header.titles();
-        if (twice.isPresent()) {
-            return new SheetFile.Unreadable("two columns are titled as '" + twice.get() + "': "
-                    + header.columns().entrySet().stream()
-                            .filter(column -> column.getValue().name().equals(twice.get()))
-                            .map(column -> "'" + titles.get(column.getKey()) + "'")
-                            .collect(Collectors.joining(" and "))
-                    + ". Give those that mean something else another title");
+        if (failure.isPresent()) {
+            return new SheetFile.Unreadable(failure.get().why());
         }
-        List<String> ignored = IntStream.range(0, titles.size())
-                .filter(place -> !header.columns().containsKey(place))
-                .mapToObj(titles::get)
-                .filter(title -> !title.isEmpty())
-                .toList();
-        var all = new LinkedHashMap<String, String>();
-        for (int place = 0; place < titles.size(); place++) {
-            if (!titles.get(place).isEmpty()) {
-                all.putIfAbsent(
-                        titles.get(place),
-                        Optional.ofNullable(header.columns().get(place))
-                                .map(Column::name)
-                                .orElse(""));
-            }
-        }
-        return new SheetFile.Table(header.rows().format(), names, ignored, all, lines);
+        return top.duplicate()
+                .<SheetFile>map(why -> new SheetFile.Unreadable(why, top.names()))
+                .orElseGet(() -> new SheetFile.Table(
+                        rows.format() + top.remarks(),
+                        top.columns().values().stream().distinct().toList(),
+                        top.names(),
+                        top.product(),
+                        lines.lines()));
     }
 }

@@ -7,6 +7,7 @@ import dlsms.core.seat.Actor;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
+import dlsms.integration.sheet.Mapping;
 import dlsms.service.Call;
 import dlsms.service.OneNode;
 import dlsms.service.Result;
@@ -167,17 +168,21 @@ class HoursImportsTest {
         assertThat(asked.columns().known()).contains("branch", "day", "opens", "closes");
 
         var said = Map.of("Haus", "branch", "Wann", "day", "Auf", "opens", "Zu", "closes", "Nr", "");
-        var how = new HoursImports.How(false, false, said);
+        var how = new HoursImports.How(false, false);
         assertThat(ok(one.hoursImports
-                                .take(call(), new Upload(ByteString.copyFrom(file), ""), how)
+                                .take(
+                                        call(),
+                                        new Upload(
+                                                ByteString.copyFrom(file), "", new Mapping(said, Map.of(), List.of())),
+                                        how)
                                 .join())
                         .done())
                 .isTrue();
         assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
 
-        var wrong = new HoursImports.How(false, false, Map.of("Auf", "begins"));
+        var wrong = new Mapping(Map.of("Auf", "begins"), Map.of(), List.of());
         assertThat(one.hoursImports
-                        .take(call(), new Upload(ByteString.copyFrom(file), ""), wrong)
+                        .take(call(), new Upload(ByteString.copyFrom(file), "", wrong), how)
                         .join())
                 .isInstanceOf(Result.Failed.class);
     }

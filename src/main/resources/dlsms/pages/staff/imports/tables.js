@@ -4,29 +4,14 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { key } from '../../api.js';
 import { count, say } from '../../words.js';
 import { attempt, close, desk, open, refreshBranches, show, worksEverywhere } from '../desk.js';
-import { box, form, select, value } from '../parts.js';
+import { box, form } from '../parts.js';
+import { mappingChoices, mappingFields, noMapping } from './mapping.js';
 import { recentImports, recordEnd, recordStart, summary } from './recent.js';
 import { progressBar, readTable, upload } from './upload.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours'} Kind */
-
-/**
- * The display names of the import columns.
- * @type {Record<string, import('../../words.js').Text>}
- */
-const columns = {
-  branch: 'staff.column-branch',
-  area: 'staff.column-area',
-  date: 'staff.column-date',
-  last_day: 'staff.column-last-day',
-  day: 'staff.column-day',
-  weekday: 'staff.column-weekday',
-  opens: 'staff.opens',
-  closes: 'staff.closes',
-  reason: 'staff.why',
-};
 
 const rowsShownMax = 200;
 
@@ -41,11 +26,9 @@ export function importTable(kind, done) {
   let importId = '';
   /** @type {ImportReport | undefined} */
   let report;
-  /**
-   * Maps column titles in the file to the column names that staff have assigned.
-   * @type {Record<string, string>}
-   */
-  let said = {};
+  let mapping = noMapping;
+  /** The mapping with which the report was made. */
+  let reportMapping = mapping;
   /** Whether to cancel reservations that conflict with new closures. Otherwise they block the import. */
   let cancels = false;
   /** The time zone to propose, if the file may create branches. */
@@ -57,14 +40,13 @@ export function importTable(kind, done) {
   /** @param {boolean} isTrial @param {string} [id] */
   const send = (isTrial, id) =>
     upload(`/v1/${kind}:import`, {
-      file, validate_only: isTrial, ...(kind === 'openingHours' ? {
-        cancel_reservations: cancels,
-        columns: Object.entries(said).map(([title, name]) => ({ title, name })),
-      } : {}) }, id);
+      file, validate_only: isTrial, cancel_reservations: cancels, ...mappingFields(mapping) }, id);
   const chosen = (/** @type {Event} */ event) => attempt(async () => {
     const input = /** @type {HTMLInputElement} */ (event.target);
     report = undefined;
-    said = {};
+    mapping = noMapping;
+    reportMapping = mapping;
+    show(); // removes the controls of the previous file
     cancels = false;
     if (input.files?.[0]) {
       importId = key();
@@ -74,10 +56,21 @@ export function importTable(kind, done) {
       report = await send(true);
     }
   });
-  const choose = (/** @type {string} */ title, /** @type {string} */ name) => attempt(async () => {
-    said = { ...said, [title]: name };
-    report = await send(true);
-  });
+  const updatePreview = async () => {
+    while (report && reportMapping !== mapping) { // staff may go on choosing during a preview
+      const sent = mapping;
+      report = await send(true);
+      reportMapping = sent;
+    }
+  };
+  /** @type {import('./mapping.js').Change} */
+  const changeMapping = (edit) => {
+    const changed = { ...mapping, ...edit(mapping) };
+    if (JSON.stringify(changed) !== JSON.stringify(mapping)) {
+      mapping = changed;
+    }
+    return reportMapping !== mapping && attempt(updatePreview);
+  };
   const chooseCancels = (/** @type {Event} */ event) => {
     const { checked } = /** @type {HTMLInputElement} */ (event.target);
     return attempt(async () => {
@@ -85,12 +78,12 @@ export function importTable(kind, done) {
       report = await send(true);
     });
   };
-  open(() => form(say(`staff.import-${kind}`), html`
+  const view = (/** @type {typeof mapping} */ shownMapping) => form(say(`staff.import-${kind}`), html`
     <p>${say(`staff.import-${kind}-how`)}</p>
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
     ${file ? progressBar() : recent()}
-    ${report?.columns?.length ? columnChoices(report, choose) : nothing}
+    ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
     ${report ? preview(report) : nothing}
     ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}
     ${kind === 'openingHours' && report
@@ -98,6 +91,10 @@ export function importTable(kind, done) {
   report && !report.problem_count && hasWork(report) ? {
     text: say('staff.import'),
     send: async (values) => {
+      if (shownMapping !== mapping) { // staff have not yet seen what this would import
+        await updatePreview();
+        return;
+      }
       if (zone) {
         await refreshBranches(); // a branch that a colleague has added must not count as new
       }
@@ -120,25 +117,12 @@ export function importTable(kind, done) {
       }
       done(made);
     },
-  } : undefined));
+  } : undefined);
+  open(() => view(reportMapping));
 }
 
 /** @param {ImportReport} report */
 const hasWork = (report) => Boolean(report.added || report.changed);
-
-/**
- * Lets staff map unrecognised column titles to known columns.
- * @param {ImportReport} report
- * @param {(title: string, name: string) => void} choose
- */
-const columnChoices = (report, choose) => html`
-  <details class="columns" ?open=${Boolean(report.problem_count) && report.columns?.some((each) => !each.name)}>
-    <summary>${say('staff.which-column')}</summary>
-    ${report.columns?.map(({ title = '', name = '' }) => select(title, '', [
-      { id: '', text: say('staff.column-none') },
-      ...(report.known_columns ?? []).map((id) => ({ id, text: columns[id] ? say(columns[id]) : id })),
-    ], name, (event) => choose(title, value(event))))}
-  </details>`;
 
 /**
  * Whether any problem is caused by a column that has not been mapped yet.

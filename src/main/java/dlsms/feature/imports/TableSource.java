@@ -1,0 +1,78 @@
+package dlsms.feature.imports;
+
+import dlsms.integration.sheet.Mapping;
+import dlsms.integration.sheet.ProductMapping;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.service.Failure;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns an uploaded file and its mapping into a table with known columns. Every import reads its file in this way.
+ *
+ * @param kind the kind of records, in the log and in {@link ProductMappings}
+ * @param isNote recognizes remark lines, before words are replaced and fixed values are added
+ */
+record TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isNote) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TableSource.class);
+
+    /** Passes the job's mapped table to an import, and adds to its report how the table was read. */
+    ImportReport take(ImportJob job, Function<SheetFile.Table, ImportReport> work) {
+        Mapping mapping = job.mapping();
+        check(mapping);
+        SheetFile file = job.readFile((bytes, encoding) -> read(bytes, encoding, mapping));
+        return switch (file instanceof SheetFile.Table found ? AmbiguousTitles.resolve(found, job) : file) {
+            case SheetFile.Unreadable unreadable ->
+                ImportReport.unreadable(unreadable.why())
+                        .with(new ImportReport.Columns(unreadable.titles(), reader.names(), List.of()));
+            case SheetFile.Table table -> {
+                ImportReport report = work.apply(mapping.applyTo(table));
+                if (report.done() && (table.product().isPresent() || !mapping.equals(Mapping.NONE))) {
+                    LOG.info(
+                            "event=import-mapped kind={} product={} columns={} fixed={} words={}",
+                            kind,
+                            table.product().map(ProductMapping::name).orElse("none"),
+                            mapping.columns().size(),
+                            mapping.fixed().size(),
+                            mapping.words().size());
+                }
+                yield report.with(new ImportReport.Columns(
+                        table.titles(), reader.names(), report.done() ? List.of() : mapping.wordsIn(table)));
+            }
+        };
+    }
+
+    /** Finds the columns and skips the remark lines. The cells are still those of the file. */
+    SheetFile read(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
+        SheetFile file = reader.with(mapping, ProductMappings.of(kind)).read(bytes, encoding);
+        return file instanceof SheetFile.Table table ? table.without(isNote) : file;
+    }
+
+    private void check(Mapping mapping) {
+        mapping.columns().values().stream().filter(name -> !name.isEmpty()).forEach(name -> checkName("columns", name));
+        mapping.words().forEach(word -> checkName("words", word.column()));
+        for (String name : mapping.fixed().keySet()) {
+            checkName("fixed_values", name);
+            if (mapping.columns().containsValue(name)) {
+                throw invalid("fixed_values", "'" + name + "' has both a mapped column and a fixed value: choose one");
+            }
+        }
+    }
+
+    private void checkName(String field, String name) {
+        if (!reader.names().contains(name)) {
+            throw invalid(field, "there is no column '" + name + "'. Names are " + String.join(", ", reader.names()));
+        }
+    }
+
+    private static ImportJob.Stopped invalid(String field, String why) {
+        return new ImportJob.Stopped(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, why));
+    }
+}

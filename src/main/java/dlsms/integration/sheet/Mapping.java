@@ -1,0 +1,92 @@
+package dlsms.integration.sheet;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The user's instructions for reading a table. They take precedence over a {@link ProductMapping} and the usual titles.
+ *
+ * @param columns maps titles in the file to column names; an empty name means that the column is ignored
+ * @param fixed the values for all rows, by column name
+ */
+public record Mapping(Map<String, String> columns, Map<String, String> fixed, List<Word> words) {
+
+    public static final Mapping NONE = new Mapping(Map.of(), Map.of(), List.of());
+
+    /** A column with more different values than this holds data rather than status words. */
+    private static final int LISTED_WORDS_MAX = 30;
+
+    /** The whole text of a cell in the named column, and the text to read instead. */
+    public record Word(String column, String word, String meaning) {}
+
+    /** Returns the refusal if the mapping exceeds a limit. */
+    public Optional<String> exceededLimit() {
+        if (columns.size() + fixed.size() + words.size() > FileLimit.MAPPING_ENTRIES.max()) {
+            return Optional.of(FileLimit.MAPPING_ENTRIES.refusal());
+        }
+        return Stream.concat(
+                        Stream.of(columns.keySet(), columns.values(), fixed.keySet(), fixed.values())
+                                .flatMap(Collection::stream),
+                        words.stream().flatMap(each -> Stream.of(each.column(), each.word(), each.meaning())))
+                .filter(text -> text.length() > FileLimit.MAPPING_CHARS.max())
+                .findAny()
+                .map(any -> FileLimit.MAPPING_CHARS.refusal());
+    }
+
+    /** Returns the table with its words replaced and the fixed values added. Remove remark rows first. */
+    public SheetFile.Table applyTo(SheetFile.Table table) {
+        if (fixed.isEmpty() && words.isEmpty() && table.product().isEmpty()) {
+            return table;
+        }
+        BinaryOperator<String> meanings = meanings(table);
+        var values = new TreeMap<>(fixed);
+        values.replaceAll((column, value) -> CellText.read(value));
+        return table.edited(
+                Stream.concat(table.columns().stream(), values.keySet().stream())
+                        .toList(),
+                table.titles(),
+                cells -> {
+                    cells.replaceAll(meanings);
+                    cells.putAll(values);
+                });
+    }
+
+    /** Lists the values of the columns that have few different ones, with the meanings that this mapping gives them. */
+    public List<Word> wordsIn(SheetFile.Table table) {
+        Map<String, Set<String>> found = new LinkedHashMap<>();
+        table.columns().forEach(column -> found.put(column, new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
+        for (int at = 0; at < table.lines().size() && !found.isEmpty(); at++) {
+            ReadBudget.stopIfInterrupted();
+            Map<String, String> cells = table.lines().get(at).cells();
+            found.forEach((column, values) -> values.add(cells.get(column)));
+            found.values().removeIf(values -> values.size() > LISTED_WORDS_MAX);
+        }
+        BinaryOperator<String> meanings = meanings(table);
+        return found.keySet().stream()
+                .flatMap(column -> found.get(column).stream()
+                        .filter(word -> word.length() <= FileLimit.MAPPING_CHARS.max())
+                        .map(word -> new Word(column, word, meanings.apply(column, word))))
+                .toList();
+    }
+
+    /** Returns a function from a column's name and a cell's text to the text to read. */
+    private BinaryOperator<String> meanings(SheetFile.Table table) {
+        Map<String, Map<String, String>> byColumn = new HashMap<>();
+        words.forEach(
+                each -> byColumn.computeIfAbsent(each.column(), any -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
+                        .put(CellText.read(each.word()), CellText.read(each.meaning())));
+        return (column, cell) -> Optional.ofNullable(
+                        byColumn.getOrDefault(column, Map.of()).get(cell))
+                .or(() -> table.product().flatMap(product -> product.meaning(column, cell)))
+                .orElse(cell);
+    }
+}

@@ -1,0 +1,40 @@
+package dlsms.integration.sheet;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The stored mapping for one export of another product.
+ *
+ * @param titles the titles that together identify the export, as {@link Column#key keys}
+ * @param columns maps titles to column names; an empty name means that the column is ignored
+ * @param words the replacements for each column, of which the first that matches applies
+ */
+public record ProductMapping(
+        String name, List<String> titles, Map<String, String> columns, Map<String, List<Replacement>> words) {
+
+    public ProductMapping {
+        titles = titles.stream().map(Column::key).toList();
+    }
+
+    /**
+     * @param cell matches a whole cell
+     * @param meaning the text to read instead, which may refer to groups such as {@code $1}
+     */
+    public record Replacement(Pattern cell, String meaning) {}
+
+    Optional<String> meaning(String column, String cell) {
+        for (Replacement each : words.getOrDefault(column, List.of())) {
+            Matcher matcher = each.cell().matcher(cell);
+            if (cell.length() <= FileLimit.MAPPING_CHARS.max() && matcher.matches()) {
+                var meaning = new StringBuilder();
+                matcher.appendReplacement(meaning, each.meaning());
+                return Optional.of(meaning.toString());
+            }
+        }
+        return Optional.empty();
+    }
+}

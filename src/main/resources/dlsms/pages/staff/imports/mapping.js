@@ -1,0 +1,187 @@
+/** The controls for mapping a spreadsheet: the meaning of its columns and words, and values for all rows. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { say } from '../../words.js';
+import { value } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
+/** @typedef {{column: string, word: string, meaning: string}} Word */
+/**
+ * What staff have chosen. Each change creates a new object.
+ * @typedef {{columns: Record<string, string>, fixed: Record<string, string>, words: Word[]}} Mapping
+ */
+/** @typedef {(edit: (mapping: Mapping) => Partial<Mapping>) => unknown} Change */
+
+/** @type {Mapping} */
+export const noMapping = { columns: {}, fixed: {}, words: [] };
+
+/**
+ * The display names of the import columns.
+ * @type {Record<string, import('../../words.js').Text>}
+ */
+const names = {
+  branch: 'staff.column-branch',
+  area: 'staff.column-area',
+  date: 'staff.column-date',
+  last_day: 'staff.column-last-day',
+  day: 'staff.column-day',
+  weekday: 'staff.column-weekday',
+  number: 'staff.column-number',
+  first_name: 'staff.column-first-name',
+  last_name: 'staff.column-last-name',
+  capacity: 'staff.column-capacity',
+  active: 'staff.column-active',
+  plan_x: 'staff.column-plan-x',
+  plan_y: 'staff.column-plan-y',
+  closed_from: 'staff.column-closed-from',
+  closed_until: 'staff.column-closed-until',
+  closed_reason: 'staff.column-closed-reason',
+  opens: 'staff.opens',
+  closes: 'staff.closes',
+  reason: 'staff.why',
+  status: 'staff.standing',
+  group: 'staff.group',
+  closed: 'staff.closed',
+  student_id: 'field.student_id',
+  name: 'field.name',
+  card: 'field.card',
+  blocked: 'field.blocked',
+  email: 'field.email',
+  language: 'field.language',
+  messages: 'field.messages',
+  label: 'field.label',
+  retired: 'field.retired',
+  people: 'field.people',
+  note: 'field.note',
+  power: 'staff.has-power',
+  monitor: 'staff.has-monitor',
+  window: 'staff.has-window',
+  quiet: 'staff.has-quiet',
+  accessible: 'staff.has-accessible',
+  standing: 'staff.has-standing',
+  group_room: 'staff.has-group_room',
+};
+
+const yesOrNo = ['active', 'closed', 'retired', 'blocked', 'power', 'monitor', 'window', 'quiet', 'accessible',
+  'standing', 'group_room'];
+
+/** @param {string} column */
+const nameOf = (column) => (names[column] ? say(names[column]) : column);
+
+/**
+ * Returns the values that a column can have, or none if it takes any text.
+ * @param {string} kind
+ * @param {string} column
+ */
+function meanings(kind, column) {
+  if (kind === 'users' && column === 'status') {
+    return [{ id: 'active', text: nameOf('active') }, { id: 'blocked', text: nameOf('blocked') }];
+  }
+  return yesOrNo.includes(column)
+    ? [{ id: 'yes', text: say('rules.choice-true') }, { id: 'no', text: say('rules.choice-false') }] : [];
+}
+
+/** @param {Record<string, string>} all @param {(key: string, text: string) => boolean} keeps */
+const only = (all, keeps) => Object.fromEntries(Object.entries(all).filter(([key, text]) => keeps(key, text)));
+
+/**
+ * Returns the mapping as fields of an import request.
+ * @param {Mapping} mapping
+ */
+export const mappingFields = ({ columns, fixed, words }) => ({
+  columns: Object.entries(columns).map(([title, name]) => ({ title, name })),
+  fixed_values: only(fixed, (column, text) => Boolean(column && text)),
+  words,
+});
+
+/**
+ * Renders a list that follows `chosen` even after staff have used it, because one choice can displace another.
+ * @param {string} label
+ * @param {string} name
+ * @param {{id: string, text: string}[]} choices
+ * @param {string} chosen
+ * @param {(id: string) => void} choose
+ */
+const list = (label, name, choices, chosen, choose) => html`
+  <label class="field">${label}
+    <select name=${name} @change=${(/** @type {Event} */ event) => choose(value(event))}>${choices.map((each) => html`
+      <option value=${each.id} .selected=${each.id === chosen}>${each.text}</option>`)}</select></label>`;
+
+/** @param {string} label @param {string} name @param {string} text @param {(text: string) => void} choose */
+function textField(label, name, text, choose) {
+  const take = (/** @type {Event} */ event) => {
+    event.preventDefault(); // Enter updates the preview, and must not start the import
+    choose(value(event).trim());
+  };
+  return html`
+    <label class="field">${label}
+      <input name=${name} .value=${text} maxlength="200" autocomplete="off" @change=${take}
+        @keydown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && !event.isComposing && take(event)}>
+    </label>`;
+}
+
+/** @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
+export const mappingChoices = (kind, report, mapping, change) => (report.columns?.length ? html`
+  <details class="columns" ?open=${mapping !== noMapping || needsMapping(kind, report)}>
+    <summary>${say('staff.which-column')}</summary>
+    ${fixedValues(kind, report, mapping, change)}
+    ${columnChoices(report, mapping, change)}
+    ${wordChoices(kind, report, mapping, change)}
+  </details>` : nothing);
+
+/** @param {string} kind @param {ImportReport} report */
+const needsMapping = (kind, { columns = [], problems = [] }) => problems.some((each) => !each.row
+  || meanings(kind, each.column ?? '').length > 0 || columns.some((column) => !column.name));
+
+/** @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
+function columnChoices({ columns: found = [], known_columns: known = [] }, mapping, change) {
+  const choices = [{ id: '', text: say('staff.column-none') }, ...known.map((id) => ({ id, text: nameOf(id) }))];
+  return found.map(({ title = '', name = '' }) => list(title, `column-${title}`, choices,
+    mapping.columns[title] ?? name, (chosen) => change(({ columns, fixed }) => (
+      { columns: { ...columns, [title]: chosen }, fixed: only(fixed, (column) => column !== chosen) }))));
+}
+
+/** @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
+function fixedValues(kind, { columns: found = [], known_columns: known = [] }, mapping, change) {
+  const usual = known.filter((column) => ['branch', 'area', 'group'].includes(column)
+    && found.every((each) => each.name !== column));
+  const shown = [...new Set([...usual, ...Object.keys(mapping.fixed)])];
+  const none = { id: '', text: '–' };
+  const field = (/** @type {string} */ column) => {
+    const label = say('mapping.fixed', { column: nameOf(column) });
+    const choices = meanings(kind, column);
+    const set = (/** @type {string} */ text) => change(({ columns, fixed }) => (
+      { fixed: { ...fixed, [column]: text }, columns: only(columns, (title) => columns[title] !== column) }));
+    return choices.length ? list(label, `fixed-${column}`, [none, ...choices], mapping.fixed[column] ?? '', set)
+      : textField(label, `fixed-${column}`, mapping.fixed[column] ?? '', set);
+  };
+  // Arrow keys pass through other columns, whose empty fields are removed again.
+  const add = (/** @type {string} */ column) => change(({ fixed }) => (
+    { fixed: only({ ...fixed, [column]: fixed[column] ?? '' }, (name, text) => Boolean(name === column ? name : text)) }
+  ));
+  return html`
+    ${shown.map(field)}
+    ${list(say('mapping.add-fixed'), 'add-fixed', [none, ...known.map((id) => ({ id, text: nameOf(id) }))], '', add)}`;
+}
+
+/**
+ * Offers the words of status columns, and of other columns whose values were not understood.
+ * @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change
+ */
+function wordChoices(kind, { words: found = [], problems = [] }, mapping, change) {
+  const open = ['status', 'active', ...[...problems, ...mapping.words].map((each) => each.column)];
+  return found.map(({ column = '', word = '', meaning = '' }) => {
+    const choices = meanings(kind, column);
+    if (!open.includes(column) || !(choices.length || ['branch', 'area', 'group', 'language'].includes(column))) {
+      return nothing;
+    }
+    const label = say(word ? 'mapping.word' : 'mapping.empty', { column: nameOf(column), word });
+    const set = (/** @type {string} */ text) => change(({ words }) => ({ words: [
+      ...words.filter((each) => each.column !== column || each.word !== word), { column, word, meaning: text }] }));
+    const all = [...choices, { id: '', text: say('staff.column-none') }];
+    const own = all.some((each) => each.id === meaning.toLowerCase()) ? [] : [{ id: meaning, text: meaning }];
+    return choices.length
+      ? list(label, `word-${column}-${word}`, [...all, ...own], own.length ? meaning : meaning.toLowerCase(), set)
+      : textField(label, `word-${column}-${word}`, meaning, set);
+  });
+}

@@ -1,0 +1,234 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import dlsms.http.JsonCalls;
+import dlsms.http.WebNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MappedImportsTest {
+
+    private static final String PLACE = "'fixed_values':{'branch':'Elm','area':'%s'}";
+
+    private static WebNode node;
+    private static JsonCalls staff;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        node = WebNode.withSampleData(folder);
+        staff = JsonCalls.staff(node);
+        store("seats", "branch,area,label\nOak,Upstairs,Room 201", "");
+        store("users", "id,name,email\nalind,Ada Lind,alind@uni.example", "");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static String body(String table, String mapping, boolean isPreview) {
+        return "{'file':'%s','validate_only':%s%s}"
+                .formatted(
+                        Base64.getEncoder().encodeToString(table.getBytes(StandardCharsets.UTF_8)),
+                        isPreview,
+                        mapping.isEmpty() ? "" : "," + mapping);
+    }
+
+    private static JsonObject preview(String kind, String table, String mapping) {
+        return staff.ok("POST /v1/" + kind + ":import", body(table, mapping, true));
+    }
+
+    private static List<String> store(String kind, String table, String mapping) {
+        return rows(staff.ok("POST /v1/" + kind + ":import", body(table, mapping, false)));
+    }
+
+    /** Returns the new and changed rows of a report that must have no problems. */
+    private static List<String> rows(JsonObject report) {
+        assertThat(report.getAsJsonArray("problems")).isEmpty();
+        return report.getAsJsonArray("rows").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(row -> row.get("row").getAsInt() > 0)
+                .map(row -> row.get("title").getAsString() + "; "
+                        + row.get("details").getAsString())
+                .toList();
+    }
+
+    private static String problems(JsonObject report) {
+        return report.get("problems").toString();
+    }
+
+    @Test
+    void mappedColumnDisplacesTheUsualTitleAndWordsAreReplaced() {
+        JsonObject report = preview("users", "Student ID,#,Name,Debt\n7,n1,Ann,OWES\n8,n2,Ben,", """
+                'columns':[{'title':'#','name':'student_id'},{'title':'debt','name':'blocked'},{'title':'Typo'}],
+                'fixed_values':{'group':' law '},'words':[{'column':'blocked','word':'owes','meaning':'yes'}]""");
+        assertThat(rows(report).get(0)).startsWith("n1;").contains("group: law,", "blocked: yes");
+        assertThat(rows(report).get(1)).contains("blocked: no");
+        assertThat(report.get("format").getAsString()).contains("not in the file: 'Typo'");
+        assertThat(report.get("words").toString()).contains("\"word\":\"OWES\",\"meaning\":\"yes\"");
+    }
+
+    @Test
+    void fixedValuesReplaceColumnsAndTurnNoRemarkIntoASeat() {
+        assertThat(rows(preview(
+                        "seats", "Location,Seat\nx,12\nx,Row 3\n,Total: 2\nPrinted today,", PLACE.formatted("A"))))
+                .map(row -> row.split(";")[0])
+                .containsExactly("Elm, A, 12", "Elm, A, Row 3");
+        assertThat(rows(preview(
+                        "openingHours", "day,opens,closes\nMo-Su,8:00,20:00", "'fixed_values':{'branch':'Oak'}")))
+                .singleElement()
+                .asString()
+                .startsWith("Oak;");
+    }
+
+    @Test
+    void reservationColumnsCanBeJoined() {
+        assertThat(rows(preview("reservations", "id,On,At,end,status\nalind,2025-03-03,09:00,11:00,X", """
+                'columns':[{'title':'On','name':'start'},{'title':'At','name':'start'}],
+                'fixed_values':{'label':'Room 201'},'words':[{'column':'status','word':'X','meaning':'no-show'}]""")))
+                .singleElement()
+                .asString()
+                .contains("Room 201", "2025-03-03 09:00 to 2025-03-03 11:00, no-show");
+    }
+
+    @Test
+    void refusedFileStillListsItsColumns() {
+        assertThat(preview("seats", "branch,Zone,Room,label\na,b,c,d", "").getAsJsonArray("columns"))
+                .hasSize(4);
+        assertThat(preview("seats", "Haus,Desk\na,b", "").get("columns").toString())
+                .contains("Haus", "label");
+        assertThat(problems(preview("seats", "Name,Enabled,Description,Capacity\nR1,,,6", "")))
+                .contains("'branch'", "fixed value");
+    }
+
+    @Test
+    void invalidMappingsAreRefused() {
+        Map.of(
+                        "'columns':[{'title':'id','name':'opens'}]",
+                        "there is no column",
+                        "'fixed_values':{'':'x'}",
+                        "there is no column",
+                        "'words':[{'column':'state'}]",
+                        "there is no column",
+                        "'columns':[{'title':'id','name':'group'}],'fixed_values':{'group':'x'}",
+                        "choose one",
+                        "'fixed_values':{'group':'" + "x".repeat(501) + "'}",
+                        "mappingCharsMax",
+                        "'words':[" + "{},".repeat(1_000) + "{}]",
+                        "mappingEntriesMax")
+                .forEach((mapping, why) -> assertThat(
+                                staff.send("POST /v1/users:import", body("id\nn1", mapping, false))
+                                        .body())
+                        .contains(why));
+    }
+
+    @Test
+    void requestWithAnotherMappingIsNoRetry() {
+        for (String group : List.of("law", "physics")) {
+            String body = body("id,name\nr1,Ann", "'fixed_values':{'group':'" + group + "'}", false)
+                    .replace('\'', '"');
+            node.send(WebNode.post(staff.request("/v1/users:import").setHeader("Idempotency-Key", "same"), body));
+            assertThat(staff.get("/v1/users/student:r1").toString()).contains(group);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Capacity            | 6        | people: 6,.*group_room: yes
+            Capacity            | 0        | people: 1,.*group_room: no
+            Capacity,group_room | 2,no     | people: 2,.*group_room: no
+            Capacity,people     | 6,4      | people: 4,.*group_room: no
+            Inactive            | yes      | closed: yes
+            Enabled             | No       | closed: yes
+            Status              | Inactive | closed: yes
+            Status              | Active   | closed: no
+            Status              | 0        | closed: no
+            Name,Category       | a,b      | label: R1
+            """)
+    void capacityAndActivityAreUnderstood(String titles, String cells, String stored) {
+        assertThat(rows(preview("seats", "label," + titles + "\nR1," + cells, PLACE.formatted("A")))
+                        .getFirst())
+                .containsPattern(stored);
+    }
+
+    @Test
+    void unknownStatusBesideActiveIsRefused() {
+        assertThat(problems(preview("seats", "label,Status\nR1,Active\nR2,Repair", PLACE.formatted("A"))))
+                .contains("Repair");
+    }
+
+    @Test
+    void seatNumberIsALabelOrAnIdAndNeverAGuess() {
+        String place = PLACE.formatted("Numbered");
+        String added = store("seats", "Seat number\n1\n2", place).getFirst();
+        assertThat(added).startsWith("Elm, Numbered, 1;");
+        assertThat(store("seats", "Seat number\n1\n2", place)).isEmpty();
+        String id = added.replaceFirst(".*number: ([0-9]+),.*", "$1");
+        String byId = "Seat number,power\n" + id + ",yes";
+        assertThat(rows(preview("seats", byId, place))).containsExactly("Elm, Numbered, 1; power: no → yes");
+        assertThat(problems(preview("seats", byId + "\n9999,yes", place))).contains("map it");
+
+        store("seats", "label\n" + id, place);
+        assertThat(problems(preview("seats", byId, place))).contains("map it");
+        assertThat(rows(preview("seats", byId.replace("Seat number", "number"), place))
+                        .getFirst())
+                .startsWith("Elm, Numbered, 1;");
+        Map.of("number", "1", "label", id)
+                .forEach((name, label) -> assertThat(rows(preview(
+                                        "seats",
+                                        byId,
+                                        place + ",'columns':[{'title':'Seat number','name':'" + name + "'}]"))
+                                .getFirst())
+                        .startsWith("Elm, Numbered, " + label + ";"));
+
+        String history = "id,Seat number,start,end,status\nalind,2,2025-03-03 09:00,11:00,completed";
+        assertThat(problems(preview("reservations", history, ""))).contains("map it");
+        assertThat(rows(preview("reservations", history, place)).getFirst()).contains("Elm, Numbered, 2;");
+    }
+
+    @Test
+    void spacesOfOtherProductsAreRecognised() {
+        String libCal = "Location,Zone,Category,Space Name,Active/Inactive,Capacity\nElm,A,Study,R1,I,6";
+        assertThat(preview("seats", libCal, "").get("format").getAsString()).endsWith("exported by LibCal");
+        assertThat(List.of(
+                        preview("seats", libCal, ""),
+                        preview("seats", """
+                        "Name","Status","Schedule","Resource Type","Location","Maximum Concurrent Reservations
+                        "R1","Hidden","Default","","A"
+                        """, "'fixed_values':{'branch':'Elm'}"),
+                        preview("seats", """
+                        "Name","Status","Schedule","Resource Type","Maximum Concurrent Reservations,"Power","Quiet"\r
+                        "R1","Unavailable","Default","","0","1"
+                        """, PLACE.formatted("A")),
+                        preview("seats", "Name;Enabled;Description;Capacity\nR1;No;;6", PLACE.formatted("A")),
+                        preview("seats", "Name,Enabled,Approvers,Allowed bookers\nR1,No,No,No", PLACE.formatted("A"))))
+                .allSatisfy(report -> assertThat(rows(report))
+                        .singleElement()
+                        .asString()
+                        .contains("Elm, A, R1;", "closed: yes", "power: no"));
+    }
+
+    @Test
+    void peopleOfOtherProductsAreRecognised() {
+        assertThat(List.of(
+                        "Name,Username,Organization,Position,Last Login,Status,Timezone\nCleo,cm,,,,Pending,UTC",
+                        "Name,Username,Rights\nCleo,cm,admin",
+                        "User,Name,Role,Login means\ncm,Cleo,User,Password",
+                        "User,Name,Role,Login means,Student ID\nother,Cleo,User,Password,cm"))
+                .allSatisfy(table -> assertThat(rows(preview("users", table, "")))
+                        .containsExactly("cm; student_id: cm, name: Cleo, blocked: no"));
+    }
+}
