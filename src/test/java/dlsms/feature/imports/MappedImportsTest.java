@@ -221,6 +221,44 @@ class MappedImportsTest {
                         .contains("Elm, A, R1;", "closed: yes", "power: no"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Confirmed,Yes,completed",
+        "Confirmed,No,no-show",
+        "Mediated Approved,'',completed",
+        "Cancelled by System,No,no-show",
+        "Cancelled by System,'',cancelled",
+        "Cancelled by User,No,cancelled",
+        "Mediated Denied,'',cancelled"
+    })
+    void libCalStatusDependsOnWhoShowedUp(String status, String showedUp, String stored) {
+        String table = """
+                Space Name,Account,From Date,From Time,To Date,To Time,Status,Showed Up
+                Room 201,alind,2025-03-03,09:00,2025-03-04,02:00,%s,%s""";
+        assertThat(rows(preview("reservations", table.formatted(status, showedUp), "")))
+                .containsExactly("alind at Oak, Upstairs, Room 201; 2025-03-03 09:00 to 2025-03-04 02:00, " + stored);
+    }
+
+    @Test
+    void reservationsOfOtherProductsAreRecognised() {
+        String libreBooking = """
+                Resource,Begin,End,Reference Number,User,Email,Status
+                Room 201,3/13/25 9:00 AM,3/13/25 1:00 PM,65f,Ada Lind,alind@uni.example,Created""";
+        String mrbs = """
+                Brief description;Area;Room;Start time;End time;Created by;Confirmation status
+                Study;Oak;Room 201;%1$s at 9:00 AM;%1$s at 1:00 PM;alind (Ada Lind);Confirmed
+                """.formatted("Thursday, March 13, 2025");
+        String seatsurfing = """
+                Name;Area;Space;Enter;Leave;email
+                Ada Lind;Upstairs;Room 201;2025-03-13, 09:00;2025-03-13, 13:00;alind@uni.example""";
+        for (String table : List.of(libreBooking, mrbs, seatsurfing)) {
+            assertThat(rows(preview("reservations", table, "")).getFirst())
+                    .startsWith("alind at Oak, Upstairs, Room 201; 2025-03-13 09:00 to 2025-03-13 13:00, completed");
+        }
+        assertThat(problems(preview("reservations", mrbs.replace(";Confirmed", ";Tentative"), "")))
+                .contains("Tentative");
+    }
+
     @Test
     void peopleOfOtherProductsAreRecognised() {
         assertThat(List.of(
