@@ -168,6 +168,12 @@ const refresh = () => {
   }
 };
 setInterval(refresh, minute);
+
+// A guest's answer causes no event, and the host may be watching for it.
+const watchesGuests = () => page.tab === 'mine'
+  && page.mine.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
+setInterval(() => watchesGuests() && refresh(), minute / 10);
+
 window.addEventListener('online', refresh);
 window.addEventListener('offline', () => { page.live?.lose(); refresh(); });
 document.addEventListener('visibilitychange', refresh);

@@ -70,6 +70,7 @@ class FirefoxTest {
     }
 
     private void studentInvitesAGuestToARoom() {
+        JsonCalls otherGuest = JsonCalls.student(node, "S3");
         firefox.press(".to-rooms");
         firefox.press(".when");
         firefox.press("[name=day] option:nth-child(4)");
@@ -79,14 +80,16 @@ class FirefoxTest {
         check("picker");
         firefox.press(".finish");
         firefox.press(".group-room");
-        firefox.fill(".sheet [name=guests]", "S2");
+        firefox.fill(".sheet [name=guests]", "S2, S3");
         assertThat(firefox.ask("return document.querySelector('[name=people]').value"))
-                .isEqualTo("2");
+                .isEqualTo("3");
         check("room");
         firefox.press(".sheet button.main");
         firefox.awaitNo(".sheet");
         firefox.press(".to-mine");
         firefox.await(".mine h2", "Room G1");
+        otherGuest.ok("POST /v1/reservations/2:answer", "{'accept':true}");
+        firefox.await(".party", "S3: confirmed");
         check("mine");
         firefox.press(".to-me");
         signOut();
@@ -107,6 +110,7 @@ class FirefoxTest {
     private void staffSeeTheStudentAndOpenEveryPage() {
         signIn("/staff", "L1", 1_280);
         firefox.find(".block.in");
+        firefox.find(".to-steps.open");
         firefox.fill("#find", "Ben");
         firefox.press(".finder li");
         firefox.await("dialog .seats-of", "Guest of Ada");

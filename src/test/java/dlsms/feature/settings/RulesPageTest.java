@@ -136,7 +136,7 @@ class RulesPageTest {
         browser.pressText("Use this preset");
         browser.pressText("Main Library");
         browser.fill("[name=minutes_max]", "3");
-        browser.find(".effect [aria-live] p:not(.small)");
+        browser.awaitThat("return !document.querySelector('.effect [aria-live]').textContent.includes('…')");
         checkLayout("edited");
         save();
         assertThat(rules("area=Group%20Study%20Zone")).contains("\"confirmations_min\":2");

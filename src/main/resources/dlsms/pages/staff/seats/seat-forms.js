@@ -81,7 +81,11 @@ async function create(place, values) {
 }
 
 export const addBranch = () => attempt(async () => {
+  const { page } = desk;
   const zone = await proposedZone();
+  if (desk.page !== page) { // the user has moved on
+    return;
+  }
   open(() => form(say('staff.add-branch'), html`
     ${field(say('staff.branch-name'), 'branch', '', { isNeeded: true, max: 100, focus: true })}
     ${zoneField(zone)}
