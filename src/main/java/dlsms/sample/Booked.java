@@ -66,6 +66,12 @@ final class Booked {
                 .findFirst();
     }
 
+    /** Returns whether the visit is stored without its user, whom staff have erased. */
+    boolean hasNameless(Visit visit) {
+        return during(visit)
+                .anyMatch(one -> !People.isOne(one.studentId()) && one.start().equals(visit.start()));
+    }
+
     boolean isTaken(Visit visit) {
         return during(visit)
                 .anyMatch(one ->

@@ -28,13 +28,14 @@ final class History {
         List<String> rows = DayPlan.visits(places, first, DayPlan.day(now))
                 .filter(visit -> !visit.end().isAfter(now))
                 .filter(visit -> booked.of(visit).isEmpty() && !(visit.comes() && booked.isTaken(visit)))
+                .filter(visit -> !booked.hasNameless(visit))
                 .map(History::row)
                 .toList();
         ImportReport report = upload(calls, rows);
         if (report.getDone()) {
             return report.getAdded();
         }
-        // Retry without the refused rows: staff may have erased some of the users.
+        // Retry without the refused rows: below level 3, the visits of erased users are refused.
         Set<Integer> wrong =
                 report.getProblemsList().stream().map(ImportProblem::getRow).collect(Collectors.toSet());
         report = upload(

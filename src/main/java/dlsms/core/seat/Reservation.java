@@ -146,7 +146,7 @@ public record Reservation(
      * false for an imported reservation, which was created long before it got its number.
      */
     public boolean endsSearchSince(Instant moment) {
-        return !details.uncounted() && created.isBefore(moment);
+        return !details.uncounted() && details.source().isEmpty() && created.isBefore(moment);
     }
 
     public Party party() {

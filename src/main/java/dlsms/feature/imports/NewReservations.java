@@ -27,6 +27,7 @@ final class NewReservations {
 
     private final List<Entry> entries;
     private final boolean mayReplace;
+    private final boolean hasStatus;
     private final Map<Integer, List<Entry>> bySeat = new HashMap<>(); // each ordered by start
     private final Map<String, Entry> byId = new HashMap<>();
     private final Set<String> sharedIds = new HashSet<>(); // a series, or one booking of several rooms
@@ -39,12 +40,16 @@ final class NewReservations {
     private final BitSet leftOut = new BitSet();
     private final BitSet sent = new BitSet();
 
-    /** @param mayReplace false below level 3 */
-    NewReservations(List<Entry> read, boolean mayReplace) {
+    /**
+     * @param mayReplace false below level 3
+     * @param hasStatus false if the file has no status column, and so can't undo a cancellation or a no-show
+     */
+    NewReservations(List<Entry> read, boolean mayReplace, boolean hasStatus) {
         // Sort by start, because lists and searches assume that newer reservations have higher numbers.
         this.entries =
                 read.stream().sorted(Comparator.comparingLong(Entry::start)).toList();
         this.mayReplace = mayReplace;
+        this.hasStatus = hasStatus;
         entries.forEach(this::add);
     }
 
@@ -165,11 +170,13 @@ final class NewReservations {
                 .filter(entry -> !sharedIds.contains(entry.id()))
                 .filter(entry -> stored.hasUserOf(entry) && !entry.isNameless()
                         || branchOf.apply(stored).equals(entry.seat().branch())));
-        pair(stored -> atSeatAndStart(stored).filter(stored::hasUserOf));
+        pair(stored -> atSeatAndStart(stored).filter(entry -> stored.hasUserOf(entry) && !entry.isNameless()));
         // One person's cancellation and another's stay are two reservations.
         pair(stored -> atSeatAndStart(stored)
-                .filter(entry ->
-                        stored.isReplaceable() && (stored.status() == entry.status() || stored.collides(entry))));
+                .filter(entry -> stored.isReplaceable()
+                        && (stored.status() == entry.status()
+                                || stored.collides(entry)
+                                || !hasStatus && stored.hasUserOf(entry))));
         return unmatched;
     }
 
@@ -185,17 +192,20 @@ final class NewReservations {
     }
 
     private void pair(Entry entry, StoredReservation stored) {
-        boolean onlyLacksAccount = entry.isNameless()
+        boolean isSamePlace =
+                stored.seat() == entry.seat().number() && stored.slot().equals(entry.slot());
+        boolean lacksAccount = entry.isNameless()
                 && !stored.hasUserOf(entry)
-                && stored.seat() == entry.seat().number()
-                && stored.slot().equals(entry.slot())
                 && (stored.status() == entry.status() || stored.collides(entry));
-        if (onlyLacksAccount) {
-            known.set(entry.row());
-        } else {
+        boolean lacksStatus =
+                !hasStatus && stored.isReplaceable() && !stored.status().blocks();
+        boolean saysLess = isSamePlace && (lacksAccount || lacksStatus);
+        if (!saysLess) {
             earlier.put(entry.row(), stored);
+        } else if (!(lacksAccount && entry.status().isOpen())) { // such a row is listed for staff
+            known.set(entry.row());
         }
-        if (onlyLacksAccount || !stored.isReplaceable()) {
+        if (saysLess || !stored.isReplaceable()) {
             keep(stored);
         }
     }

@@ -40,10 +40,10 @@ final class ReservationColumns {
     static final SheetReader READER = new SheetReader(
             List.of(
                     PeopleColumns.ID,
-                    PeopleColumns.EMAIL,
-                    PeopleColumns.CARD,
-                    PeopleColumns.NAME,
-                    SOURCE_ID,
+                    PeopleColumns.EMAIL.dispensable(),
+                    PeopleColumns.CARD.dispensable(),
+                    PeopleColumns.NAME.dispensable(),
+                    SOURCE_ID.dispensable(),
                     SeatTable.BRANCH,
                     SeatTable.AREA,
                     SeatTable.LABEL,

@@ -128,6 +128,10 @@ public final class ReservationImports {
             return seats.seat(new SeatId(stored.seat())).orElseThrow().seat();
         }
 
+        AreaDay dayOf(Seat seat, Slot slot) {
+            return new AreaDay(Scope.of(seat), calendars.at(seat).day(slot.start()));
+        }
+
         /** Returns whether retention would already have deleted the reservation. */
         boolean isTooOld(Entry entry, Instant now) {
             return !retention.isForEver()
@@ -154,7 +158,8 @@ public final class ReservationImports {
         List<Entry> kept =
                 read.stream().filter(entry -> !known.isTooOld(entry, now)).toList();
         List<Entry> uncounted = withoutCounted(kept, known);
-        var rows = new NewReservations(uncounted, isLevelThree);
+        boolean hasStatus = table.columns().contains(ReservationColumns.STATUS.name());
+        var rows = new NewReservations(uncounted, isLevelThree, hasStatus);
         List<StoredReservation> missing = compare(rows, known, now, choices.removeMissing());
         ImportReport.Review review = new ReservationReview(rows, now, choices.skipConflicts()).run(job, cells);
         String tooOld = kept.size() == read.size()
@@ -164,6 +169,7 @@ public final class ReservationImports {
         String counted = uncounted.size() == kept.size()
                 ? ""
                 : ", without " + (kept.size() - uncounted.size()) + " rows of days that are in the totals already";
+        String assumed = hasStatus ? "" : ", without a status column, so new rows count as confirmed";
         List<StoredReservation> withdrawn = Stream.concat(
                         rows.outdated(), missing.stream().filter(any -> choices.removeMissing()))
                 .toList();
@@ -171,7 +177,8 @@ public final class ReservationImports {
         return new Preview(
                 rows,
                 withdrawn,
-                report(table, tooOld + counted, rows, absent.toList(), cells).with(review));
+                report(table, tooOld + counted + assumed, rows, absent.toList(), cells)
+                        .with(review));
     }
 
     /** Compares the rows with the existing reservations, and returns those that the file should have but lacks. */
@@ -193,17 +200,17 @@ public final class ReservationImports {
                 .forEach(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).forEach(once));
         long from = Math.min(first.start(), now.getEpochSecond());
         PastReservations.since(gateway.machine(), Instant.ofEpochSecond(from), known.last(), Integer.MAX_VALUE, once);
-        long last = rows.all().getLast().start();
-        long until = last > now.getEpochSecond() ? Long.MAX_VALUE : last;
+        long until = rows.all().stream().mapToLong(Entry::end).max().orElseThrow();
         Set<String> branches =
                 rows.all().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
         List<StoredReservation> missing = new ArrayList<>();
         for (StoredReservation each : rows.match(stored -> known.seatOf(stored).branch())) {
             boolean isMissing = each.wasOpen()
                     && each.isReplaceable()
-                    && each.start() >= from
-                    && each.start() <= until
-                    && branches.contains(known.seatOf(each).branch());
+                    && each.end() > first.start()
+                    && each.start() < until
+                    && branches.contains(known.seatOf(each).branch())
+                    && !hasTotals(known.dayOf(known.seatOf(each), each.slot()));
             if (isMissing) {
                 missing.add(each);
             }
@@ -233,19 +240,9 @@ public final class ReservationImports {
      * importing a file twice would double-count them.
      */
     private List<Entry> withoutCounted(List<Entry> entries, ExistingData known) {
-
         Map<AreaDay, Boolean> hasTotals = new HashMap<>();
         return entries.stream()
-                .filter(entry -> {
-                    Slot slot = entry.wanted().slot();
-                    Seat seat = known.seats()
-                            .seat(entry.wanted().seat())
-                            .orElseThrow()
-                            .seat();
-                    var when = new AreaDay(
-                            Scope.of(seat), known.calendars().at(seat).day(slot.start()));
-                    return !hasTotals.computeIfAbsent(when, this::hasTotals);
-                })
+                .filter(entry -> !hasTotals.computeIfAbsent(known.dayOf(entry.seat(), entry.slot()), this::hasTotals))
                 .toList();
     }
 

@@ -66,11 +66,8 @@ final class ReservationReview {
     private record Finding(Entry entry, String text, boolean isLeftOut) {}
 
     private void check(ImportJob job, List<Entry> batch) {
-        List<Entry> free = new ArrayList<>();
-        batch.forEach(
-                entry -> rows.collision(entry).ifPresentOrElse(text -> list(entry, text, true), () -> free.add(entry)));
         // The job's thread waits for the read, so the main loop has exclusive access to this object meanwhile.
-        job.read(state -> free.stream()
+        job.read(state -> batch.stream()
                         .flatMap(entry -> check(state, entry).stream())
                         .toList())
                 .forEach(found -> list(found.entry(), found.text(), found.isLeftOut()));
@@ -80,12 +77,15 @@ final class ReservationReview {
         Row row = entry.wanted();
         List<Row> before = accepted.computeIfAbsent(row.user(), user -> new ArrayList<>());
         Optional<ReservationId> replaced = rows.earlier(entry).map(each -> new ReservationId(each.number()));
-        Optional<Finding> found = ImportConflicts.obstacle(state, now, row)
-                .map(why -> new Finding(entry, why.text(), true))
+        Optional<Finding> found = rows.collision(entry)
+                .or(() -> ImportConflicts.obstacle(state, now, row).map(why -> why.text()))
+                .map(text -> new Finding(entry, text, true))
                 .or(() -> ImportConflicts.brokenRule(state, now, row, replaced, before)
-                        .map(why -> new Finding(entry, why.text(), skipsConflicts)));
+                        .map(why -> new Finding(entry, why.text(), skipsConflicts && replaced.isEmpty())));
         if (found.filter(Finding::isLeftOut).isEmpty()) {
             before.add(row);
+        } else {
+            rows.leaveOut(entry); // at once, so that the next row can have its seat
         }
         if (before.size() > CHECKED_ROWS_MAX) {
             before.removeFirst();

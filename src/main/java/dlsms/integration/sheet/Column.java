@@ -13,19 +13,25 @@ import java.util.stream.Stream;
  * @param name the column's name in import reports
  * @param titles the accepted titles, ignoring case, whitespace and punctuation
  * @param vague fallback titles that apply only if none of {@code titles} is present
+ * @param isDispensable whether the column is ignored if several titles match it, instead of refusing the table
  */
-public record Column(String name, Set<String> titles, Set<String> vague) {
+public record Column(String name, Set<String> titles, Set<String> vague, boolean isDispensable) {
 
     private static final Pattern MARKS = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /** Creates a column whose name is also one of its titles. */
     public static Column of(String name, String... others) {
-        return new Column(name, keys(Stream.concat(Stream.of(name), Stream.of(others))), Set.of());
+        return new Column(name, keys(Stream.concat(Stream.of(name), Stream.of(others))), Set.of(), false);
     }
 
     /** Returns a copy with fallback titles, which apply only if none of the regular titles is present. */
     public Column orElse(String... others) {
-        return new Column(name, titles, keys(Stream.of(others)));
+        return new Column(name, titles, keys(Stream.of(others)), isDispensable);
+    }
+
+    /** Returns a copy for a table in which released versions ignore this column, so that their files stay valid. */
+    public Column dispensable() {
+        return new Column(name, titles, vague, true);
     }
 
     private static Set<String> keys(Stream<String> titles) {

@@ -1,7 +1,5 @@
 package dlsms.integration.sheet;
 
-import dlsms.core.seat.command.ImportReservations.Row;
-import dlsms.service.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;

@@ -1,6 +1,7 @@
 package dlsms.integration.sheet;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,6 +50,7 @@ final class TitleRow {
         });
         recognize(known, Column::titles);
         recognize(known, Column::vague);
+        known.stream().filter(Column::isDispensable).map(Column::name).forEach(this::ignoreIfAmbiguous);
         for (int place = 0; place < titles.size(); place++) {
             String name = columns.get(place);
             if (name == null ? mapped.contains(place) : mapping.fixed().containsKey(name)) {
@@ -98,6 +100,12 @@ final class TitleRow {
                         .findFirst()
                         .filter(column -> !taken.contains(column.name()))
                         .ifPresent(column -> columns.putIfAbsent(place, column.name())));
+    }
+
+    private void ignoreIfAmbiguous(String name) {
+        if (Collections.frequency(columns.values(), name) > 1) {
+            columns.entrySet().removeIf(each -> each.getValue().equals(name) && !mapped.contains(each.getKey()));
+        }
     }
 
     List<String> titles() {

@@ -419,6 +419,64 @@ class ReservationImportsTest {
                 .isOne();
     }
 
+    @Test
+    void namelessCancellationDoesNotReplaceAnotherNamelessStay() {
+        take(TITLES + "left,1" + hours(-72, -71) + ",completed", false);
+        take(TITLES + "gone,1" + hours(-72, -71) + ",cancelled", false);
+        assertThat(stored()).hasSize(2);
+    }
+
+    @Test
+    void fileWithoutAStatusKeepsImportedCancellations() {
+        take(TITLES + "S2021001,1" + hours(-72, -71) + ",cancelled", false);
+        ImportReport again = take("student_id,number,start,end\nS2021001,1" + hours(-72, -71), false);
+        assertThat(again.format()).contains("without a status column");
+        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.CANCELLED);
+    }
+
+    @Test
+    void futureRowOfAnUnknownPersonIsListedAlthoughItsSeatWasImportedBefore() {
+        take(TITLES + "S2021001,1" + hours(2, 3) + ",confirmed", false);
+        assertThat(take(TITLES + "unknown,1" + hours(2, 3) + ",confirmed", false)
+                        .review()
+                        .leftOut())
+                .isOne();
+        assertThat(stored()).extracting(Reservation::user).containsExactly(ALICE.user());
+    }
+
+    @Test
+    void bookingsOutsideTheFilesPeriodAreNotMissing() {
+        take(TITLES + row(1, -180, -120, "confirmed") + row(1, -3_060, -3_000, "confirmed"), false);
+        choices = new ReservationImports.Choices(false, true);
+        take(TITLES + "S2021002,1" + hours(24, 25) + ",confirmed", false);
+        assertThat(stored()).hasSize(3);
+    }
+
+    @Test
+    void skippingConflictsKeepsCorrectionsAndFreesTheSeatsOfSkippedRows() {
+        ok(propose(
+                STAFF, new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60)))));
+        take(TITLES + "S2021001,1" + hours(2, 3) + ",confirmed", false);
+        choices = new ReservationImports.Choices(true, false);
+        take(
+                String.join(
+                        "\n",
+                        "student_id,number,start,end",
+                        "S2021001,1" + hours(2, 4),
+                        "S2021002,2" + hours(2, 5),
+                        "S2021003,2" + hours(3, 4)),
+                false);
+        assertThat(stored()).extracting(each -> each.user().value()).containsExactly(1, 3);
+    }
+
+    @Test
+    void repeatedColumnsThatReleasedVersionsIgnoredAreStillIgnored() {
+        ImportReport report =
+                take("student_id,Name,Name,number,start,end\nS2021001,Alice,Desk,1" + hours(-9, -8), false);
+        assertThat(report.done()).isTrue();
+        assertThat(report.ignored()).contains("Name");
+    }
+
     /** Returns the cells of a start and an end, in hours from now. */
     private String hours(int start, int end) {
         return "," + ago(-60 * start) + "," + ago(-60 * end);
