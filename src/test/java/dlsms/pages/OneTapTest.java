@@ -86,6 +86,21 @@ class OneTapTest {
     }
 
     @Test
+    void dailyLimitShortensTheProposedStayOnlyWithinOneDay() {
+        Object hours = browser.run("""
+                const { page } = await import('/student/page.js');
+                const { wanted } = await import('/student/reservations/wish.js');
+                const { date, libraryNow, moment } = await import('/times.js');
+                Object.assign(page, { rules: { day_minutes_max: 120 }, minutes: 360 });
+                return ['16:00', '23:00'].map(start => {
+                  page.start = moment(date(libraryNow()), start);
+                  return (wanted().until - page.start) / 3_600_000;
+                });
+                """);
+        assertThat(hours).isEqualTo(List.of(2L, 3L));
+    }
+
+    @Test
     void openingAndReservingTakeOneRequestEach() {
         alice.furnish("Reading hall");
         alice.showArea("Reading hall");

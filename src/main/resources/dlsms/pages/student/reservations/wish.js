@@ -48,15 +48,20 @@ function openDraw(day) {
 export const drawThen = () => page.start && openDraw(date(page.start));
 
 const least = (rules = rulesThen()) => Math.max(rules.minutes_min ?? 0, leastMinutes) * minute;
-const most = (rules = rulesThen()) => Math.min(rules.minutes_max ?? dayMinutes,
-  (!rules.sitting_down_is_free && rules.day_minutes_max) || dayMinutes) * minute;
+
+/** Returns the longest duration. The daily limit counts each calendar day separately. */
+function most(/** @type {Date} */ from, rules = rulesThen()) {
+  const daily = (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
+  const today = daily < Infinity ? +moment(daysAfter(date(from), 1), '00:00') - +from : 0;
+  return Math.min((rules.minutes_max ?? dayMinutes) * minute, today <= daily ? today + daily : daily);
+}
 
 /**
  * Returns the allowed end times in order, or undefined if any end time is allowed.
  * @param {Date} from
  */
 function ends(from, rules = rulesThen()) {
-  const [first, last] = [from.getTime() + least(rules), from.getTime() + most(rules)];
+  const [first, last] = [from.getTime() + least(rules), from.getTime() + most(from, rules)];
   const closing = rules.slots && page.open ? closes(page.open, from).getTime() : Infinity; // closing cuts a slot short
   const all = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
   return all && [...new Set(all)].filter((end) => end >= first && end <= last);
@@ -71,13 +76,13 @@ function offeredEnds(from) {
   const isByClock = !slots && (step === 1 || from <= libraryNow());
   const days = isByClock ? [date(from), daysAfter(date(from), 1)] : [];
   const round = days.flatMap((day) => ofDay(day, stepOf(step))).map((end) => end.getTime())
-    .filter((end) => end >= from.getTime() + least() && end <= from.getTime() + most());
+    .filter((end) => end >= from.getTime() + least() && end <= from.getTime() + most(from));
   return round.length ? round : ends(from) ?? [];
 }
 
 /** Returns the end times to offer up to `limit`, including `limit` itself if the rules allow any end time. */
 function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
-  const isEnd = limit >= from.getTime() + least() && limit <= from.getTime() + most() && !ends(from);
+  const isEnd = limit >= from.getTime() + least() && limit <= from.getTime() + most(from) && !ends(from);
   return [...offeredEnds(from).filter((end) => (isEnd ? end < limit : end <= limit)), ...(isEnd ? [limit] : [])];
 }
 
@@ -189,7 +194,7 @@ export function wanted() {
   if (keepsStart() && page.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
     return { from, closing, until: ownEnd };
   }
-  const length = Math.min(page.minutes ? page.minutes * minute : drawThen() ? most() : least(), most());
+  const length = Math.min(page.minutes ? page.minutes * minute : drawThen() ? most(from) : least(), most(from));
   const rest = closing.getTime() - from.getTime();
   const desired = from.getTime() + (rest >= least() ? Math.min(length, rest) : length);
   return { from, closing, until: nearestEnd(from, desired, closing) };
@@ -203,7 +208,7 @@ export function wanted() {
 export function latest({ from, closing }, now) {
   const free = now.until ?? closing;
   const limit = Math.min(free.getTime(), closing.getTime());
-  const otherwise = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + most());
+  const otherwise = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + most(from));
   return new Date(endsUpTo(from, limit).pop() ?? otherwise);
 }
 
@@ -229,7 +234,7 @@ export function someLengths({ from, closing }, count) {
   const hours = Array.from({ length: count }, (_, at) => from.getTime() + (at + 1) * 60 * minute);
   const all = rulesThen().slots ? (ends(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
     : hours.map((end) => nearestEnd(from, end, closing).getTime());
-  return [...new Set(all)].filter((end) => end - from.getTime() <= most()).map((end) => lengthUntil(from, end));
+  return [...new Set(all)].filter((end) => end - from.getTime() <= most(from)).map((end) => lengthUntil(from, end));
 }
 
 /**
