@@ -169,10 +169,17 @@ const refresh = () => {
 };
 setInterval(refresh, minute);
 
-// A guest's answer causes no event, and the host may be watching for it.
-const watchesGuests = () => page.tab === 'mine'
+// A guest's answer causes no event, and the host may be watching for it during the first minutes.
+const guestPollsMax = 50;
+let guestPolls = 0;
+const watchesGuests = () => page.tab === 'mine' && !page.asOf
   && page.mine.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
-setInterval(() => watchesGuests() && refresh(), minute / 10);
+setInterval(() => {
+  guestPolls = watchesGuests() ? guestPolls + 1 : 0;
+  if (guestPolls && guestPolls <= guestPollsMax) {
+    refresh();
+  }
+}, minute / 10);
 
 window.addEventListener('online', refresh);
 window.addEventListener('offline', () => { page.live?.lose(); refresh(); });

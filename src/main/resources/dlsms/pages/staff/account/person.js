@@ -41,7 +41,7 @@ export function openPerson(user) {
         <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}
           ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}</small></span>
         ${isOpen(each) ? html`${(each.status === 'CONFIRMED' && !isFarAhead(each)) || each.away ? html`
-          <button type="button" aria-describedby="seat-${each.id} when-${each.id}"
+          <button type="button" data-check-in aria-describedby="seat-${each.id} when-${each.id}"
             @click=${async () => { await checkIn(each); if (!desk.problem) { close(); } }}>
             ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>` : nothing}
           <button type="button" class="quiet" aria-describedby="seat-${each.id} when-${each.id}"
@@ -58,8 +58,9 @@ export function openPerson(user) {
   look(async () => {
     reservations = await reservationsOf(user);
   }).then(() => {
-    // Focus the first button, so that after a card scan one more Enter checks the user in.
-    /** @type {HTMLElement | null} */ (document.querySelector('dialog .seats-of button'))?.focus();
+    // After a card scan, one more Enter checks the user in.
+    const first = document.querySelector('dialog [data-check-in]') ?? document.querySelector('dialog .seats-of button');
+    /** @type {HTMLElement | null} */ (first)?.focus();
   });
 }
 
@@ -72,7 +73,10 @@ async function reservationsOf({ id }) {
   const [own, invited] = await Promise.all(
     [ask(`/v1/users/${id}/reservations?page_size=${shownMax}`), ask(`/v1/users/${id}/invitations`)]);
   const isConfirmed = (/** @type {Reservation} */ each) => each.party?.guests[0]?.answer === 'CONFIRMED';
-  return [...own.reservations, ...invited.reservations.filter(isConfirmed).slice(0, shownMax)];
+  // An invitation omits the other guests.
+  const complete = (/** @type {Reservation} */ each) => ask(`/v1/reservations/${each.id}`).catch(() => each);
+  const meetings = invited.reservations.filter(isConfirmed).slice(0, shownMax).map(complete);
+  return [...own.reservations, ...await Promise.all(meetings)];
 }
 
 /** @param {User} user */

@@ -84,7 +84,7 @@ async function load() {
     'sign-in': signIn.university,
   };
   const isInUse = found.people && used.reservations.length > 0;
-  if (!found.people) {
+  if (!branch || !found.people) {
     keep(ticks, 'begun', true); // whoever sets up the library keeps the list after a trial reservation
   }
   if (!nextStep() || (isInUse && !kept(ticks).includes('begun'))) {
