@@ -165,7 +165,7 @@ class FirstPageTest {
         browser.picture(PICTURES.resolve("waiting.png"));
 
         node.send(post(node.byStaff("/v1/reservations/39:cancel"), "{}"));
-        browser.await(".offer", "is available");
+        browser.await(".offer", "You can have seat 39");
         browser.picture(PICTURES.resolve("offered.png"));
         browser.press(".offer button.main");
         browser.await(".mine", "Check in by");
