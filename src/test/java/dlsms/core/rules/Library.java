@@ -177,7 +177,8 @@ public final class Library {
 
     private List<Reservation> live() {
         // A completed reservation may outlive its account.
-        return IntStream.rangeClosed(Reservation.NAMELESS.value(), state.lastIds().user())
+        return IntStream.rangeClosed(
+                        Reservation.NAMELESS.value(), state.lastIds().user())
                 .boxed()
                 .flatMap(user -> state.reservationsOf(new UserId(user)).stream())
                 .toList();

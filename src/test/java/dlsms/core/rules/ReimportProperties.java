@@ -7,7 +7,6 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
