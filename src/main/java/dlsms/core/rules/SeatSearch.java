@@ -23,6 +23,9 @@ final class SeatSearch {
     private final Optional<Seat> near;
     private final BitSet candidates;
 
+    /** The other candidates in the area of the last result. */
+    private BitSet skipped = new BitSet();
+
     /** @param sparesAccessible true to skip accessible desks, unless the preference asks for them */
     SeatSearch(RuleContext context, SeatWish wish, SeatPreference preference, boolean sparesAccessible) {
         this.context = context;
@@ -47,8 +50,15 @@ final class SeatSearch {
         }
     }
 
-    /** Returns the best free seats of the next area that has enough together, or an empty list if there is none. */
+    /**
+     * Returns the best free seats of the next area that has enough together, or an empty list if there is none. The
+     * rules treat an area's seats alike, so an area is searched again only for seats that are free for another period.
+     */
     List<Seat> inNextArea(int together) {
+        if (wish.slot().start().isBefore(context.now())) {
+            index.seats(skipped).filter(this::isFreedLate).forEach(seat -> candidates.set(seat.number()));
+            skipped.clear();
+        }
         while (!candidates.isEmpty()) {
             Optional<Seat> centre = near.filter(seat -> index.areaOf(seat).intersects(candidates));
             BitSet left = index.areaOf(centre.orElseGet(() -> index.seat(candidates.nextSetBit(0))));
@@ -59,6 +69,8 @@ final class SeatSearch {
                 if (group.size() == together) {
                     if (group.stream().anyMatch(this::isFreedLate)) {
                         candidates.or(left); // the rules may refuse the shorter period, but allow the other seats
+                    } else {
+                        skipped = left;
                     }
                     return group;
                 }

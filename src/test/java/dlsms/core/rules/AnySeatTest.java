@@ -88,6 +88,18 @@ class AnySeatTest {
     }
 
     @Test
+    void seatThatWasFreedLateIsFoundIfOnlyItsShorterPeriodIsAllowed() {
+        Reservation before = Campus.accepted(ben.reserves(OTHER_DESK, campus.from("09:00", "10:00")));
+        campus.waitsUntil("09:00");
+        ben.checksIn(before);
+        campus.waitsUntil("09:30");
+        ben.checksOut(before);
+
+        assertThat(seats(ann.reservesAny(campus.from("09:00", "11:00"), anyIn("Silent"))))
+                .containsExactly(OTHER_DESK.value());
+    }
+
+    @Test
     void preferencesAreTriedInOrderAndRoomsAreLeftOut() {
         assertThat(seatsUntilFull(SeatPreference.of(OTHER_DESK), anyIn("groups"), anyIn("")))
                 .containsExactly(2, 3, 4, 1, 7);

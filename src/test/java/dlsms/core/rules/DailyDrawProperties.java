@@ -75,7 +75,8 @@ class DailyDrawProperties {
                 case Outcome.ReservedSeveral(List<Reservation> made) ->
                     assertThat(possible).contains(made.getFirst().seat());
                 case Outcome.Rejected why when why.refusal() == Refusal.AREA_UNKNOWN -> {} // staff have emptied an area
-                default -> assertThat(possible).isEmpty();
+                case Outcome other ->
+                    assertThat(possible).as("%s: %s", any, other).isEmpty();
             }
         });
     }
