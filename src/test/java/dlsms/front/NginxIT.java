@@ -10,12 +10,18 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a real nginx with the real nginx.conf balances and retries gRPC calls. */
 @Tier.All
@@ -60,6 +66,23 @@ class NginxIT {
                 .untilAsserted(() -> assertThat(front.nginx().log())
                         .containsPattern("event=call .* from=127.0.0.1 call=\"POST /library.SeatService/GetSeat\" .*"
                                 + " grpc=14 .* sent=\"0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/calendars/", "/v1/roomCalendars/"})
+    void failedCalendarRequestIsLoggedWithoutItsKey(String path) throws Exception {
+        Nginx nginx = cluster.open(Map.of()).nginx();
+        cluster.nodes().forEach(FakeNode::close);
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + nginx.httpPort() + path + "secret.ics"));
+
+        try (var client = HttpClient.newHttpClient()) {
+            assertThat(client.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(503);
+        }
+
+        await("a line of the log").until(() -> nginx.log().contains(path + "KEY"));
+        assertThat(nginx.log()).doesNotContain("secret");
     }
 
     @Test
