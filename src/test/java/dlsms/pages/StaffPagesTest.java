@@ -35,6 +35,7 @@ public class StaffPagesTest {
             "loans",
             "reports",
             "library",
+            "import",
             "messages",
             "log",
             "cluster");

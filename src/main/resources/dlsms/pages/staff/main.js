@@ -66,6 +66,8 @@ const pages = {
   terms: { title: 'staff.terms', page: async () => (await import('./settings/terms.js')).terms, needs: ['administer'] },
   texts: { title: 'texts.title', page: async () => (await import('./settings/texts.js')).textsPage,
     needs: ['administer'] },
+  import: { title: 'transfer.title', page: async () => (await import('./imports/transfer.js')).transfer,
+    needs: ['administer'] },
   messages: { title: 'staff.messages', page: async () => (await import('./messages/messages.js')).messages,
     needs: ['operate'] },
   log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, needs: ['administer', 'operate'],

@@ -1,12 +1,12 @@
-/** Lets staff find users, add them individually or from a spreadsheet, and print their sign-in codes. */
+/** Lets staff find users, and add them individually or from a spreadsheet. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { addressField, printedAddress, slipWarning } from '../../hall/address.js';
-import { count, say } from '../../words.js';
+import { say } from '../../words.js';
 import { importOf } from '../imports/csv.js';
-import { close, desk, glance, look, may, open, show } from '../desk.js';
-import { field, form, save, select, value } from '../parts.js';
+import { close, desk, glance, look, may, open } from '../desk.js';
+import { field, form, value } from '../parts.js';
+import { codes, hasCodes, showCodes } from './codes.js';
 import { openPerson } from './person.js';
 import { jobOf, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
@@ -17,9 +17,6 @@ import { importTable } from '../imports/tables.js';
 const debounceMillis = 120;
 const pageSize = 50;
 const sharingMax = 1_000;
-
-/** The number of slips that are shown and printed together. A browser can't lay out those of a whole university. */
-const slipsMax = 2_000;
 
 const state = {
   query: '',
@@ -32,13 +29,6 @@ const state = {
    * @type {User[]}
    */
   sharing: [],
-  /**
-   * The sign-in codes of newly added users.
-   * @type {NewAccount[]}
-   */
-  codes: [],
-  /** The position of the first code that is shown as a slip. */
-  firstSlip: 0,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
 };
@@ -65,7 +55,7 @@ export const people = {
       state.sharing.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
     });
   },
-  view: () => (state.codes.length ? codes() : html`
+  view: () => (hasCodes() ? codes() : html`
     <div class="title"><h1>${say('staff.people')}</h1>
       ${may('administer') ? html`
         <button @click=${() => importTable('users', imported)}>${say('staff.import')}</button>
@@ -141,30 +131,6 @@ const add = (roles = roleFields()) => open(() => form(say('staff.add-person'), h
 
 /** @param {{new_accounts?: NewAccount[]}} report */
 function imported(report) {
-  state.codes = report.new_accounts ?? [];
-  state.firstSlip = 0;
+  showCodes(report);
   refresh();
 }
-
-// Codes --------------------------------------------------------------------------------------------------------------
-
-const codesTable = () => [['student_id', 'name', 'code'],
-  ...state.codes.map((each) => [each.student_id ?? '', each.name ?? '', each.code ?? ''])];
-
-const slipRanges = () => select(say('staff.slips-shown'), '',
-  Array.from({ length: Math.ceil(state.codes.length / slipsMax) }, (_, at) => at * slipsMax)
-    .map((first) => ({ id: String(first), text: `${first + 1}–${Math.min(first + slipsMax, state.codes.length)}` })),
-  String(state.firstSlip), (event) => { state.firstSlip = Number(value(event)); show(); });
-
-const codes = () => html`
-  <div class="title no-print"><h1>${count('staff.code-count', state.codes.length)}</h1>
-    <button class="main" ?disabled=${!printedAddress()} @click=${() => print()}>${say('staff.print')}</button>
-    <button @click=${() => save('codes.xlsx', codesTable())}>${say('staff.save-codes')}</button>
-    <button @click=${() => { state.codes = []; show(); }}>${say('staff.done')}</button></div>
-  <p class="lead no-print">${say('staff.codes-how')}</p>
-  <div class="printed-address no-print">${addressField(show)}</div>
-  ${state.codes.length > slipsMax ? html`<div class="no-print slip-range">${slipRanges()}</div>` : nothing}
-  <ul class="codes">${state.codes.slice(state.firstSlip, state.firstSlip + slipsMax).map((each) => html`<li>
-    <b>${each.name}</b><span>${each.student_id}</span><strong>${each.code}</strong>
-    <small>${say('staff.code-use', { address: printedAddress()?.host ?? '…' })}</small>${slipWarning()}</li>`)}</ul>`;
-

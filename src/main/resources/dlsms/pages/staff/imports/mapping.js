@@ -36,6 +36,11 @@ const names = {
   closed_from: 'staff.column-closed-from',
   closed_until: 'staff.column-closed-until',
   closed_reason: 'staff.column-closed-reason',
+  start: 'staff.from',
+  end: 'staff.until',
+  source_id: 'staff.column-source-id',
+  created: 'staff.column-created',
+  checked_in: 'staff.column-checked-in',
   opens: 'staff.opens',
   closes: 'staff.closes',
   reason: 'staff.why',
@@ -76,6 +81,10 @@ const nameOf = (column) => (names[column] ? say(names[column]) : column);
 function meanings(kind, column) {
   if (kind === 'users' && column === 'status') {
     return [{ id: 'active', text: nameOf('active') }, { id: 'blocked', text: nameOf('blocked') }];
+  }
+  if (kind === 'reservations' && column === 'status') {
+    return /** @type {const} */ (['confirmed', 'completed', 'no-show', 'cancelled'])
+      .map((id) => ({ id, text: say(`mapping.status-${id}`) }));
   }
   return yesOrNo.includes(column)
     ? [{ id: 'yes', text: say('rules.choice-true') }, { id: 'no', text: say('rules.choice-false') }] : [];
@@ -124,9 +133,9 @@ function textField(label, name, text, choose) {
 export const mappingChoices = (kind, report, mapping, change) => (report.columns?.length ? html`
   <details class="columns" ?open=${mapping !== noMapping || needsMapping(kind, report)}>
     <summary>${say('staff.which-column')}</summary>
-    ${fixedValues(kind, report, mapping, change)}
-    ${columnChoices(report, mapping, change)}
-    ${wordChoices(kind, report, mapping, change)}
+    <div class="mapping">${fixedValues(kind, report, mapping, change)}</div>
+    <div class="mapping">${columnChoices(report, mapping, change)}</div>
+    <div class="mapping">${wordChoices(kind, report, mapping, change)}</div>
   </details>` : nothing);
 
 /** @param {string} kind @param {ImportReport} report */

@@ -42,6 +42,9 @@ export function recordEnd(kind, id, { added, changed, unchanged }) {
   store(kind, load(kind).map((each) => (each.id === id ? { ...each, counts: { added, changed, unchanged } } : each)));
 }
 
+/** @param {string} kind */
+export const lastFinished = (kind) => load(kind).find((each) => each.counts);
+
 /** @param {Counts} counts */
 export const summary = ({ added = 0, changed = 0, unchanged = 0 }) =>
   say('staff.import-sum', { added, changed, unchanged });

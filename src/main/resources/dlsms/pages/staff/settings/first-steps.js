@@ -147,7 +147,8 @@ const progress = () => html`
 
 export const stepList = () => html`
   <div class="steps" aria-busy=${!isKnown()}><p role="status">${isKnown() ? progress() : nothing}</p>
-    <ol>${steps.map(item)}</ol></div>`;
+    <ol>${steps.map(item)}</ol></div>
+  <p class="lead"><a href="#import">${say('steps.switching')}</a></p>`;
 
 /** @param {Step} step @param {number} at */
 function item(step, at) {

@@ -1,0 +1,52 @@
+/** The page "Import and export". It lists the kinds of data in the order in which they must be imported. */
+
+import { html } from '../../lib/lit-html.js';
+import { say } from '../../words.js';
+import { codes, hasCodes, showCodes } from '../account/codes.js';
+import { desk, show } from '../desk.js';
+import { lastFinished, summary } from './recent.js';
+import { importTable } from './tables.js';
+
+/** @typedef {{kind: import('./tables.js').Kind, needsSeats?: boolean, isOptional?: boolean}} Step */
+
+/** @type {Step[]} */
+const steps = [
+  { kind: 'seats' },
+  { kind: 'openingHours', needsSeats: true },
+  { kind: 'users' },
+  { kind: 'bookingRules', needsSeats: true, isOptional: true },
+  { kind: 'loans', needsSeats: true, isOptional: true },
+  { kind: 'reservations', needsSeats: true },
+];
+
+/** Returns the first required step after the last imported one, because staff may have done a step by hand. */
+function nextStep() {
+  const last = desk.branch ? steps.map(({ kind }) => Boolean(lastFinished(kind))).lastIndexOf(true) : -1;
+  return steps.slice(last + 1).find((step) => !step.isOptional);
+}
+
+/** @type {import('../desk.js').Page} */
+export const transfer = {
+  view: () => (hasCodes() ? codes() : html`
+    <div class="title"><h1>${say('transfer.title')}</h1></div>
+    <p class="lead">${say('transfer.how')}</p>
+    <div class="steps transfer"><ol>${steps.map(item)}</ol></div>`),
+};
+
+/** @param {Step} step @param {number} at */
+function item(step, at) {
+  const { kind } = step;
+  const last = lastFinished(kind);
+  const isNext = step === nextStep();
+  return html`
+    <li data-kind=${kind} class=${last ? 'done' : isNext ? 'next' : ''}>
+      <i aria-hidden="true">${last ? '✓' : at + 1}</i>
+      <div><h2 id="transfer-${kind}">${say(`transfer.${kind}`)}</h2>
+        <p>${last?.counts ? html`<bdi>${last.name}</bdi> · ${summary(last.counts)}` : say(`transfer.${kind}-how`)}</p>
+      </div>
+      ${step.needsSeats && !desk.branch ? html`<small>${say('steps.seats-first')}</small>` : html`
+        <button class=${isNext ? 'main' : ''} aria-describedby="transfer-${kind}"
+          @click=${() => importTable(kind, kind === 'users' ? showCodes : show)}>${say('staff.import')}</button>
+        <a class="button" aria-describedby="transfer-${kind}" href="/v1/${kind}:export?format=XLSX" download>${
+          say('staff.export')}</a>`}</li>`;
+}

@@ -1,0 +1,118 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.pages.StaffPagesTest;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Moves a library into an empty installation on the page "Import and export". */
+@NeedsBrowser
+class TransferPageTest {
+
+    @TempDir
+    private Path folder;
+
+    private WebNode node;
+    private Browser browser;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = WebNode.empty(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 1280, 1024);
+        StaffPagesTest.signIn(node, browser);
+        browser.press("#content a[href='#import']");
+    }
+
+    @AfterEach
+    void stop() {
+        browser.close();
+        node.close();
+    }
+
+    @Test
+    void pageLeadsThroughTheImportsAndLetsStaffDecideConflicts() throws IOException {
+        browser.await("[data-kind=reservations]", "Add seats first");
+        choose(".next", "branch,area,label\nOak,Hall,A1\nOak,Hall,A2\n");
+        confirm("seats", "2 new");
+        choose(".next", "branch,day,opens,closes\nOak,Mo-Su,08:00,20:00\n");
+        confirm("openingHours", "table.csv");
+        choose(".next", "student_id,name,email\nS1,Ada Lind,ada@uni.example\n");
+        browser.press("dialog footer .main");
+        browser.await(".codes", "Ada Lind");
+        browser.pressText("Done");
+        browser.await(".transfer .next", "Reservations");
+        look("staff-transfer.png");
+
+        String kept = "email,label,date,start,end,status\n" + booking("left", -3, "09:00,10:00,confirmed")
+                + booking("ada", 5, "09:00,10:00,confirmed");
+        choose(
+                ".next",
+                kept
+                        + booking("ada", 2, "09:00,10:00,Tentative")
+                        + booking("ada", 3, "19:00,22:00,confirmed")
+                        + booking("left", 4, "09:00,10:00,confirmed"));
+        browser.set("[name=word-status-Tentative]", "confirmed");
+        browser.await("dialog", "4 new");
+        assertThat(browser.text()).contains("2 conflicts", "will be imported", "1 past reservation", "no account has");
+        browser.press("[name=skip_conflicts]");
+        browser.await("dialog", "3 new");
+        look("staff-transfer-conflicts.png");
+        confirm("reservations", "3 new");
+        assertThat(reservationsOfAda()).isEqualTo(2);
+
+        choose("[data-kind=reservations]", kept);
+        browser.await("[data-list=missing]", "kept");
+        browser.awaitNo("dialog footer .main");
+        browser.press("[name=remove_missing]");
+        browser.await("[data-list=missing]", "deleted");
+        look("staff-transfer-missing.png");
+        confirm("reservations", "2 unchanged");
+        assertThat(reservationsOfAda()).isEqualTo(1);
+
+        assertThat((List<?>) browser.ask("return [...document.querySelectorAll('.transfer a')].map((a) => a.pathname)"))
+                .hasSize(6)
+                .allSatisfy(path -> assertThat(
+                                node.send(node.byStaff(path.toString())).body())
+                        .startsWith("PK"));
+    }
+
+    private static String booking(String person, int day, String rest) {
+        return "%s@uni.example,A1,%s,%s\n"
+                .formatted(person, LocalDate.now(ZoneOffset.UTC).plusDays(day), rest);
+    }
+
+    private void choose(String step, String table) throws IOException {
+        browser.press(".transfer " + step + " button");
+        browser.find("#table")
+                .sendKeys(Files.writeString(folder.resolve("table.csv"), table).toString());
+    }
+
+    private void confirm(String kind, String result) {
+        browser.press("dialog footer .main");
+        browser.awaitNo("dialog");
+        browser.await(".done[data-kind=" + kind + "]", result);
+    }
+
+    private void look(String picture) {
+        browser.picture(StaffPagesTest.PICTURES.resolve(picture));
+        assertThat(browser.barriers()).isEmpty();
+    }
+
+    private int reservationsOfAda() {
+        return WebNode.json(node.send(node.byStaff("/v1/users/student:S1/reservations")))
+                .getAsJsonArray("reservations")
+                .size();
+    }
+}
