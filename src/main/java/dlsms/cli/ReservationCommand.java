@@ -256,6 +256,20 @@ final class ReservationCommand {
                 TableFiles.request().setSkipConflicts(skipConflicts).setRemoveMissing(removeMissing));
     }
 
+    @Command(
+            name = "export",
+            description = "Exports past and future reservations to a new file that can be imported again.")
+    int save(
+            @Mixin TableFiles table,
+            @Option(names = "--from", paramLabel = "DATE", defaultValue = "", description = "the first local day")
+                    String first,
+            @Option(names = "--to", paramLabel = "DATE", defaultValue = "", description = "the last local day")
+                    String last) {
+        return table.exportTable((client, request) -> client.callLong(
+                ImportServiceGrpc.getExportReservationsMethod(),
+                request.toBuilder().setFirstDay(first).setLastDay(last).build()));
+    }
+
     static int print(Output output, List<Reservation> reservations) {
         output.print(
                 () -> TextTable.of(HEADER, reservations, ReservationCommand::row),

@@ -101,6 +101,11 @@ public record HttpBinding(
         return rule().getTime() == MethodRule.Time.HOUR || isUpload();
     }
 
+    /** Returns whether spaces may precede a slow response to keep its connection open. They would corrupt a file. */
+    boolean isPadded() {
+        return takesLong() && rule().getFilesCount() == 0;
+    }
+
     /** Returns whether the request may hold a large file. */
     boolean isUpload() {
         return rule().getTime() == MethodRule.Time.UPLOAD;

@@ -81,7 +81,7 @@ public final class MethodCaller {
                 var encode = binding.verb() == HttpMethod.GET ? encodeRead : encodeWrite;
                 var usual = new UnaryAnswer(context, thread, answers, encode, status);
                 var answer =
-                        binding.takesLong() ? new SlowAnswer(context, thread, usual, StreamAnswer.ALIVE_MILLIS) : usual;
+                        binding.isPadded() ? new SlowAnswer(context, thread, usual, StreamAnswer.ALIVE_MILLIS) : usual;
                 DirectCalls.Call call = calls.begin(binding.name(), request, caller, answer);
                 context.response().closeHandler(gone -> call.cancel());
             }

@@ -19,12 +19,22 @@ public final class Exports {
      */
     public static <T> CompletableFuture<Result<T>> recorded(
             Gateway gateway, Call call, Optional<UserId> user, Result<T> export) {
-        if (user.equals(Optional.of(call.actor().user()))
+        return recorded(gateway, call, new PrivacyCommand.NoteExport(user), export);
+    }
+
+    /** @param table what the exported table contains, such as "reservations" */
+    public static <T> CompletableFuture<Result<T>> recorded(
+            Gateway gateway, Call call, String table, Result<T> export) {
+        return recorded(gateway, call, new PrivacyCommand.NoteExport(Optional.empty(), table), export);
+    }
+
+    private static <T> CompletableFuture<Result<T>> recorded(
+            Gateway gateway, Call call, PrivacyCommand.NoteExport note, Result<T> export) {
+        if (note.user().equals(Optional.of(call.actor().user()))
                 || gateway.tooNew(Level.THREE).isPresent()) {
             return CompletableFuture.completedFuture(export);
         }
         // The request id lets the gateway retry the write while a new leader is elected.
-        return export.then(data -> gateway.propose(
-                call.as(UUID.randomUUID().toString()), new PrivacyCommand.NoteExport(user), answer -> data));
+        return export.then(data -> gateway.propose(call.as(UUID.randomUUID().toString()), note, answer -> data));
     }
 }

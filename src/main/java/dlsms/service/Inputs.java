@@ -8,6 +8,8 @@ import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.Times;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -110,6 +112,15 @@ public final class Inputs {
     /** Returns a failure for the field unless the condition holds. */
     public static Optional<Failure> unless(boolean holds, String field, String problem) {
         return holds ? Optional.empty() : Optional.of(bad(field, problem));
+    }
+
+    public static Result<LocalDate> date(String field, String text) {
+        try {
+            return Result.ok(LocalDate.parse(text.strip()));
+        } catch (DateTimeParseException e) {
+            return Result.failed(
+                    Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, "'" + text + "' is no date, such as 2026-12-25"));
+        }
     }
 
     public static Failure bad(String field, String problem) {

@@ -120,6 +120,9 @@ class LibraryCommandsTest {
         assertThat(node.type("reservation", "import", file.toString(), "--skip-conflicts", "--remove-missing")
                         .out())
                 .contains("Ada Lind at", "1 conflicts, 1 of them left out", "1 rows match no account", "1 new");
+        Path exported = folder.resolve("exported.csv");
+        node.type("reservation", "export", exported.toString(), "--from", "2020-01-01", "--to", "2020-12-31");
+        assertThat(Files.readString(exported)).contains("source_id,student_id").hasLineCount(1);
     }
 
     @Test

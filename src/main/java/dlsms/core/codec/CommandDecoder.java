@@ -154,8 +154,10 @@ final class CommandDecoder {
             body(BodyCase.ACCEPT_TERMS, command -> new PrivacyCommand.AcceptTerms(command.getAcceptTerms())),
             body(
                     BodyCase.NOTE_EXPORT,
-                    command -> new PrivacyCommand.NoteExport(AccountEndCodec.users(command.getNoteExport()).stream()
-                            .findFirst())),
+                    command -> new PrivacyCommand.NoteExport(
+                            AccountEndCodec.users(command.getNoteExport()).stream()
+                                    .findFirst(),
+                            command.getNoteExport().getTable())),
             body(BodyCase.NOTE_USE, command -> new AccountCommand.NoteUse(AccountEndCodec.users(command.getNoteUse()))),
             body(
                     BodyCase.END_ACCOUNTS,

@@ -126,8 +126,7 @@ final class CommandTexts {
             case PrivacyCommand.SetTerms set -> set.correction() ? "correct the terms of use" : "set the terms of use";
             case PrivacyCommand.AcceptTerms(int version) -> "accept version " + version + " of the terms of use";
             case PrivacyCommand.EndSession end -> "end a session of user " + end.user();
-            case PrivacyCommand.NoteExport(Optional<UserId> user) ->
-                user.map(id -> "export the data of user " + id).orElse("export all accounts");
+            case PrivacyCommand.NoteExport export -> "export " + export.subject();
             case AccountCommand accounts -> AccountEndCodec.describe(accounts);
             case SeatCommand.ReserveAny any -> "reserve " + any.together() + " of " + describe(any.wish());
             case DrawCommand.EnterDraw enter -> "enter the draw for " + describe(enter.wish());

@@ -301,8 +301,9 @@ public final class UserCodec {
             case PrivacyCommand.EndSession(UserId user, Instant signIn) ->
                 target.setEndSession(
                         EndSession.newBuilder().setUserId(user.value()).setSignIn(Micros.of(signIn)));
-            case PrivacyCommand.NoteExport(Optional<UserId> user) ->
+            case PrivacyCommand.NoteExport(Optional<UserId> user, String table) ->
                 target.setNoteExport(AccountList.newBuilder()
+                        .setTable(table)
                         .addAllUserIds(user.map(UserId::value).stream().toList()));
         };
     }

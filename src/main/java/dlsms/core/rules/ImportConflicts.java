@@ -49,7 +49,7 @@ public final class ImportConflicts {
                 row.slot(),
                 replaced.flatMap(state::reservation),
                 made,
-                PartyWish.ALONE);
+                new PartyWish(row.extras().people(), List.of()));
         return Eligibility.refusedByRules(context, state.seat(row.seat()).orElseThrow(), request);
     }
 }

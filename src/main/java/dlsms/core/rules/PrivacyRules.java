@@ -8,14 +8,10 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Renews calendar addresses, ends single sessions, and records exports of personal data. */
 final class PrivacyRules {
-
-    /** The audit log's text for an export of all accounts, which changes no record. */
-    private static final String ACCOUNTS_EXPORTED = "export of all accounts";
 
     private PrivacyRules() {}
 
@@ -29,10 +25,12 @@ final class PrivacyRules {
             case PrivacyCommand.EndSession(UserId user, Instant signIn) ->
                 changeAccess(
                         context, user, Cause.SESSION_ENDED, access -> access.withEndedSession(signIn, context.now()));
-            case PrivacyCommand.NoteExport(Optional<UserId> user) ->
-                user.map(id -> UserRules.changed(context, id, Cause.DATA_EXPORTED, same -> same))
+            case PrivacyCommand.NoteExport export ->
+                export.user()
+                        .map(id -> UserRules.changed(context, id, Cause.DATA_EXPORTED, same -> same))
                         .orElseGet(() -> Decision.of(
-                                new Outcome.Done(), new SeatEvent.OperationExecuted(ACCOUNTS_EXPORTED, "")));
+                                new Outcome.Done(),
+                                new SeatEvent.OperationExecuted("export of " + export.subject(), "")));
         };
     }
 

@@ -97,7 +97,9 @@ final class ReservationImport {
         Reservation open = row.with(row.details().withNoCheckIn(true)).confirmed();
         return open.slot().start().isAfter(context.now())
                 ? open
-                : open.checkedInAt(context.notAfterNow(row.checkedIn().orElse(row.usableFrom())));
+                : open.checkedInAt(
+                        context.notAfterNow(row.checkedIn().orElse(row.usableFrom())),
+                        row.details().proof());
     }
 
     private Optional<Reservation> find(SeatState state, ReservationId id) {

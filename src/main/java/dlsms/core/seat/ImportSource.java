@@ -25,7 +25,7 @@ public record ImportSource(String id, Optional<Instant> openUntil) {
                     && !reservation.checkedIn().equals(Optional.of(reservation.created()));
         }
         return !reservation.isContinued()
-                && details.party().equals(Party.NONE)
+                && details.party().guests().isEmpty()
                 && !details.interrupted()
                 && details.source().get().openUntil().stream()
                         .allMatch(end -> reservation.status() != Reservation.Status.CANCELLED

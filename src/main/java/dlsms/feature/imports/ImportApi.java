@@ -80,6 +80,16 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     }
 
     @Override
+    public void exportReservations(ExportRequest request, StreamObserver<HttpBody> to) {
+        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
+        Replies.send(
+                to,
+                incoming -> ReservationExport.Days.of(request.getFirstDay(), request.getLastDay())
+                        .then(days -> reservations.export(incoming.read(), days, excel)),
+                file -> file(file, excel));
+    }
+
+    @Override
     public void importReservations(ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,

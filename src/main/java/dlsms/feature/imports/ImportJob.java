@@ -47,13 +47,22 @@ final class ImportJob {
     private volatile ImportProgress progress = ImportProgress.WAITING;
 
     ImportJob(Gateway gateway, Call call, Upload upload) {
+        this(gateway, call, upload, upload.isSmall());
+    }
+
+    /** Creates a job for a large export, which has no file to read. */
+    ImportJob(Gateway gateway, Call call) {
+        this(gateway, call, new Upload(ByteString.EMPTY, ""), false);
+    }
+
+    private ImportJob(Gateway gateway, Call call, Upload upload, boolean isSmall) {
         String id = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
         this.gateway = gateway;
         // Each step has its own timeout, independent of the caller's connection.
         this.call = new Call(call.actor(), id, CallTimes.MAX, call.freshness());
         this.upload = upload;
         this.mapping = upload.mapping();
-        this.isSmall = upload.isSmall();
+        this.isSmall = isSmall;
     }
 
     /** Ends a job with a failure. */

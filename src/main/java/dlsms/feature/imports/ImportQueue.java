@@ -72,7 +72,7 @@ public final class ImportQueue {
 
     /** Runs work that changes nothing. Only a failure is kept, because a slow HTTP response cannot report it. */
     synchronized <T> CompletableFuture<Result<T>> preview(Call call, Upload upload, Function<ImportJob, T> work) {
-        return admit(upload).then(admitted -> {
+        return admit(upload.flaw()).then(admitted -> {
             var job = new ImportJob(gateway, call, upload);
             return start(job, work, call.gone()).whenComplete((result, error) -> {
                 if (result instanceof Result.Failed<T> failed && !call.gone().getAsBoolean()) {
@@ -84,6 +84,11 @@ public final class ImportQueue {
                 }
             });
         });
+    }
+
+    /** Runs an export that may need as much memory as a large import. It stops when its caller has gone. */
+    synchronized CompletableFuture<Result<byte[]>> export(Call call, Function<ImportJob, byte[]> work) {
+        return admit(Optional.empty()).then(admitted -> start(new ImportJob(gateway, call), work, call.gone()));
     }
 
     /** Runs an import that has no options, or its preview. */
@@ -115,7 +120,7 @@ public final class ImportQueue {
         if (earlier.isPresent()) {
             return earlier.get().report().thenApply(ImportQueue::replayed);
         }
-        return admit(upload).then(admitted -> {
+        return admit(upload.flaw()).then(admitted -> {
             var job = new ImportJob(gateway, call, upload);
             CompletableFuture<Result<ImportReport>> report = start(job, work, () -> false);
             holdAfterCall(call, upload.file().size(), report);
@@ -168,9 +173,9 @@ public final class ImportQueue {
                 : result;
     }
 
-    private Result<?> admit(Upload upload) {
+    private Result<?> admit(Optional<Failure> flaw) {
         return active.size() < JOBS_MAX
-                ? Inputs.check(upload.flaw())
+                ? Inputs.check(flaw)
                 : Result.failed(new Failure.Busy("importsMax", Failure.Busy.RETRY_MILLIS_UPLOAD));
     }
 

@@ -2,8 +2,8 @@ package dlsms.feature.imports;
 
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.ImportReservations.Extras;
 import dlsms.core.seat.command.ImportReservations.Row;
-import dlsms.feature.imports.ReservationTable.Entry;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -22,14 +23,14 @@ import java.util.stream.Stream;
  */
 final class NewReservations {
 
-    private static final long LENGTH_SECONDS_MAX =
-            Policy.DEFAULT.reservationMax().toSeconds();
+    private static final long LENGTH_MICROS_MAX = TimeUnit.MICROSECONDS.convert(Policy.DEFAULT.reservationMax());
 
-    private final List<Entry> entries;
+    private final List<ReservationRow> entries;
     private final boolean mayReplace;
     private final boolean hasStatus;
-    private final Map<Integer, List<Entry>> bySeat = new HashMap<>(); // each ordered by start
-    private final Map<String, Entry> byId = new HashMap<>();
+    private final Optional<ExportedRows> exported;
+    private final Map<Integer, List<ReservationRow>> bySeat = new HashMap<>(); // each ordered by start
+    private final Map<String, ReservationRow> byId = new HashMap<>();
     private final Set<String> sharedIds = new HashSet<>(); // a series, or one booking of several rooms
     private final List<StoredReservation> unmatched = new ArrayList<>();
 
@@ -42,18 +43,21 @@ final class NewReservations {
 
     /**
      * @param mayReplace false below level 3
-     * @param hasStatus false if the file has no status column, and so can't undo a cancellation or a no-show
+     * @param hasStatus see {@link ReservationTable#hasStatus}
+     * @param exported present if the file is an export of this system
      */
-    NewReservations(List<Entry> read, boolean mayReplace, boolean hasStatus) {
+    NewReservations(List<ReservationRow> read, boolean mayReplace, boolean hasStatus, Optional<ExportedRows> exported) {
         // Sort by start, because lists and searches assume that newer reservations have higher numbers.
-        this.entries =
-                read.stream().sorted(Comparator.comparingLong(Entry::start)).toList();
+        this.entries = read.stream()
+                .sorted(Comparator.comparingLong(ReservationRow::start))
+                .toList();
         this.mayReplace = mayReplace;
         this.hasStatus = hasStatus;
+        this.exported = exported;
         entries.forEach(this::add);
     }
 
-    private void add(Entry entry) {
+    private void add(ReservationRow entry) {
         Row row = entry.wanted();
         if (!row.isRepeatable()
                 && starting(entry.seat().number(), entry.start(), entry.start())
@@ -69,28 +73,28 @@ final class NewReservations {
     }
 
     /** Returns the seat's undecided rows that start in a period, both bounds included. */
-    private Stream<Entry> starting(int seat, long from, long until) {
+    private Stream<ReservationRow> starting(int seat, long from, long until) {
         ImportJob.checkCancelled();
-        List<Entry> ofSeat = bySeat.getOrDefault(seat, List.of());
+        List<ReservationRow> ofSeat = bySeat.getOrDefault(seat, List.of());
         return ofSeat.subList(firstFrom(ofSeat, from), firstFrom(ofSeat, until + 1)).stream()
                 .filter(this::isUndecided);
     }
 
-    private boolean isUndecided(Entry entry) {
+    private boolean isUndecided(ReservationRow entry) {
         return !known.get(entry.row()) && !leftOut.get(entry.row());
     }
 
-    private Stream<Entry> atSeatAndStart(StoredReservation stored) {
+    private Stream<ReservationRow> atSeatAndStart(StoredReservation stored) {
         return starting(stored.seat(), stored.start(), stored.start()).filter(entry -> !stored.hasOtherIdThan(entry));
     }
 
     /** Returns the position of the first entry that starts at or after a time, by binary search. */
-    private static int firstFrom(List<Entry> sorted, long seconds) {
+    private static int firstFrom(List<ReservationRow> sorted, long micros) {
         int low = 0;
         int high = sorted.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (sorted.get(middle).start() < seconds) {
+            if (sorted.get(middle).start() < micros) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -99,12 +103,17 @@ final class NewReservations {
         return low;
     }
 
+    private Row row(Reservation existing) {
+        return exported.map(rows -> rows.of(existing)).orElseGet(() -> Row.of(existing));
+    }
+
     void compare(Reservation existing) {
-        var stored = StoredReservation.of(existing);
-        boolean isImported = mayReplace
-                && (stored.isReplaceable() || existing.details().source().isPresent());
-        if (!recognizes(existing, stored)
-                && isImported
+        Row row = row(existing);
+        var stored = StoredReservation.of(existing, row);
+        boolean canBePaired =
+                mayReplace && (stored.isReplaceable() || row.sourceId().isPresent());
+        if (!recognizes(row, stored)
+                && canBePaired
                 && (stored.wasOpen()
                         || byId.containsKey(stored.id())
                         || atSeatAndStart(stored).findAny().isPresent())) {
@@ -116,15 +125,15 @@ final class NewReservations {
 
     /** Compares a reservation that was added after {@link #match}, and returns whether it has taken a row's seat. */
     boolean collidesWithNewer(Reservation added) {
-        var stored = StoredReservation.of(added);
-        recognizes(added, stored);
+        Row row = row(added);
+        var stored = StoredReservation.of(added, row);
+        recognizes(row, stored);
         return colliding(stored).anyMatch(entry -> !sent.get(entry.row()));
     }
 
     /** Marks the row that describes the reservation as it is, and returns whether there is one. */
-    private boolean recognizes(Reservation existing, StoredReservation stored) {
-        Row row = Row.of(existing);
-        Optional<Entry> same = atSeatAndStart(stored)
+    private boolean recognizes(Row row, StoredReservation stored) {
+        Optional<ReservationRow> same = atSeatAndStart(stored)
                 .filter(entry -> entry.wanted().isSame(row))
                 .filter(entry -> !mayReplace || !stored.isReplaceable() || !addsTo(entry, row))
                 .findFirst();
@@ -133,17 +142,22 @@ final class NewReservations {
     }
 
     /** Returns whether an optional cell differs from the reservation. Empty cells change nothing. */
-    private static boolean addsTo(Entry entry, Row stored) {
+    private static boolean addsTo(ReservationRow entry, Row stored) {
         Row row = entry.wanted();
         return !entry.id().isEmpty() && !row.sourceId().equals(stored.sourceId())
                 || entry.hasCreated() && !row.created().equals(stored.created())
-                || !row.status().isOpen()
-                        && row.checkedIn().isPresent()
-                        && !row.checkedIn().equals(stored.checkedIn());
+                || row.extras().people() > 1
+                        && row.extras().people() != stored.extras().people()
+                || !row.status().isOpen() && addsToOutcome(row, stored);
     }
 
-    private Stream<Entry> colliding(StoredReservation stored) {
-        return starting(stored.seat(), stored.start() - LENGTH_SECONDS_MAX, stored.end())
+    private static boolean addsToOutcome(Row row, Row stored) {
+        return row.checkedIn().isPresent() && !row.checkedIn().equals(stored.checkedIn())
+                || !row.extras().equals(Extras.NONE) && !row.extras().equals(stored.extras());
+    }
+
+    private Stream<ReservationRow> colliding(StoredReservation stored) {
+        return starting(stored.seat(), stored.start() - LENGTH_MICROS_MAX, stored.end())
                 .filter(stored::collides);
     }
 
@@ -166,23 +180,22 @@ final class NewReservations {
         pair(stored -> atSeatAndStart(stored)
                 .filter(entry -> !entry.id().isEmpty() && entry.id().equals(stored.id())));
         // The systems of two branches may use the same ids, so an id alone is not enough.
+        // Our own export may cover a part of a series, whose other reservations have the same id.
         pair(stored -> Stream.ofNullable(byId.get(stored.id()))
-                .filter(entry -> !sharedIds.contains(entry.id()))
-                .filter(entry -> stored.hasUserOf(entry) && !entry.isNameless()
+                .filter(entry -> exported.isEmpty() && !sharedIds.contains(entry.id()))
+                .filter(entry -> stored.hasNamedUserOf(entry)
                         || branchOf.apply(stored).equals(entry.seat().branch())));
-        pair(stored -> atSeatAndStart(stored).filter(entry -> stored.hasUserOf(entry) && !entry.isNameless()));
+        pair(stored -> atSeatAndStart(stored).filter(entry -> stored.hasNamedUserOf(entry)));
         // One person's cancellation and another's stay are two reservations.
         pair(stored -> atSeatAndStart(stored)
                 .filter(entry -> stored.isReplaceable()
-                        && (stored.status() == entry.status()
-                                || stored.collides(entry)
-                                || !hasStatus && stored.hasUserOf(entry))));
+                        && (stored.hasOutcomeOf(entry) || !hasStatus && stored.hasUserOf(entry))));
         return unmatched;
     }
 
-    private void pair(Function<StoredReservation, Stream<Entry>> candidates) {
+    private void pair(Function<StoredReservation, Stream<ReservationRow>> candidates) {
         unmatched.removeIf(stored -> {
-            Optional<Entry> found = candidates
+            Optional<ReservationRow> found = candidates
                     .apply(stored)
                     .filter(entry -> isUndecided(entry) && !earlier.containsKey(entry.row()))
                     .findFirst();
@@ -191,27 +204,25 @@ final class NewReservations {
         });
     }
 
-    private void pair(Entry entry, StoredReservation stored) {
+    private void pair(ReservationRow entry, StoredReservation stored) {
         boolean isSamePlace =
                 stored.seat() == entry.seat().number() && stored.slot().equals(entry.slot());
-        boolean lacksAccount = entry.isNameless()
-                && !stored.hasUserOf(entry)
-                && (stored.status() == entry.status() || stored.collides(entry));
+        boolean lacksAccount = entry.isNameless() && !stored.hasUserOf(entry) && stored.hasOutcomeOf(entry);
         boolean lacksStatus =
                 !hasStatus && stored.isReplaceable() && !stored.status().blocks();
-        boolean saysLess = isSamePlace && (lacksAccount || lacksStatus);
-        if (!saysLess) {
+        boolean isLessComplete = isSamePlace && (lacksAccount || lacksStatus);
+        if (!isLessComplete) {
             earlier.put(entry.row(), stored);
         } else if (!(lacksAccount && entry.status().isOpen())) { // such a row is listed for staff
             known.set(entry.row());
         }
-        if (saysLess || !stored.isReplaceable()) {
+        if (isLessComplete || !stored.isReplaceable()) {
             keep(stored);
         }
     }
 
     /** Returns the reservation that an earlier import made for the row, if they differ. */
-    Optional<StoredReservation> earlier(Entry entry) {
+    Optional<StoredReservation> earlier(ReservationRow entry) {
         return Optional.ofNullable(earlier.get(entry.row()));
     }
 
@@ -221,33 +232,33 @@ final class NewReservations {
     }
 
     /** Describes the reservation or the earlier row that has the row's seat. */
-    Optional<String> collision(Entry entry) {
+    Optional<String> collision(ReservationRow entry) {
         return Optional.ofNullable(collisions.get(entry.row()))
                 .map(other -> "reservation " + other.number() + " has this seat from " + entry.text(other.slot()))
-                .or(() -> starting(entry.seat().number(), entry.start() - LENGTH_SECONDS_MAX, entry.start())
+                .or(() -> starting(entry.seat().number(), entry.start() - LENGTH_MICROS_MAX, entry.start())
                         .takeWhile(other -> entry.status().blocks() && other.row() != entry.row())
                         .filter(other -> other.status().blocks() && other.end() > entry.start())
                         .findFirst()
                         .map(other -> "row " + other.row() + " has this seat from " + entry.text(other.slot())));
     }
 
-    void leaveOut(Entry entry) {
+    void leaveOut(ReservationRow entry) {
         leftOut.set(entry.row());
     }
 
     /** Returns all rows, ordered by start. */
-    List<Entry> all() {
+    List<ReservationRow> all() {
         return entries;
     }
 
     /** Returns the rows that have yet to be imported, ordered by start. */
-    Stream<Entry> pending() {
+    Stream<ReservationRow> pending() {
         return entries.stream().filter(entry -> isUndecided(entry) && !sent.get(entry.row()));
     }
 
     /** Returns the next rows to import, which are then no longer pending. */
-    List<Entry> take(int max) {
-        List<Entry> next = pending().limit(max).toList();
+    List<ReservationRow> take(int max) {
+        List<ReservationRow> next = pending().limit(max).toList();
         next.forEach(entry -> sent.set(entry.row()));
         return next;
     }

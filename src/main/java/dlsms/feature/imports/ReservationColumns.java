@@ -37,6 +37,11 @@ final class ReservationColumns {
     static final Column SOURCE_ID =
             column("source_id", "Booking ID, Booking number, Reservation ID, Reference number, Buchungsnummer, 预约编号");
 
+    static final Column PARTY_SIZE = Column.of("party_size").dispensable();
+    static final Column CONTINUED = Column.of("continued_by_move").dispensable();
+    static final Column RELEASED = Column.of("seat_released").dispensable();
+    static final Column PROOF = Column.of("check_in_proof").dispensable();
+
     static final SheetReader READER = new SheetReader(
             List.of(
                     PeopleColumns.ID,
@@ -53,7 +58,11 @@ final class ReservationColumns {
                     END,
                     STATUS,
                     CREATED,
-                    CHECKED_IN),
+                    CHECKED_IN,
+                    PROOF,
+                    RELEASED,
+                    CONTINUED,
+                    PARTY_SIZE),
             START);
 
     private static final Pattern MARKS = Pattern.compile("[^\\p{L}]");
@@ -83,6 +92,10 @@ final class ReservationColumns {
     /** Returns the status that the text names, or empty if it names none. */
     static Optional<Status> status(String text) {
         return Optional.ofNullable(STATUSES.get(key(text)));
+    }
+
+    static String word(Status status) {
+        return status.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private static String key(String word) {

@@ -1,36 +1,25 @@
 package dlsms.feature.imports;
 
-import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
-import dlsms.core.seat.User;
 import dlsms.core.seat.command.ImportReservations;
-import dlsms.core.seat.state.Calendars;
-import dlsms.core.seat.state.Retention;
 import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Figure;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.Slot;
-import dlsms.feature.imports.ReservationTable.Entry;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.service.Call;
+import dlsms.service.CallTimes;
+import dlsms.service.Exports;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
-import dlsms.service.PastReservations;
 import dlsms.service.Result;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,14 +28,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Imports reservations: compares them with the history, and then adds them in batches. Thread-safe. */
+/** Imports and exports reservations. Rows are compared with the history, and then added in batches. Thread-safe. */
 public final class ReservationImports {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReservationImports.class);
@@ -91,8 +79,17 @@ public final class ReservationImports {
                                 .orElseGet(() -> take(job, table, validateOnly, choices))));
     }
 
+    /** @param excel true for an Excel workbook, false for CSV */
+    CompletableFuture<Result<byte[]>> export(Call call, ReservationExport.Days days, boolean excel) {
+        return queue.export(
+                        call,
+                        job -> new ReservationExport(job.read(ReservationData::of), days)
+                                .file(gateway.machine(), excel))
+                .thenCompose(file -> Exports.recorded(gateway, call.within(CallTimes.MAX), "reservations", file));
+    }
+
     private ImportReport take(ImportJob job, SheetFile.Table table, boolean validateOnly, Choices choices) {
-        ExistingData known = job.read(ExistingData::of);
+        ReservationData known = job.read(ReservationData::of);
         Preview preview = preview(job, table, known, gateway.now(), choices);
         if (validateOnly || !preview.report().isValid()) {
             return preview.report();
@@ -108,40 +105,9 @@ public final class ReservationImports {
         return preview.report().done(List.of());
     }
 
-    /**
-     * The parts of the state that an import needs.
-     *
-     * @param last the newest reservation's number
-     */
-    private record ExistingData(List<User> users, Timetable seats, Calendars calendars, Retention retention, int last) {
-
-        static ExistingData of(SeatState state) {
-            return new ExistingData(
-                    List.copyOf(state.users()),
-                    state.timetable(),
-                    state.calendars(),
-                    state.retention(),
-                    state.lastIds().reservation());
-        }
-
-        Seat seatOf(StoredReservation stored) {
-            return seats.seat(new SeatId(stored.seat())).orElseThrow().seat();
-        }
-
-        AreaDay dayOf(Seat seat, Slot slot) {
-            return new AreaDay(Scope.of(seat), calendars.at(seat).day(slot.start()));
-        }
-
-        /** Returns whether retention would already have deleted the reservation. */
-        boolean isTooOld(Entry entry, Instant now) {
-            return !retention.isForEver()
-                    && !now.isBefore(retention.dropsAt(entry.wanted().numbered(0)));
-        }
-    }
-
     private record Preview(NewReservations rows, List<StoredReservation> withdrawn, ImportReport report) {}
 
-    private Preview preview(ImportJob job, SheetFile.Table table, ExistingData known, Instant now, Choices choices) {
+    private Preview preview(ImportJob job, SheetFile.Table table, ReservationData known, Instant now, Choices choices) {
         var cells = new TableRows(known.calendars());
         List<SeatSchedule> seats = known.seats().seats();
         var names = new KnownNames(
@@ -150,26 +116,28 @@ public final class ReservationImports {
         Optional<ReservationPeople> people =
                 isLevelThree ? Optional.of(new ReservationPeople(known.users(), names, cells)) : Optional.empty();
         var reader = new ReservationTable(table, names, people, known.calendars(), now, cells);
-        List<Entry> read = new ArrayList<>();
-        for (int at = 0; at < table.lines().size(); at++) {
-            job.at(ImportProgress.Step.CHECKING, at, table.lines().size());
-            reader.read(table.lines().get(at)).ifPresent(read::add);
+        if (reader.isOwnExport() && !isLevelThree) {
+            cells.problem("an export of reservations can be imported only after the upgrade is complete");
         }
-        List<Entry> kept =
+        List<ReservationRow> read = read(job, table, reader);
+        List<ReservationRow> kept =
                 read.stream().filter(entry -> !known.isTooOld(entry, now)).toList();
-        List<Entry> uncounted = withoutCounted(kept, known);
-        boolean hasStatus = table.columns().contains(ReservationColumns.STATUS.name());
-        var rows = new NewReservations(uncounted, isLevelThree, hasStatus);
-        List<StoredReservation> missing = compare(rows, known, now, choices.removeMissing());
+        var totals = new CountedDays(gateway.machine().history(), known.calendars());
+        List<ReservationRow> uncounted = kept.stream()
+                .filter(entry -> !totals.include(entry.seat(), entry.slot()))
+                .toList();
+        var rows = new NewReservations(
+                uncounted,
+                isLevelThree,
+                reader.hasStatus(),
+                reader.isOwnExport() ? Optional.of(new ExportedRows(known.users())) : Optional.empty());
+        List<StoredReservation> missing = compare(rows, known, totals, now, choices.removeMissing());
         ImportReport.Review review = new ReservationReview(rows, now, choices.skipConflicts()).run(job, cells);
-        String tooOld = kept.size() == read.size()
-                ? ""
-                : ", without " + (read.size() - kept.size()) + " rows that are older than the "
-                        + known.retention().days() + " days for which history is kept";
-        String counted = uncounted.size() == kept.size()
-                ? ""
-                : ", without " + (kept.size() - uncounted.size()) + " rows of days that are in the totals already";
-        String assumed = hasStatus ? "" : ", without a status column, so new rows count as confirmed";
+        String tooOld = without(
+                read.size() - kept.size(),
+                "that are older than the " + known.retention().days() + " days for which history is kept");
+        String counted = without(kept.size() - uncounted.size(), "of days that are in the totals already");
+        String assumed = reader.hasStatus() ? "" : ", without a status column, so new rows count as confirmed";
         List<StoredReservation> withdrawn = Stream.concat(
                         rows.outdated(), missing.stream().filter(any -> choices.removeMissing()))
                 .toList();
@@ -181,26 +149,28 @@ public final class ReservationImports {
                         .with(review));
     }
 
+    private static String without(int rows, String which) {
+        return rows == 0 ? "" : ", without " + rows + " rows " + which;
+    }
+
+    private static List<ReservationRow> read(ImportJob job, SheetFile.Table table, ReservationTable reader) {
+        List<ReservationRow> read = new ArrayList<>();
+        for (int at = 0; at < table.lines().size(); at++) {
+            job.at(ImportProgress.Step.CHECKING, at, table.lines().size());
+            reader.read(table.lines().get(at)).ifPresent(read::add);
+        }
+        return read;
+    }
+
     /** Compares the rows with the existing reservations, and returns those that the file should have but lacks. */
-    private List<StoredReservation> compare(NewReservations rows, ExistingData known, Instant now, boolean removes) {
+    private List<StoredReservation> compare(
+            NewReservations rows, ReservationData known, CountedDays totals, Instant now, boolean removes) {
         if (rows.all().isEmpty()) {
             return List.of();
         }
-        Entry first = rows.all().getFirst();
-        // A reservation that has left the memory since the read is also found on the disk.
-        var seen = new BitSet();
-        Consumer<Reservation> once = each -> {
-            if (!seen.get(each.number())) {
-                seen.set(each.number());
-                rows.compare(each);
-            }
-        };
-        known.seats()
-                .seats()
-                .forEach(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).forEach(once));
-        long from = Math.min(first.start(), now.getEpochSecond());
-        PastReservations.since(gateway.machine(), Instant.ofEpochSecond(from), known.last(), Integer.MAX_VALUE, once);
-        long until = rows.all().stream().mapToLong(Entry::end).max().orElseThrow();
+        ReservationRow first = rows.all().getFirst();
+        known.scan(gateway.machine(), Micros.toInstant(Math.min(first.start(), Micros.of(now))), rows::compare);
+        long until = rows.all().stream().mapToLong(ReservationRow::end).max().orElseThrow();
         Set<String> branches =
                 rows.all().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
         List<StoredReservation> missing = new ArrayList<>();
@@ -210,7 +180,7 @@ public final class ReservationImports {
                     && each.end() > first.start()
                     && each.start() < until
                     && branches.contains(known.seatOf(each).branch())
-                    && !hasTotals(known.dayOf(known.seatOf(each), each.slot()));
+                    && !totals.include(known.seatOf(each), each.slot());
             if (isMissing) {
                 missing.add(each);
             }
@@ -221,7 +191,7 @@ public final class ReservationImports {
         return missing;
     }
 
-    private static ImportReport.Change missing(StoredReservation stored, ExistingData known, Choices choices) {
+    private static ImportReport.Change missing(StoredReservation stored, ReservationData known, Choices choices) {
         Seat seat = known.seatOf(stored);
         var start = stored.slot()
                 .start()
@@ -233,39 +203,17 @@ public final class ReservationImports {
                 start.toLocalDate() + " " + start.toLocalTime() + (choices.removeMissing() ? ", deleted" : ", kept"));
     }
 
-    private record AreaDay(Scope area, LocalDate day) {}
-
-    /**
-     * Drops rows for days that already have totals. Totals are anonymous, so such rows cannot be deduplicated, and
-     * importing a file twice would double-count them.
-     */
-    private List<Entry> withoutCounted(List<Entry> entries, ExistingData known) {
-        Map<AreaDay, Boolean> hasTotals = new HashMap<>();
-        return entries.stream()
-                .filter(entry -> !hasTotals.computeIfAbsent(known.dayOf(entry.seat(), entry.slot()), this::hasTotals))
-                .toList();
-    }
-
-    private boolean hasTotals(AreaDay when) {
-        List<DayTotals> all = new ArrayList<>();
-        gateway.machine().history().totals(when.area().branch(), when.day(), when.day(), all::add);
-        // Require a reservation count: an overnight stay from the previous day contributes minutes but no count.
-        return all.stream()
-                .anyMatch(each ->
-                        each.area().equals(when.area()) && each.figures().containsKey(Figure.RESERVATIONS));
-    }
-
     private static ImportReport report(
             SheetFile.Table table,
             String remark,
             NewReservations rows,
             List<ImportReport.Change> missing,
             TableRows cells) {
-        Map<Boolean, List<Entry>> byChanged = rows.pending()
-                .sorted(Comparator.comparing(Entry::row))
+        Map<Boolean, List<ReservationRow>> byChanged = rows.pending()
+                .sorted(Comparator.comparing(ReservationRow::row))
                 .collect(Collectors.partitioningBy(each -> rows.earlier(each).isPresent()));
-        List<Entry> changed = byChanged.get(true);
-        List<Entry> added = byChanged.get(false);
+        List<ReservationRow> changed = byChanged.get(true);
+        List<ReservationRow> added = byChanged.get(false);
         Stream<ImportReport.Change> written =
                 Stream.concat(changed.stream(), added.stream()).map(each -> change(each, rows.earlier(each)));
         return ImportReport.checked(
@@ -279,7 +227,7 @@ public final class ReservationImports {
                 cells.problems());
     }
 
-    private static ImportReport.Change change(Entry entry, Optional<StoredReservation> earlier) {
+    private static ImportReport.Change change(ReservationRow entry, Optional<StoredReservation> earlier) {
         String before = earlier.map(
                         old -> "reservation " + old.number() + ", " + entry.text(old.slot(), old.status()) + " → ")
                 .orElse("");
@@ -306,7 +254,7 @@ public final class ReservationImports {
         for (int done = 0; done < total || !withdrawn.isEmpty(); done += ImportJob.BATCH_ROWS) {
             job.at(ImportProgress.Step.WRITING, Math.min(done, total), total);
             last = compareWithNewer(job, rows, last);
-            List<Entry> batch = rows.take(ImportJob.BATCH_ROWS);
+            List<ReservationRow> batch = rows.take(ImportJob.BATCH_ROWS);
             List<ReservationId> ids = takeWithdrawn(withdrawn, batch, rows);
             while (ids.size() > ImportJob.BATCH_ROWS) {
                 List<ReservationId> some =
@@ -317,19 +265,20 @@ public final class ReservationImports {
                 some.clear();
             }
             job.write(
-                    new ImportReservations(batch.stream().map(Entry::wanted).toList(), last, ids),
+                    new ImportReservations(
+                            batch.stream().map(ReservationRow::wanted).toList(), last, ids),
                     UUID.randomUUID().toString());
         }
     }
 
     /** Removes and returns the reservations that a batch replaces or may overlap. An empty batch takes all. */
     private static List<ReservationId> takeWithdrawn(
-            SortedSet<StoredReservation> withdrawn, List<Entry> batch, NewReservations rows) {
+            SortedSet<StoredReservation> withdrawn, List<ReservationRow> batch, NewReservations rows) {
         List<ReservationId> ids = new ArrayList<>();
         batch.forEach(entry -> rows.earlier(entry)
                 .filter(withdrawn::remove)
                 .ifPresent(old -> ids.add(new ReservationId(old.number()))));
-        long end = batch.stream().mapToLong(Entry::end).max().orElse(Long.MAX_VALUE);
+        long end = batch.stream().mapToLong(ReservationRow::end).max().orElse(Long.MAX_VALUE);
         while (!withdrawn.isEmpty() && withdrawn.first().start() < end) {
             ids.add(new ReservationId(withdrawn.removeFirst().number()));
         }

@@ -5,7 +5,6 @@ import dlsms.core.seat.command.ImportReservations.Row;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.UserId;
-import dlsms.feature.imports.ReservationTable.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,18 +37,18 @@ final class ReservationReview {
 
     /** @param cells receives the collisions of past rows, which are errors in the file */
     ImportReport.Review run(ImportJob job, TableRows cells) {
-        List<Entry> upcoming = new ArrayList<>();
-        for (Entry entry : rows.pending().toList()) {
+        List<ReservationRow> upcoming = new ArrayList<>();
+        for (ReservationRow entry : rows.pending().toList()) {
             Optional<StoredReservation> changed = rows.earlier(entry).filter(each -> !each.isReplaceable());
             if (changed.isPresent()) {
-                list(entry, "reservation " + changed.get().number() + " has been changed here since its import", true);
+                leaveOut(entry, "reservation " + changed.get().number() + " has been changed here");
             } else if (!entry.status().isOpen()) {
                 rows.collision(entry).ifPresent(text -> {
                     cells.problem(entry.row(), "", text);
                     rows.leaveOut(entry);
                 });
             } else if (entry.isNameless()) {
-                list(entry, "no account has this student ID, email address or card", true);
+                leaveOut(entry, "no account has this student ID, email address or card");
             } else {
                 upcoming.add(entry);
             }
@@ -60,12 +59,12 @@ final class ReservationReview {
         }
         listed.sort(Comparator.comparing(ImportReport.Conflict::row));
         return new ImportReport.Review(List.copyOf(listed), count, leftOut, (int)
-                rows.pending().filter(Entry::isNameless).count());
+                rows.pending().filter(ReservationRow::isNameless).count());
     }
 
-    private record Finding(Entry entry, String text, boolean isLeftOut) {}
+    private record Finding(ReservationRow entry, String text, boolean isLeftOut) {}
 
-    private void check(ImportJob job, List<Entry> batch) {
+    private void check(ImportJob job, List<ReservationRow> batch) {
         // The job's thread waits for the read, so the main loop has exclusive access to this object meanwhile.
         job.read(state -> batch.stream()
                         .flatMap(entry -> check(state, entry).stream())
@@ -73,7 +72,7 @@ final class ReservationReview {
                 .forEach(found -> list(found.entry(), found.text(), found.isLeftOut()));
     }
 
-    private Optional<Finding> check(SeatState state, Entry entry) {
+    private Optional<Finding> check(SeatState state, ReservationRow entry) {
         Row row = entry.wanted();
         List<Row> before = accepted.computeIfAbsent(row.user(), user -> new ArrayList<>());
         Optional<ReservationId> replaced = rows.earlier(entry).map(each -> new ReservationId(each.number()));
@@ -93,11 +92,15 @@ final class ReservationReview {
         return found;
     }
 
-    private void list(Entry entry, String text, boolean isLeftOut) {
+    private void leaveOut(ReservationRow entry, String why) {
+        rows.leaveOut(entry);
+        list(entry, why, true);
+    }
+
+    private void list(ReservationRow entry, String text, boolean isLeftOut) {
         count += 1;
         if (isLeftOut) {
             leftOut += 1;
-            rows.leaveOut(entry);
         }
         if (listed.size() < LISTED_MAX) {
             String outdated = rows.earlier(entry)

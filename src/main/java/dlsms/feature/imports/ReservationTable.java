@@ -1,9 +1,13 @@
 package dlsms.feature.imports;
 
 import static dlsms.feature.imports.ReservationColumns.CHECKED_IN;
+import static dlsms.feature.imports.ReservationColumns.CONTINUED;
 import static dlsms.feature.imports.ReservationColumns.CREATED;
 import static dlsms.feature.imports.ReservationColumns.DATE;
 import static dlsms.feature.imports.ReservationColumns.END;
+import static dlsms.feature.imports.ReservationColumns.PARTY_SIZE;
+import static dlsms.feature.imports.ReservationColumns.PROOF;
+import static dlsms.feature.imports.ReservationColumns.RELEASED;
 import static dlsms.feature.imports.ReservationColumns.SOURCE_ID;
 import static dlsms.feature.imports.ReservationColumns.START;
 import static dlsms.feature.imports.ReservationColumns.STATUS;
@@ -14,10 +18,11 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.ImportReservations.Extras;
 import dlsms.core.seat.command.ImportReservations.Row;
 import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.DateCells;
 import dlsms.integration.sheet.MomentCells;
@@ -32,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Parses the rows of a reservations table. Not thread-safe. */
@@ -39,6 +45,7 @@ final class ReservationTable {
 
     private static final int NOON_MINUTES = 720;
     private static final Optional<String> NO_ID = Optional.of("");
+    private static final Pattern POSITIVE = Pattern.compile("[1-9][0-9]{0,8}");
     private static final Duration LONGEST = Policy.DEFAULT.reservationMax();
 
     /** Placeholders that database exports use for a missing value. */
@@ -48,81 +55,10 @@ final class ReservationTable {
     private final KnownNames names;
     private final Optional<ReservationPeople> people;
     private final boolean hasStatus;
+    private final boolean isOwnExport;
     private final Calendars calendars;
     private final Instant now;
     private final TableRows cells;
-
-    /**
-     * A row that has passed row-level validation. Times are in epoch seconds, because objects would triple its size.
-     *
-     * @param row the spreadsheet's row number
-     * @param person names the user in the report; empty for nameless history
-     * @param sourceId see {@link Row#sourceId}
-     * @param hasCreated false if the file doesn't say when the reservation was made
-     */
-    record Entry(
-            int row,
-            UserId user,
-            String person,
-            Optional<String> sourceId,
-            Seat seat,
-            ZoneId zone,
-            Status status,
-            long start,
-            long end,
-            long created,
-            boolean hasCreated,
-            long checkedIn) {
-
-        private static final long NEVER = Long.MIN_VALUE;
-
-        String id() {
-            return sourceId.orElse("");
-        }
-
-        boolean isNameless() {
-            return user.equals(Reservation.NAMELESS);
-        }
-
-        Slot slot() {
-            return new Slot(Instant.ofEpochSecond(start), Instant.ofEpochSecond(end));
-        }
-
-        Row wanted() {
-            Optional<Instant> came =
-                    checkedIn == NEVER ? Optional.empty() : Optional.of(Instant.ofEpochSecond(checkedIn));
-            return new Row(user, seat.id(), slot(), status, Instant.ofEpochSecond(created), came, sourceId);
-        }
-
-        String title() {
-            return (person.isEmpty() ? "no name" : person) + " at " + new SeatTable().title(seat);
-        }
-
-        String details() {
-            return text(slot(), status)
-                    + (hasCreated ? ", created " + text(created) : "")
-                    + (checkedIn == NEVER ? "" : ", checked in " + text(checkedIn))
-                    + (id().isEmpty() ? "" : ", source id " + id());
-        }
-
-        private String text(long seconds) {
-            return Instant.ofEpochSecond(seconds)
-                    .atZone(zone)
-                    .toLocalDateTime()
-                    .toString()
-                    .replace('T', ' ');
-        }
-
-        String text(Slot slot, Status how) {
-            return text(slot) + ", " + how.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
-
-        /** Formats a period in the seat's local time. */
-        String text(Slot slot) {
-            return text(slot.start().getEpochSecond()) + " to "
-                    + text(slot.end().getEpochSecond());
-        }
-    }
 
     /** @param people empty below level 3, where each row must be over and have a known student ID */
     ReservationTable(
@@ -138,9 +74,20 @@ final class ReservationTable {
         this.names = names;
         this.people = people;
         this.hasStatus = table.columns().contains(STATUS.name());
+        this.isOwnExport = table.columns().contains(CONTINUED.name());
         this.calendars = calendars;
         this.now = now;
         this.cells = cells;
+    }
+
+    /** Returns false if the file has no status column, and so can't undo a cancellation or a no-show. */
+    boolean hasStatus() {
+        return hasStatus;
+    }
+
+    /** Returns whether the table consists of {@link ExportedRows}, whose times are exact. */
+    boolean isOwnExport() {
+        return isOwnExport;
     }
 
     /** Returns an error message naming the missing required columns, or empty if all are present. */
@@ -160,7 +107,7 @@ final class ReservationTable {
     }
 
     /** Parses a row, or reports its problems and returns empty. */
-    Optional<Entry> read(SheetFile.Line line) {
+    Optional<ReservationRow> read(SheetFile.Line line) {
         int problems = cells.problemCount();
         Optional<User> user = people.isPresent() ? people.get().find(line) : names.user(line);
         Optional<Seat> seat = names.seat(line);
@@ -180,7 +127,8 @@ final class ReservationTable {
                 .filter(any -> cells.problemCount() == problems);
     }
 
-    private Entry entry(SheetFile.Line line, Optional<User> user, Seat seat, ZoneId zone, Slot slot, Status given) {
+    private ReservationRow entry(
+            SheetFile.Line line, Optional<User> user, Seat seat, ZoneId zone, Slot slot, Status given) {
         Optional<Instant> created = during(line, CREATED, slot, zone).filter(time -> !time.isAfter(now));
         Optional<Instant> came = during(line, CHECKED_IN, slot, zone);
         if (came.isPresent() && given == Status.NO_SHOW) {
@@ -192,19 +140,56 @@ final class ReservationTable {
         }
         Status held = slot.end().isAfter(now) ? Status.CONFIRMED : Status.COMPLETED;
         Status status = given.blocks() ? held : given;
-        return new Entry(
-                line.row(),
+        var wanted = new Row(
                 user.map(User::id).orElse(Reservation.NAMELESS),
-                user.map(User::studentId).orElseGet(() -> status.isOpen() ? ReservationPeople.described(line) : ""),
-                people.flatMap(any -> sourceId(line)),
-                seat,
-                zone,
+                seat.id(),
+                slot,
                 status,
-                slot.start().getEpochSecond(),
-                slot.end().getEpochSecond(),
-                created.orElse(isAhead ? now : slot.start()).getEpochSecond(),
-                created.isPresent(),
-                came.map(Instant::getEpochSecond).orElse(Entry.NEVER));
+                created.orElse(isAhead ? now : slot.start()),
+                came,
+                people.flatMap(any -> sourceId(line)),
+                people.map(any -> extras(line, slot, zone, status)).orElse(Extras.NONE));
+        String person =
+                user.map(User::studentId).orElseGet(() -> status.isOpen() ? ReservationPeople.described(line) : "");
+        return ReservationRow.of(line.row(), wanted, person, seat, zone, created.isPresent());
+    }
+
+    private Extras extras(SheetFile.Line line, Slot slot, ZoneId zone, Status status) {
+        boolean continued = cells.answer(line, CONTINUED).orElse(false);
+        Optional<Instant> released = during(line, RELEASED, slot, zone);
+        return new Extras(
+                partySize(line), continued && !status.isOpen(), released.filter(any -> !status.blocks()), proof(line));
+    }
+
+    private int partySize(SheetFile.Line line) {
+        String cell = Digits.repairedNumber(line.cell(PARTY_SIZE));
+        if (POSITIVE.matcher(cell).matches()) {
+            return Integer.parseInt(cell);
+        }
+        if (!isNothing(cell)) {
+            cells.problem(line, PARTY_SIZE, "'" + cell + "' is not a number of people");
+        }
+        return 1;
+    }
+
+    private Optional<Proof> proof(SheetFile.Line line) {
+        String cell = line.cell(PROOF);
+        Optional<Proof> proof = Stream.of(Proof.values())
+                .filter(each -> each.name().equalsIgnoreCase(cell))
+                .findFirst();
+        if (proof.isEmpty() && !isNothing(cell)) {
+            cells.problem(line, PROOF, "'" + cell + "' is none of network, code, desk and gate");
+        }
+        return proof;
+    }
+
+    private static boolean isNothing(String cell) {
+        return NOTHING.contains(cell.toLowerCase(Locale.ROOT));
+    }
+
+    /** Drops the seconds in other systems' files, so that a copy saved by a spreadsheet gives the same result. */
+    private Instant instant(Moment moment, LocalDate day, ZoneId zone) {
+        return moment.at(day, zone).plus(isOwnExport ? moment.seconds() : Duration.ZERO);
     }
 
     private Optional<String> sourceId(SheetFile.Line line) {
@@ -212,7 +197,7 @@ final class ReservationTable {
         if (id.length() > ImportSource.ID_CHARS_MAX) {
             cells.problem(line, SOURCE_ID, "the id has more than " + ImportSource.ID_CHARS_MAX + " characters");
         }
-        return NOTHING.contains(id.toLowerCase(Locale.ROOT)) ? NO_ID : Optional.of(Digits.repairedNumber(id));
+        return isNothing(id) ? NO_ID : Optional.of(Digits.repairedNumber(id));
     }
 
     private Optional<Slot> slot(SheetFile.Line line, ZoneId zone) {
@@ -226,8 +211,9 @@ final class ReservationTable {
         int until = end.get().minutes();
         boolean isNextDay =
                 until < start.get().minutes() && (until == 0 || start.get().minutes() >= NOON_MINUTES);
-        var slot =
-                new Slot(start.get().at(day.get(), zone), end.get().at(day.get().plusDays(isNextDay ? 1 : 0), zone));
+        var slot = new Slot(
+                instant(start.get(), day.get(), zone),
+                instant(end.get(), day.get().plusDays(isNextDay ? 1 : 0), zone));
         Optional<String> problem = problem(slot);
         problem.ifPresent(text -> cells.problem(line, END, "'" + line.cell(END) + "' " + text));
         return problem.isEmpty() ? Optional.of(slot) : Optional.empty();
@@ -260,11 +246,11 @@ final class ReservationTable {
 
     /** Reads an optional time that must not be after the slot's end. A time without a date is on the start day. */
     private Optional<Instant> during(SheetFile.Line line, Column column, Slot slot, ZoneId zone) {
-        if (NOTHING.contains(line.cell(column).toLowerCase(Locale.ROOT))) {
+        if (isNothing(line.cell(column))) {
             return Optional.empty();
         }
         Optional<Instant> found = moment(line, column)
-                .map(moment -> moment.at(slot.start().atZone(zone).toLocalDate(), zone));
+                .map(moment -> instant(moment, slot.start().atZone(zone).toLocalDate(), zone));
         if (found.filter(slot.end()::isBefore).isPresent()) {
             cells.problem(line, column, "'" + line.cell(column) + "' is after the end");
         }

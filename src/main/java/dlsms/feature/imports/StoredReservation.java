@@ -3,10 +3,9 @@ package dlsms.feature.imports;
 import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.command.ImportReservations.Row;
+import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
-import dlsms.feature.imports.ReservationTable.Entry;
-import java.time.Instant;
-import java.util.Optional;
 
 /**
  * An existing reservation in compact form, because an import may replace as many as it has rows.
@@ -25,33 +24,42 @@ record StoredReservation(
         boolean wasOpen,
         boolean isReplaceable) {
 
-    static StoredReservation of(Reservation known) {
-        Optional<ImportSource> source = known.details().source();
+    /** @param row the reservation as the imported table would describe it */
+    static StoredReservation of(Reservation known, Row row) {
         return new StoredReservation(
                 known.number(),
-                known.user().value(),
-                known.seat().value(),
-                known.slot().start().getEpochSecond(),
-                known.slot().end().plusNanos(999_999_999).getEpochSecond(),
-                known.status(),
-                source.map(ImportSource::id).orElse(""),
-                source.flatMap(ImportSource::openUntil).isPresent(),
+                row.user().value(),
+                row.seat().value(),
+                Micros.of(row.slot().start()),
+                Micros.of(row.slot().end()),
+                row.status(),
+                row.sourceId().orElse(""),
+                known.details().source().flatMap(ImportSource::openUntil).isPresent(),
                 ImportSource.isReplaceable(known));
     }
 
     Slot slot() {
-        return new Slot(Instant.ofEpochSecond(start), Instant.ofEpochSecond(end));
+        return new Slot(Micros.toInstant(start), Micros.toInstant(end));
     }
 
-    boolean hasUserOf(Entry entry) {
+    boolean hasUserOf(ReservationRow entry) {
         return user == entry.user().value();
     }
 
-    boolean hasOtherIdThan(Entry entry) {
+    boolean hasNamedUserOf(ReservationRow entry) {
+        return hasUserOf(entry) && !entry.isNameless();
+    }
+
+    /** Returns whether both were cancelled, both were missed, or both occupy the seat. */
+    boolean hasOutcomeOf(ReservationRow entry) {
+        return status == entry.status() || collides(entry);
+    }
+
+    boolean hasOtherIdThan(ReservationRow entry) {
         return !id.isEmpty() && !entry.id().isEmpty() && !id.equals(entry.id());
     }
 
-    boolean collides(Entry entry) {
+    boolean collides(ReservationRow entry) {
         return status.blocks() && entry.status().blocks() && start < entry.end() && entry.start() < end;
     }
 }

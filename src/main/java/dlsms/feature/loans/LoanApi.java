@@ -5,8 +5,8 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.value.SeatId;
 import dlsms.feature.account.Accounts;
-import dlsms.feature.settings.HoursMessages;
 import dlsms.service.Call;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Page;
@@ -187,7 +187,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     public void extendLoan(ExtendLoanRequest request, StreamObserver<Loan> to) {
         Result<Optional<LocalDate>> last = request.getLastDay().isEmpty()
                 ? Result.ok(Optional.empty())
-                : HoursMessages.date("last_day", request.getLastDay()).map(Optional::of);
+                : Inputs.date("last_day", request.getLastDay()).map(Optional::of);
         Replies.send(
                 to,
                 incoming -> last.then(day -> loans.extend(incoming.call(""), request.getLoanId(), day)),

@@ -4,7 +4,7 @@ import dlsms.core.seat.LoanKey;
 import dlsms.core.seat.LoanLimits;
 import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.value.SeatId;
-import dlsms.feature.settings.HoursMessages;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.ListLoansResponse;
@@ -82,7 +82,7 @@ public final class LoanMessages {
     }
 
     static Result<RuleTerms.Days> days(String first, String last) {
-        return HoursMessages.date("first_day", first)
-                .flatMap(from -> HoursMessages.date("last_day", last).map(to -> new RuleTerms.Days(from, to)));
+        return Inputs.date("first_day", first)
+                .flatMap(from -> Inputs.date("last_day", last).map(to -> new RuleTerms.Days(from, to)));
     }
 }

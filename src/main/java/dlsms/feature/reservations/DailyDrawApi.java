@@ -5,7 +5,6 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.feature.account.Accounts;
-import dlsms.feature.settings.HoursMessages;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
@@ -95,8 +94,7 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
         var place = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> HoursMessages.date("date", request.getDate())
-                        .then(day -> draws.find(incoming.read(), place, day)),
+                incoming -> Inputs.date("date", request.getDate()).then(day -> draws.find(incoming.read(), place, day)),
                 DailyDrawApi::draw);
     }
 

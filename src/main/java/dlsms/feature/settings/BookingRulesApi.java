@@ -7,6 +7,7 @@ import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.RuleBook;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -130,8 +131,8 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
     private static Result<Optional<RuleTerms.Days>> days(BookingRules message) {
         return message.getFirstDay().isEmpty() && message.getLastDay().isEmpty()
                 ? Result.ok(Optional.empty())
-                : HoursMessages.date("first_day", message.getFirstDay())
-                        .flatMap(first -> HoursMessages.date("last_day", message.getLastDay())
+                : Inputs.date("first_day", message.getFirstDay())
+                        .flatMap(first -> Inputs.date("last_day", message.getLastDay())
                                 .map(last -> Optional.of(new RuleTerms.Days(first, last))));
     }
 

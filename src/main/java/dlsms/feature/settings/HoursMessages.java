@@ -3,6 +3,7 @@ package dlsms.feature.settings;
 import dlsms.core.hours.ClockTime;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.FindHolidaysResponse;
@@ -14,7 +15,6 @@ import dlsms.wire.v1.Weekday;
 import dlsms.wire.v1.WeeklyHours;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,7 +116,7 @@ public final class HoursMessages {
     }
 
     private static Result<Dated> dated(SpecialDay day) {
-        return date("date", day.getDate())
+        return Inputs.date("date", day.getDate())
                 .flatMap(date -> Result.each(day.getOpenTimesList(), time -> span(time.getOpens(), time.getCloses()))
                         .map(open -> new Dated(
                                 date, new dlsms.core.hours.SpecialDay(OpenSpan.inOrder(open), day.getReason()))));
@@ -134,15 +134,7 @@ public final class HoursMessages {
     }
 
     static Result<SortedSet<LocalDate>> dates(String field, List<String> texts) {
-        return Result.each(texts, text -> date(field, text)).map(TreeSet::new);
-    }
-
-    public static Result<LocalDate> date(String field, String text) {
-        try {
-            return Result.ok(LocalDate.parse(text.strip()));
-        } catch (DateTimeParseException e) {
-            return Convert.badValue(field, "'" + text + "' is no date, such as 2026-12-25");
-        }
+        return Result.each(texts, text -> Inputs.date(field, text)).map(TreeSet::new);
     }
 
     private static Result<OpenSpan> span(String opens, String closes) {
@@ -163,6 +155,8 @@ public final class HoursMessages {
 
     /** Parses an optional date. An empty string yields an empty result. */
     public static Result<Optional<LocalDate>> optionalDate(String field, String text) {
-        return text.isEmpty() ? Result.ok(Optional.empty()) : date(field, text).map(Optional::of);
+        return text.isEmpty()
+                ? Result.ok(Optional.empty())
+                : Inputs.date(field, text).map(Optional::of);
     }
 }

@@ -4,6 +4,7 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Scope;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -62,7 +63,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
     }
 
     private static Result<LocalDate> first(String date, OpeningSettings.Here here) {
-        return date.isEmpty() ? Result.ok(here.today()) : HoursMessages.date("from_date", date);
+        return date.isEmpty() ? Result.ok(here.today()) : Inputs.date("from_date", date);
     }
 
     public static ListOpenDaysResponse days(Calendar calendar, LocalDate first, int count) {

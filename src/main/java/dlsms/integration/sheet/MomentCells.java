@@ -2,6 +2,7 @@ package dlsms.integration.sheet;
 
 import java.text.Normalizer;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -17,17 +18,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses a table's date-time cells, either as originally exported or as re-saved by a spreadsheet. Drops seconds, as
- * spreadsheets do, so that both versions of a file give the same result. Not thread-safe.
+ * Parses a table's date-time cells, either as originally exported or as re-saved by a spreadsheet. Seconds are
+ * kept apart, because spreadsheets drop them. Not thread-safe.
  */
 public final class MomentCells {
 
     private static final int DAY_SECONDS = 86_400;
 
-    /** Matches a date with a time. The groups are the date, the time without seconds, am or pm, and the offset. */
+    /** Matches a date with a time. The groups are the date, the time, its seconds, am or pm, and the offset. */
     private static final Pattern WITH_TIME = Pattern.compile(
             "(?:(?<date>.*?[0-9日号])(?:T|,? |,? (?:at|um) |(?<=[日号])))?"
-                    + "(?<time>(?:上午|早上|凌晨|下午|晚上)? ?[0-9]{1,2}:[0-9]{2})(?::[0-5][0-9](?:[.,][0-9]+)?)?"
+                    + "(?<time>(?:上午|早上|凌晨|下午|晚上)? ?[0-9]{1,2}:[0-9]{2})"
+                    + "(?::(?<seconds>[0-5][0-9](?:[.,][0-9]{1,6})?)(?:(?<=[0-9]{6})[0-9]+)?)?"
                     + "(?<half> ?(?:uhr|h|[ap]\\.?m\\.?))? ?(?<offset>Z|UTC|GMT|[+-][0-9]{2}(?::?[0-9]{2})?)?",
             Pattern.CASE_INSENSITIVE);
 
@@ -55,9 +57,10 @@ public final class MomentCells {
      *
      * @param date the date, or empty if the cell has only a time of day
      * @param minutes the minutes after midnight
+     * @param seconds the part of a minute, which {@link #at} ignores
      * @param offset the UTC offset, or empty for a local time
      */
-    public record Moment(Optional<LocalDate> date, int minutes, Optional<ZoneOffset> offset) {
+    public record Moment(Optional<LocalDate> date, int minutes, Duration seconds, Optional<ZoneOffset> offset) {
 
         /** @param day the date to use if the cell has none */
         public Instant at(LocalDate day, ZoneId local) {
@@ -100,7 +103,10 @@ public final class MomentCells {
         try {
             Optional<ZoneOffset> offset = Optional.ofNullable(parts.group("offset"))
                     .map(text -> Character.isLetter(text.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(text));
-            return Optional.of(new Moment(date, minutes.getAsInt(), offset));
+            Duration seconds = Optional.ofNullable(parts.group("seconds"))
+                    .map(text -> Duration.parse("PT" + text + "S"))
+                    .orElse(Duration.ZERO);
+            return Optional.of(new Moment(date, minutes.getAsInt(), seconds, offset));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
@@ -113,7 +119,7 @@ public final class MomentCells {
     }
 
     private static Moment local(Optional<LocalDate> date, int minutes) {
-        return new Moment(date, minutes, Optional.empty());
+        return new Moment(date, minutes, Duration.ZERO, Optional.empty());
     }
 
     /** Parses a date. Returns empty if the cell is not a date, or if its day/month order is ambiguous in this table. */

@@ -128,7 +128,8 @@ final class NewerCommands {
                 status,
                 slot.start(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                ImportReservations.Extras.NONE);
     }
 
     /** Returns a change that opens a seat and gives it a capacity of two or three people. */

@@ -83,7 +83,8 @@ class ReimportProperties {
                         Status.values()[random.nextInt(Status.values().length)],
                         library.now(),
                         Optional.empty(),
-                        Optional.of(""));
+                        Optional.of(""),
+                        ImportReservations.Extras.NONE);
                 var withdrawn = new ReservationId(library.state.lastIds().reservation() - random.nextInt(-2, 4));
                 library.does(new ImportReservations(List.of(row), 0, List.of(withdrawn)));
             }

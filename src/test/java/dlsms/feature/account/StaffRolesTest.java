@@ -231,9 +231,11 @@ class StaffRolesTest {
         int subject = student(node, "subject").id();
         administrator.get("/v1/users/" + subject + "/personalData");
         assertThat(administrator.outcome("GET /v1/users:export?format=CSV", "")).isEqualTo("OK");
+        assertThat(administrator.outcome("GET /v1/reservations:export?format=CSV", ""))
+                .isEqualTo("OK");
 
-        assertThat(staff.get("/v1/auditEntries?page_size=2").toString())
-                .contains("DataExported", "subject", "export of all accounts");
+        assertThat(staff.get("/v1/auditEntries?page_size=3").toString())
+                .contains("DataExported", "subject", "export of all accounts", "export of reservations");
     }
 
     @Test

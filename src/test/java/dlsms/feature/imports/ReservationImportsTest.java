@@ -4,84 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
-import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.NamesCommand;
-import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
-import dlsms.core.seat.value.UserId;
 import dlsms.feature.reports.BranchReport;
 import dlsms.feature.reports.Reports;
 import dlsms.feature.reservations.ReservationList;
-import dlsms.feature.settings.TimeZones;
 import dlsms.integration.sheet.SheetWriter;
-import dlsms.service.Call;
 import dlsms.service.Failure;
-import dlsms.service.OneNode;
 import dlsms.service.Result;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class ReservationImportsTest {
-
-    private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");
-    private static final Actor ALICE = new Actor(new UserId(1), Role.STUDENT, "Alice");
-    private static final String MAIN = "Main Library";
-    private static final String TITLES = "student_id,number,start,end,status\n";
-
-    private final Instant began = Instant.now().truncatedTo(ChronoUnit.MINUTES);
-    private ReservationImports.Choices choices = ReservationImports.Choices.USUAL;
-    private OneNode one;
-
-    @BeforeEach
-    void start(@TempDir Path folder) {
-        one = OneNode.withSampleData(folder);
-        var berlin = new SeatCommand.UsualHours(TimeZones.table("Europe/Berlin", one.clock.now()), new TreeMap<>());
-        ok(propose(
-                STAFF,
-                new SeatCommand.SetOpeningHours(
-                        Scope.ALL, Optional.of(berlin), new TreeMap<>(), new TreeSet<>(), false)));
-        for (int seat : List.of(5, 30)) {
-            var label = SeatChange.builder().label("A5").build();
-            ok(propose(STAFF, new SeatCommand.ChangeSeat(new SeatId(seat), label, SeatCommand.WhenReserved.REFUSE)));
-        }
-    }
-
-    @AfterEach
-    void stop() {
-        one.close();
-    }
+class ReservationImportsTest extends ReservationImportFixture {
 
     @Test
     void reservationIsRecognizedInEveryFileFormatAndAddedOnce() {
@@ -276,262 +226,10 @@ class ReservationImportsTest {
     }
 
     @Test
-    void equalCancellationsOfNamelessPeopleAllCountOnce() {
-        String table = TITLES + (",1" + hours(-72, -71) + ",cancelled\n").repeat(510);
-        take(table, false);
-        assertThat(take(table, false).counts().unchanged()).isEqualTo(510);
-        assertThat(stored()).hasSize(510);
-    }
-
-    @Test
-    void correctedRowIsMatchedBySeatAndStart() {
-        take(TITLES + "S2021002,1" + hours(-72, -71) + ",cancelled", false);
-        take(TITLES + "S2021001,1" + hours(-72, -71) + ",no-show", false);
-        assertThat(take(TITLES + "S2021001,1" + hours(-72, -70) + ",Confirmed", false)
-                        .counts())
-                .isEqualTo(new ImportReport.Counts(0, 1, 0, 0, 0));
-        assertThat(take(TITLES + "unknown,1" + hours(-72, -70) + ",Confirmed", false)
-                        .counts()
-                        .unchanged())
-                .isOne();
-        assertThat(stored())
-                .extracting(each -> each.user() + " " + each.status())
-                .containsExactly("2 CANCELLED", "1 COMPLETED");
-    }
-
-    @Test
-    void reservationsEqualTheLatestExportHoweverItsBookingsMove() {
-        var random = new Random(1);
-        List<Integer> places = new ArrayList<>(IntStream.range(0, 1_400).boxed().toList());
-        for (int round = 0; round < 3; round++) {
-            Collections.shuffle(places, random);
-            var table = new StringBuilder("source_id," + TITLES);
-            Set<String> expected = new TreeSet<>();
-            for (int id = 0; id < 1_200; id++) {
-                int seat = 1 + places.get(id) % 5;
-                int hour = places.get(id) / 5 - 200;
-                boolean isUsed = random.nextInt(4) > 0;
-                table.append(id + ",S202100" + random.nextInt(1, 4) + "," + seat + hours(hour, hour + 1)
-                        + (isUsed ? ",confirmed\n" : ",cancelled\n"));
-                expected.add(id + " " + seat + " " + ago(-60 * hour) + isUsed);
-            }
-            assertThat(take(table.toString(), false).done()).isTrue();
-            assertThat(stored().stream()
-                            .map(each -> each.details().source().orElseThrow().id() + " " + each.seat() + " "
-                                    + each.slot().start() + each.status().blocks())
-                            .sorted())
-                    .containsExactlyElementsOf(expected);
-            assertThat(take(table.toString(), false).counts().unchanged()).isEqualTo(1_200);
-        }
-        assertThat(one.personalNotices().forMessages(0, user -> true).notices()).isEmpty();
-    }
-
-    @Test
-    void conflictsOfFutureRowsAreListedForStaffToDecide() {
-        ok(propose(
-                STAFF,
-                new SeatCommand.SetBookingRules(
-                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1)))));
-        ok(propose(ALICE, new SeatCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(ago(-120), ago(-180)))));
-        var closed = ByteString.copyFromUtf8("number,branch,area,closed\n4,Main Library,Silent Study Zone,yes\n");
-        assertThat(ok(one.imports
-                                .take(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), false)
-                                .join())
-                        .problems())
-                .isEmpty();
-        String table = String.join(
-                "\n",
-                "student_id,name,number,start,end",
-                "S2021002,,2" + hours(2, 3),
-                "S2021002,,2" + hours(4, 5),
-                "S2021003,,1" + hours(2, 3),
-                ",Ada Lind,3" + hours(2, 3),
-                "S2021003,,4" + hours(2, 3),
-                "S2021003,,2" + hours(2, 4),
-                "S2021003,,2" + hours(20_000, 20_001));
-
-        List<ImportReport.Conflict> conflicts = take(table, true).review().conflicts();
-        assertThat(conflicts)
-                .extracting(each -> each.row() + " " + each.isLeftOut())
-                .containsExactly("3 false", "4 true", "5 true", "6 true", "7 true", "8 true");
-        assertThat(conflicts.get(2).title()).startsWith("Ada Lind at ");
-        choices = new ReservationImports.Choices(true, false);
-        assertThat(take(table, false).counts().added()).isOne();
-        choices = ReservationImports.Choices.USUAL;
-        assertThat(take(table, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 1, 0, 0));
-        assertThat(stored()).hasSize(3).allMatch(each -> each.status() == Reservation.Status.CONFIRMED);
-    }
-
-    @Test
-    void importKeepsWhatUsersHaveChangedHere() {
-        String table = TITLES
-                + row(1, -180, -120, "confirmed")
-                + row(2, -300, -240, "confirmed")
-                + row(3, -420, -360, "confirmed");
-        take(table, false);
-        ok(propose(ALICE, new SeatCommand.Cancel(new ReservationId(1))));
-        ok(propose(
-                ALICE, new SeatCommand.Move(new ReservationId(2), new SeatId(6), Optional.empty(), Optional.empty())));
-        ok(propose(ALICE, new SeatCommand.ChangeEnd(new ReservationId(3), ago(-450))));
-        List<Reservation> before = stored();
-
-        choices = new ReservationImports.Choices(false, true);
-        assertThat(take(table, false).review().leftOut()).isEqualTo(3);
-        assertThat(stored()).isEqualTo(before);
-    }
-
-    @Test
-    void bookingThatANewerExportLacksIsDeletedOnlyOnRequest() {
-        take(TITLES + row(1, -180, -120, "confirmed"), false);
-        String newer = TITLES + "S2021002,1" + hours(1, 4) + ",confirmed";
-
-        assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 0, 1, 0));
-        choices = new ReservationImports.Choices(false, true);
-        assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 0, 1, 0));
-        assertThat(stored()).extracting(Reservation::user).containsExactly(new UserId(2));
-    }
-
-    @Test
-    void reservationThatPassesAfterARehearsalIsNoNoShowAndCanBeCorrected() {
-        take(TITLES + row(1, -180, -120, "confirmed"), false);
-        one.clock.forward(Duration.ofHours(4));
-        await().until(() -> ok(propose(STAFF, new SeatCommand.Tick())) != null
-                && !stored().getFirst().status().isOpen());
-        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.COMPLETED);
-
-        take(TITLES + row(1, -180, -120, "cancelled"), false);
-        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.CANCELLED);
-    }
-
-    @Test
-    void levelTwoTakesOnlyNamedHistoryWhichLevelThreeCanCorrect(@TempDir Path folder) {
-        one.close();
-        one = OneNode.ofTheFirstLevel(folder);
-        one.raiseTo(Level.TWO);
-        assertThat(take(TITLES + row(1, -180, -120, "confirmed") + "left,1" + hours(-9, -8) + ",used", false)
-                        .problems())
-                .hasSize(2);
-        assertThat(take(TITLES + row(1, 60, 120, "no-show"), false).done()).isTrue();
-        assertThat(stored().getFirst().details().source()).isEmpty();
-
-        one.raiseTo(Level.THREE);
-        assertThat(take(TITLES + row(1, 60, 120, "completed"), false).counts().changed())
-                .isOne();
-    }
-
-    @Test
-    void namelessCancellationDoesNotReplaceAnotherNamelessStay() {
-        take(TITLES + "left,1" + hours(-72, -71) + ",completed", false);
-        take(TITLES + "gone,1" + hours(-72, -71) + ",cancelled", false);
-        assertThat(stored()).hasSize(2);
-    }
-
-    @Test
-    void fileWithoutAStatusKeepsImportedCancellations() {
-        take(TITLES + "S2021001,1" + hours(-72, -71) + ",cancelled", false);
-        ImportReport again = take("student_id,number,start,end\nS2021001,1" + hours(-72, -71), false);
-        assertThat(again.format()).contains("without a status column");
-        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.CANCELLED);
-    }
-
-    @Test
-    void futureRowOfAnUnknownPersonIsListedAlthoughItsSeatWasImportedBefore() {
-        take(TITLES + "S2021001,1" + hours(2, 3) + ",confirmed", false);
-        assertThat(take(TITLES + "unknown,1" + hours(2, 3) + ",confirmed", false)
-                        .review()
-                        .leftOut())
-                .isOne();
-        assertThat(stored()).extracting(Reservation::user).containsExactly(ALICE.user());
-    }
-
-    @Test
-    void bookingsOutsideTheFilesPeriodAreNotMissing() {
-        take(TITLES + row(1, -180, -120, "confirmed") + row(1, -3_060, -3_000, "confirmed"), false);
-        choices = new ReservationImports.Choices(false, true);
-        take(TITLES + "S2021002,1" + hours(24, 25) + ",confirmed", false);
-        assertThat(stored()).hasSize(3);
-    }
-
-    @Test
-    void skippingConflictsKeepsCorrectionsAndFreesTheSeatsOfSkippedRows() {
-        ok(propose(
-                STAFF, new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60)))));
-        take(TITLES + "S2021001,1" + hours(2, 3) + ",confirmed", false);
-        choices = new ReservationImports.Choices(true, false);
-        take(
-                String.join(
-                        "\n",
-                        "student_id,number,start,end",
-                        "S2021001,1" + hours(2, 4),
-                        "S2021002,2" + hours(2, 5),
-                        "S2021003,2" + hours(3, 4)),
-                false);
-        assertThat(stored()).extracting(each -> each.user().value()).containsExactly(1, 3);
-    }
-
-    @Test
     void repeatedColumnsThatReleasedVersionsIgnoredAreStillIgnored() {
         ImportReport report =
                 take("student_id,Name,Name,number,start,end\nS2021001,Alice,Desk,1" + hours(-9, -8), false);
         assertThat(report.done()).isTrue();
         assertThat(report.ignored()).contains("Name");
-    }
-
-    /** Returns the cells of a start and an end, in hours from now. */
-    private String hours(int start, int end) {
-        return "," + ago(-60 * start) + "," + ago(-60 * end);
-    }
-
-    private List<Reservation> stored() {
-        return ok(one.gateway
-                .read(
-                        call(STAFF),
-                        state -> IntStream.rangeClosed(1, state.lastIds().reservation())
-                                .mapToObj(ReservationId::new)
-                                .flatMap(id -> state
-                                        .reservation(id)
-                                        .or(() -> one.gateway.machine().past(id))
-                                        .stream())
-                                .toList())
-                .join());
-    }
-
-    /** Returns a table row for a reservation of Alice, with times in minutes before now. */
-    private String row(int seat, int end, int start, String status) {
-        Instant until = ago(end);
-        return "S2021001," + seat + "," + until.minusSeconds(60L * (start - end)) + "," + until + "," + status + "\n";
-    }
-
-    private Instant ago(int minutes) {
-        return began.minusSeconds(60L * minutes);
-    }
-
-    private ImportReport take(String table, boolean previewOnly) {
-        return ok(take(STAFF, table.getBytes(StandardCharsets.UTF_8), previewOnly));
-    }
-
-    private Result<ImportReport> take(Actor actor, byte[] file, boolean previewOnly) {
-        return new ReservationImports(one.gateway, one.importQueue)
-                .take(call(actor), new Upload(ByteString.copyFrom(file), ""), previewOnly, choices)
-                .join();
-    }
-
-    private Result<Outcome> propose(Actor actor, SeatCommand command) {
-        return one.gateway
-                .propose(call(actor), command, Outcome.class, outcome -> outcome)
-                .join();
-    }
-
-    private int read(Function<SeatState, Integer> query) {
-        return ok(one.gateway.read(call(STAFF), query).join());
-    }
-
-    private static Call call(Actor actor) {
-        return new Call(actor, "", Duration.ofSeconds(30), Call.Freshness.LINEARIZABLE);
-    }
-
-    private static <T> T ok(Result<T> result) {
-        assertThat(result).isInstanceOf(Result.Ok.class);
-        return ((Result.Ok<T>) result).value();
     }
 }

@@ -159,7 +159,14 @@ class ProjectorTest {
         var slot = new Slot(Library.START.minus(Duration.ofHours(50)), Library.START.minus(Duration.ofHours(48)));
         var rows = Stream.of(Reservation.Status.NO_SHOW, Reservation.Status.COMPLETED)
                 .map(status -> new ImportReservations.Row(
-                        new UserId(1), new SeatId(2), slot, status, slot.start(), Optional.empty(), Optional.empty()));
+                        new UserId(1),
+                        new SeatId(2),
+                        slot,
+                        status,
+                        slot.start(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        ImportReservations.Extras.NONE));
         site.library.apply(new ImportReservations(rows.toList(), 0));
         site.library.reserve(1, 1, 0, 2);
         site.caughtUp();
@@ -177,7 +184,8 @@ class ProjectorTest {
                 Reservation.Status.COMPLETED,
                 slot.start(),
                 Optional.empty(),
-                Optional.of("cs_1"));
+                Optional.of("cs_1"),
+                ImportReservations.Extras.NONE);
         site.library.apply(
                 new ImportReservations(List.of(corrected), 3, List.of(new ReservationId(1), new ReservationId(2))));
         site.caughtUp();

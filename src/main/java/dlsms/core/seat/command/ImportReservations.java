@@ -1,9 +1,12 @@
 package dlsms.core.seat.command;
 
 import dlsms.core.seat.ImportSource;
+import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -37,9 +40,44 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
     @Override
     public Level since() {
         return withdrawn.isEmpty()
-                        && rows.stream().allMatch(row -> row.sourceId().isEmpty())
+                        && rows.stream()
+                                .allMatch(row ->
+                                        row.sourceId().isEmpty() && row.extras().equals(Extras.NONE))
                 ? Level.TWO
                 : Level.THREE;
+    }
+
+    /**
+     * The optional fields of a row, which an export needs to reproduce the reports. Needs level 3.
+     *
+     * @param people the number of people, including the host
+     * @param continued see {@link Stay#continued}
+     * @param released when a cancellation or a no-show freed the seat
+     */
+    public record Extras(int people, boolean continued, Optional<Instant> released, Optional<Proof> proof) {
+
+        public static final Extras NONE = new Extras(1, false, Optional.empty(), Optional.empty());
+
+        private static Extras of(Reservation known) {
+            Optional<Instant> released = switch (known.status()) {
+                case CANCELLED -> known.details().stay().givenBack();
+                case NO_SHOW -> known.checkInDeadline();
+                case CONFIRMED, CHECKED_IN, COMPLETED -> Optional.empty();
+            };
+            return new Extras(
+                    known.party().people(),
+                    known.isContinued(),
+                    released,
+                    known.details().proof());
+        }
+
+        private ReservationDetails details(Reservation.Status status) {
+            Optional<Instant> givenBack = released.filter(any -> status == Reservation.Status.CANCELLED);
+            return ReservationDetails.USUAL
+                    .with(new Party(people, List.of(), 0, Optional.empty(), Optional.empty(), false))
+                    .with(new Stay(Optional.empty(), givenBack, Optional.empty(), continued && !status.isOpen()))
+                    .withProof(proof);
+        }
     }
 
     /**
@@ -55,7 +93,8 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
             Reservation.Status status,
             Instant created,
             Optional<Instant> checkedIn,
-            Optional<String> sourceId) {
+            Optional<String> sourceId,
+            Extras extras) {
 
         public static Row of(Reservation known) {
             return new Row(
@@ -65,7 +104,8 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
                     known.status(),
                     known.created(),
                     known.checkedIn(),
-                    known.details().source().map(ImportSource::id));
+                    known.details().source().map(ImportSource::id),
+                    Extras.of(known));
         }
 
         public Reservation numbered(int number) {
@@ -77,8 +117,8 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
                     status,
                     created,
                     checkedIn,
-                    Optional.empty(),
-                    ReservationDetails.USUAL
+                    extras.released().filter(any -> status == Reservation.Status.NO_SHOW),
+                    extras.details(status)
                             .withUncounted(true)
                             .withSource(sourceId.map(id ->
                                     new ImportSource(id, Optional.of(slot.end()).filter(any -> status.isOpen())))));

@@ -22,9 +22,20 @@ public sealed interface PrivacyCommand extends SeatCommand.SinceTwo {
     /**
      * Records in the audit log that the actor is exporting personal data.
      *
-     * @param user the user whose data is exported, or empty for the list of all accounts
+     * @param user the user whose data is exported, or empty for a table
+     * @param table what the table contains, such as "reservations". Empty for one user or the list of all accounts
      */
-    record NoteExport(Optional<UserId> user) implements PrivacyCommand, SeatCommand.ForStaff {}
+    record NoteExport(Optional<UserId> user, String table) implements PrivacyCommand, SeatCommand.ForStaff {
+
+        public NoteExport(Optional<UserId> user) {
+            this(user, "");
+        }
+
+        /** Describes the exported data for logs. */
+        public String subject() {
+            return user.map(id -> "the data of user " + id).orElse(table.isEmpty() ? "all accounts" : table);
+        }
+    }
 
     /**
      * Replaces the terms of use, or removes them if both the text and the URL are empty.

@@ -1,0 +1,58 @@
+package dlsms.feature.imports;
+
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.ImportReservations.Extras;
+import dlsms.core.seat.command.ImportReservations.Row;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Describes reservations as an export does. An import uses the same description to recognize them again. */
+final class ExportedRows {
+
+    /** A prime number that limits the suffix of an id to four characters. */
+    private static final int SUFFIXES = 1_000_003;
+
+    private final Map<UserId, String> studentIds;
+
+    ExportedRows(List<User> users) {
+        this.studentIds =
+                users.stream().filter(user -> !user.isErased()).collect(Collectors.toMap(User::id, User::studentId));
+    }
+
+    /** Returns an empty string for nameless history and erased accounts. */
+    String studentId(UserId user) {
+        return studentIds.getOrDefault(user, "");
+    }
+
+    Row of(Reservation reservation) {
+        Row row = Row.of(reservation);
+        Extras extras = row.extras();
+        // An import refuses times after the end, and reports treat them as the end.
+        UnaryOperator<Instant> capped =
+                time -> time.isAfter(row.slot().end()) ? row.slot().end() : time;
+        return new Row(
+                studentIds.containsKey(row.user()) ? row.user() : Reservation.NAMELESS,
+                row.seat(),
+                row.slot(),
+                row.status().isOpen() ? Status.CONFIRMED : row.status(),
+                capped.apply(row.created()),
+                row.checkedIn().filter(any -> row.status() != Status.NO_SHOW).map(capped),
+                row.sourceId().filter(id -> !id.isEmpty()).or(() -> Optional.of(id(reservation))),
+                new Extras(
+                        extras.people(), extras.continued(), extras.released().map(capped), extras.proof()));
+    }
+
+    /** Returns the reservation's number with a suffix that distinguishes it from the same number in other clusters. */
+    private static String id(Reservation reservation) {
+        int suffix = Math.floorMod(Micros.of(reservation.created()), SUFFIXES);
+        return "r" + reservation.number() + "-" + Integer.toString(suffix, Character.MAX_RADIX);
+    }
+}

@@ -1,0 +1,185 @@
+package dlsms.feature.imports;
+
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.command.ImportReservations.Extras;
+import dlsms.core.seat.command.ImportReservations.Row;
+import dlsms.core.seat.state.SeatSchedule;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.TypedText;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.ImportableSize;
+import dlsms.integration.sheet.SheetWriter;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes the reservations of a period as a table that can be imported again. Not thread-safe. */
+final class ReservationExport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReservationExport.class);
+
+    /** The largest file that an import accepts. */
+    private static final int FILE_BYTES_MAX = 32 << 20;
+
+    private static final DateTimeFormatter OFFSET = DateTimeFormatter.ofPattern("x", Locale.ROOT);
+
+    private static final List<String> HEADER = Stream.of(
+                    ReservationColumns.SOURCE_ID,
+                    PeopleColumns.ID,
+                    SeatTable.BRANCH,
+                    SeatTable.AREA,
+                    SeatTable.LABEL,
+                    SeatTable.NUMBER,
+                    ReservationColumns.START,
+                    ReservationColumns.END,
+                    ReservationColumns.STATUS,
+                    ReservationColumns.CREATED,
+                    ReservationColumns.CHECKED_IN,
+                    ReservationColumns.PROOF,
+                    ReservationColumns.RELEASED,
+                    ReservationColumns.CONTINUED,
+                    ReservationColumns.PARTY_SIZE)
+            .map(Column::name)
+            .toList();
+
+    /** Doesn't depend on the reservations' numbers, which change in an import. */
+    private static final Comparator<ReservationRow> ORDER = Comparator.comparingLong(ReservationRow::start)
+            .thenComparing(ReservationRow::id)
+            .thenComparingInt(row -> row.seat().number());
+
+    private final ReservationData known;
+    private final Days days;
+    private final ExportedRows exported;
+    private final Map<SeatId, Place> places = new HashMap<>();
+    private final List<ReservationRow> rows = new ArrayList<>();
+    private final ImportableSize size = new ImportableSize();
+
+    /** The local days on which the exported reservations start, both included. */
+    record Days(LocalDate first, LocalDate last) {
+
+        /** Parses two ISO dates. An empty one sets no limit. */
+        static Result<Days> of(String first, String last) {
+            return day("first_day", first, LocalDate.EPOCH)
+                    .flatMap(from -> day("last_day", last, LocalDate.MAX)
+                            .flatMap(until -> Inputs.check(Inputs.unless(
+                                            !from.isAfter(until), "first_day", "first_day is after last_day"))
+                                    .map(valid -> new Days(from, until))));
+        }
+
+        private static Result<LocalDate> day(String field, String text, LocalDate absent) {
+            return text.isEmpty() ? Result.ok(absent) : Inputs.date(field, text);
+        }
+    }
+
+    /** @param number empty if the label identifies the seat, because another cluster may number its seats differently */
+    private record Place(Seat seat, ZoneId zone, String number) {}
+
+    ReservationExport(ReservationData known, Days days) {
+        this.known = known;
+        this.days = days;
+        this.exported = new ExportedRows(known.users());
+        known.seats().seats().stream()
+                .map(SeatSchedule::seat)
+                .collect(Collectors.groupingBy(seat -> Stream.of(seat.branch(), seat.area(), seat.label())
+                        .map(TypedText::key)
+                        .toList()))
+                .values()
+                .forEach(this::addPlaces);
+    }
+
+    private void addPlaces(List<Seat> withSameLabel) {
+        for (Seat seat : withSameLabel) {
+            boolean needsNumber = seat.label().isEmpty() || withSameLabel.size() > 1;
+            ZoneId zone = ZoneId.of(known.calendars().at(seat).zone().zone());
+            places.put(seat.id(), new Place(seat, zone, needsNumber ? Integer.toString(seat.number()) : ""));
+        }
+    }
+
+    /** @param excel true for an Excel workbook, false for CSV */
+    byte[] file(SeatMachine machine, boolean excel) {
+        LocalDate first = Collections.max(List.of(days.first(), LocalDate.EPOCH));
+        known.scan(machine, first.atStartOfDay(ZoneOffset.MAX).toInstant(), this::add);
+        rows.sort(ORDER);
+        byte[] file =
+                SheetWriter.file(Stream.concat(Stream.of(HEADER), rows.stream().map(this::cells))::iterator, excel);
+        if (file.length > FILE_BYTES_MAX) {
+            throw tooLarge("it has more than " + (FILE_BYTES_MAX >> 20) + " MiB");
+        }
+        LOG.info("event=reservations-exported rows={} bytes={}", rows.size(), file.length);
+        return file;
+    }
+
+    private void add(Reservation reservation) {
+        Place place = places.get(reservation.seat());
+        LocalDate day = LocalDate.ofInstant(reservation.slot().start(), place.zone());
+        if (!day.isBefore(days.first()) && !day.isAfter(days.last())) {
+            var row = ReservationRow.of(
+                    0,
+                    exported.of(reservation),
+                    exported.studentId(reservation.user()),
+                    place.seat(),
+                    place.zone(),
+                    true);
+            size.add(cells(row)).ifPresent(why -> {
+                throw tooLarge(why);
+            });
+            rows.add(row);
+        }
+    }
+
+    private static ImportJob.Stopped tooLarge(String why) {
+        return new ImportJob.Stopped(Failure.Invalid.of(
+                Failure.Flaw.BAD_VALUE,
+                "first_day",
+                "the file could not be imported again, because " + why + ": export a shorter period"));
+    }
+
+    private List<String> cells(ReservationRow entry) {
+        Row row = entry.wanted();
+        Seat seat = entry.seat();
+        Extras extras = row.extras();
+        Function<Instant, String> text = time -> text(time.atZone(entry.zone()));
+        return List.of(
+                entry.id(),
+                entry.person(),
+                seat.branch(),
+                seat.area(),
+                seat.label(),
+                places.get(seat.id()).number(),
+                text.apply(row.slot().start()),
+                text.apply(row.slot().end()),
+                ReservationColumns.word(row.status()),
+                text.apply(row.created()),
+                row.checkedIn().map(text).orElse(""),
+                extras.proof().map(Proof::field).orElse(""),
+                extras.released().map(text).orElse(""),
+                extras.continued() ? "yes" : "",
+                extras.people() > 1 ? Integer.toString(extras.people()) : "");
+    }
+
+    /** The offset distinguishes the hour that repeats in autumn, and keeps spreadsheets from rounding the time. */
+    private static String text(ZonedDateTime time) {
+        return time.toLocalDate() + " " + time.toLocalTime() + OFFSET.format(time);
+    }
+}

@@ -1,0 +1,27 @@
+package dlsms.integration.sheet;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** Measures a table while it is collected, to find out whether it can be imported again. Not thread-safe. */
+public final class ImportableSize {
+
+    /** An upper bound for a row's number and index in {@link PackedLines}. */
+    private static final int ROW_BYTES = 12;
+
+    private int rows;
+    private long bytes;
+
+    /** Adds a row, and returns the refusal that an import would give if the table is now too large. */
+    public Optional<String> add(List<String> cells) {
+        rows += 1;
+        bytes += ROW_BYTES + String.join(",", cells).getBytes(StandardCharsets.UTF_8).length;
+        if (rows > FileLimit.ROWS.max()) {
+            return Optional.of(FileLimit.ROWS.refusal());
+        }
+        return bytes > FileLimit.TEXT_BYTES.max()
+                ? Optional.of("it has too much text (limit textBytesMax)")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,81 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ImportConflictsTest extends ReservationImportFixture {
+
+    @Test
+    void conflictsOfFutureRowsAreListedForStaffToDecide() {
+        ok(propose(
+                STAFF,
+                new SeatCommand.SetBookingRules(
+                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1)))));
+        ok(propose(ALICE, new SeatCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(ago(-120), ago(-180)))));
+        var closed = ByteString.copyFromUtf8("number,branch,area,closed\n4,Main Library,Silent Study Zone,yes\n");
+        assertThat(ok(one.imports
+                                .take(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), false)
+                                .join())
+                        .problems())
+                .isEmpty();
+        String table = String.join(
+                "\n",
+                "student_id,name,number,start,end",
+                "S2021002,,2" + hours(2, 3),
+                "S2021002,,2" + hours(4, 5),
+                "S2021003,,1" + hours(2, 3),
+                ",Ada Lind,3" + hours(2, 3),
+                "S2021003,,4" + hours(2, 3),
+                "S2021003,,2" + hours(2, 4),
+                "S2021003,,2" + hours(20_000, 20_001));
+
+        List<ImportReport.Conflict> conflicts = take(table, true).review().conflicts();
+        assertThat(conflicts)
+                .extracting(each -> each.row() + " " + each.isLeftOut())
+                .containsExactly("3 false", "4 true", "5 true", "6 true", "7 true", "8 true");
+        assertThat(conflicts.get(2).title()).startsWith("Ada Lind at ");
+        choices = new ReservationImports.Choices(true, false);
+        assertThat(take(table, false).counts().added()).isOne();
+        choices = ReservationImports.Choices.USUAL;
+        assertThat(take(table, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 1, 0, 0));
+        assertThat(stored()).hasSize(3).allMatch(each -> each.status() == Reservation.Status.CONFIRMED);
+    }
+
+    @Test
+    void futureRowOfAnUnknownPersonIsListedAlthoughItsSeatWasImportedBefore() {
+        take(TITLES + "S2021001,1" + hours(2, 3) + ",confirmed", false);
+        assertThat(take(TITLES + "unknown,1" + hours(2, 3) + ",confirmed", false)
+                        .review()
+                        .leftOut())
+                .isOne();
+        assertThat(stored()).extracting(Reservation::user).containsExactly(ALICE.user());
+    }
+
+    @Test
+    void skippingConflictsKeepsCorrectionsAndFreesTheSeatsOfSkippedRows() {
+        ok(propose(
+                STAFF, new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60)))));
+        take(TITLES + "S2021001,1" + hours(2, 3) + ",confirmed", false);
+        choices = new ReservationImports.Choices(true, false);
+        take(
+                String.join(
+                        "\n",
+                        "student_id,number,start,end",
+                        "S2021001,1" + hours(2, 4),
+                        "S2021002,2" + hours(2, 5),
+                        "S2021003,2" + hours(3, 4)),
+                false);
+        assertThat(stored()).extracting(each -> each.user().value()).containsExactly(1, 3);
+    }
+}

@@ -1,0 +1,158 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.service.OneNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RepeatedImportsTest extends ReservationImportFixture {
+
+    @Test
+    void equalCancellationsOfNamelessPeopleAllCountOnce() {
+        String table = TITLES + (",1" + hours(-72, -71) + ",cancelled\n").repeat(510);
+        take(table, false);
+        assertThat(take(table, false).counts().unchanged()).isEqualTo(510);
+        assertThat(stored()).hasSize(510);
+    }
+
+    @Test
+    void correctedRowIsMatchedBySeatAndStart() {
+        take(TITLES + "S2021002,1" + hours(-72, -71) + ",cancelled", false);
+        take(TITLES + "S2021001,1" + hours(-72, -71) + ",no-show", false);
+        assertThat(take(TITLES + "S2021001,1" + hours(-72, -70) + ",Confirmed", false)
+                        .counts())
+                .isEqualTo(new ImportReport.Counts(0, 1, 0, 0, 0));
+        assertThat(take(TITLES + "unknown,1" + hours(-72, -70) + ",Confirmed", false)
+                        .counts()
+                        .unchanged())
+                .isOne();
+        assertThat(stored())
+                .extracting(each -> each.user() + " " + each.status())
+                .containsExactly("2 CANCELLED", "1 COMPLETED");
+    }
+
+    @Test
+    void reservationsEqualTheLatestExportHoweverItsBookingsMove() {
+        var random = new Random(1);
+        List<Integer> places = new ArrayList<>(IntStream.range(0, 1_400).boxed().toList());
+        for (int round = 0; round < 3; round++) {
+            Collections.shuffle(places, random);
+            var table = new StringBuilder("source_id," + TITLES);
+            Set<String> expected = new TreeSet<>();
+            for (int id = 0; id < 1_200; id++) {
+                int seat = 1 + places.get(id) % 5;
+                int hour = places.get(id) / 5 - 200;
+                boolean isUsed = random.nextInt(4) > 0;
+                table.append(id + ",S202100" + random.nextInt(1, 4) + "," + seat + hours(hour, hour + 1)
+                        + (isUsed ? ",confirmed\n" : ",cancelled\n"));
+                expected.add(id + " " + seat + " " + ago(-60 * hour) + isUsed);
+            }
+            assertThat(take(table.toString(), false).done()).isTrue();
+            assertThat(stored().stream()
+                            .map(each -> each.details().source().orElseThrow().id() + " " + each.seat() + " "
+                                    + each.slot().start() + each.status().blocks())
+                            .sorted())
+                    .containsExactlyElementsOf(expected);
+            assertThat(take(table.toString(), false).counts().unchanged()).isEqualTo(1_200);
+        }
+        assertThat(one.personalNotices().forMessages(0, user -> true).notices()).isEmpty();
+    }
+
+    @Test
+    void importKeepsWhatUsersHaveChangedHere() {
+        String table = TITLES
+                + row(1, -180, -120, "confirmed")
+                + row(2, -300, -240, "confirmed")
+                + row(3, -420, -360, "confirmed");
+        take(table, false);
+        ok(propose(ALICE, new SeatCommand.Cancel(new ReservationId(1))));
+        ok(propose(
+                ALICE, new SeatCommand.Move(new ReservationId(2), new SeatId(6), Optional.empty(), Optional.empty())));
+        ok(propose(ALICE, new SeatCommand.ChangeEnd(new ReservationId(3), ago(-450))));
+        List<Reservation> before = stored();
+
+        choices = new ReservationImports.Choices(false, true);
+        assertThat(take(table, false).review().leftOut()).isEqualTo(3);
+        assertThat(stored()).isEqualTo(before);
+    }
+
+    @Test
+    void bookingThatANewerExportLacksIsDeletedOnlyOnRequest() {
+        take(TITLES + row(1, -180, -120, "confirmed"), false);
+        String newer = TITLES + "S2021002,1" + hours(1, 4) + ",confirmed";
+
+        assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 0, 1, 0));
+        choices = new ReservationImports.Choices(false, true);
+        assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 0, 1, 0));
+        assertThat(stored()).extracting(Reservation::user).containsExactly(new UserId(2));
+    }
+
+    @Test
+    void reservationThatPassesAfterARehearsalIsNoNoShowAndCanBeCorrected() {
+        take(TITLES + row(1, -180, -120, "confirmed"), false);
+        one.clock.forward(Duration.ofHours(4));
+        await().until(() -> ok(propose(STAFF, new SeatCommand.Tick())) != null
+                && !stored().getFirst().status().isOpen());
+        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.COMPLETED);
+
+        take(TITLES + row(1, -180, -120, "cancelled"), false);
+        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.CANCELLED);
+    }
+
+    @Test
+    void levelTwoTakesOnlyNamedHistoryWhichLevelThreeCanCorrect(@TempDir Path folder) {
+        one.close();
+        one = OneNode.ofTheFirstLevel(folder);
+        one.raiseTo(Level.TWO);
+        assertThat(take(TITLES + row(1, -180, -120, "confirmed") + "left,1" + hours(-9, -8) + ",used", false)
+                        .problems())
+                .hasSize(2);
+        assertThat(take(TITLES + row(1, 60, 120, "no-show"), false).done()).isTrue();
+        assertThat(stored().getFirst().details().source()).isEmpty();
+
+        one.raiseTo(Level.THREE);
+        assertThat(take(TITLES + row(1, 60, 120, "completed"), false).counts().changed())
+                .isOne();
+    }
+
+    @Test
+    void namelessCancellationDoesNotReplaceAnotherNamelessStay() {
+        take(TITLES + "left,1" + hours(-72, -71) + ",completed", false);
+        take(TITLES + "gone,1" + hours(-72, -71) + ",cancelled", false);
+        assertThat(stored()).hasSize(2);
+    }
+
+    @Test
+    void fileWithoutAStatusKeepsImportedCancellations() {
+        take(TITLES + "S2021001,1" + hours(-72, -71) + ",cancelled", false);
+        ImportReport again = take("student_id,number,start,end\nS2021001,1" + hours(-72, -71), false);
+        assertThat(again.format()).contains("without a status column");
+        assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.CANCELLED);
+    }
+
+    @Test
+    void bookingsOutsideTheFilesPeriodAreNotMissing() {
+        take(TITLES + row(1, -180, -120, "confirmed") + row(1, -3_060, -3_000, "confirmed"), false);
+        choices = new ReservationImports.Choices(false, true);
+        take(TITLES + "S2021002,1" + hours(24, 25) + ",confirmed", false);
+        assertThat(stored()).hasSize(3);
+    }
+}
