@@ -69,17 +69,47 @@ function label({ seat, now }) {
   return text;
 }
 
-/** @param {Shown} shown @param {boolean} isChosen @param {boolean} isFirst whether the tab key reaches it */
-const seatButton = (shown, isChosen, isFirst) => html`<li data-seat=${shown.seat.id}>
+/**
+ * @param {Shown} shown
+ * @param {string} name
+ * @param {boolean} isChosen
+ * @param {boolean} isFirst whether the tab key reaches it
+ */
+const seatButton = (shown, name, isChosen, isFirst) => html`<li data-seat=${shown.seat.id}>
     <button class=${`seat ${shown.now.kind}${shown.fits ? '' : ' other'}`} aria-pressed=${isChosen}
       tabindex=${isFirst ? 0 : -1} aria-label=${label(shown)}
-      aria-describedby=${shown.fits ? nothing : 'filtered'}>${short(nameOf(shown.seat))}</button></li>`;
+      aria-describedby=${shown.fits ? nothing : 'filtered'}>${name}</button></li>`;
+
+/** Counts characters, and wide ones twice. */
+export const widthOf = (/** @type {string} */ text) => text.replace(/[\u2e80-\ud7af…]/g, '..').length;
 
 /**
- * Truncates a seat name. This is much faster than letting the browser clip it.
- * @param {string} name
+ * Abbreviates the long names among an area's seats, in the first style that tells most of them apart.
+ * @param {string[]} names
  */
-const short = (name) => (name.length > letters ? `${name.slice(0, letters - 1)}…` : name);
+export function shortNames(names, widthMax = letters) {
+  const fits = (/** @type {string} */ text) => widthOf(text) <= widthMax;
+  if (names.every(fits)) {
+    return names;
+  }
+  /** @type {(text: string) => string} */
+  const cut = (text) => (fits(text) ? text : cut(text.replace(/.…?$/su, '…')));
+  const long = names.filter((name) => !fits(name)).map((name) => name.split(' '));
+  const shared = long[0].filter((word) => !/\d/.test(word) && long.every((each) => each.includes(word)));
+  const styles = names.map((name) => {
+    const own = name.split(' ').filter((word) => !shared.includes(word)).join(' ') || name;
+    const numbers = name.match(/(\b[A-Z])?\d[\w.]*/g) ?? [];
+    const last = numbers[numbers.length - 1];
+    const initials = own.replace(/(\p{L})\p{L}*| /gu, '$1');
+    return [last ?? own, numbers.join('·') || own, initials, own, `…${[...name].slice(2 - widthMax).join('')}`]
+      .map((text) => (fits(name) ? name : cut(text)));
+  });
+  return styles[0].map((_, style) => styles.map((each) => each[style]))
+    .reduce((best, next) => (new Set(next).size > new Set(best).size ? next : best));
+}
+
+/** @param {Seat[]} area */
+const hasPositions = (area) => area.length > 1 && area.every((seat) => seat.position);
 
 /**
  * @param {Shown[]} seats
@@ -88,12 +118,14 @@ const short = (name) => (name.length > letters ? `${name.slice(0, letters - 1)}�
  */
 export function room(seats, chosen, plan) {
   const first = chosen[0] ?? seats.find((each) => each.fits) ?? seats[0];
+  const area = seats.map((each) => each.seat);
+  const names = hasPositions(area) ? shortNames(area.map(nameOf)) : area.map(nameOf);
   return html`
     <div class="floor">
       ${plan?.shapes?.length ? html`<svg class="shapes" aria-hidden="true">${plan.shapes.map(drawn)}</svg>` : nothing}
       <span id="filtered" hidden>${say('seats.filtered')}</span>
       <ul class="room" aria-label=${say('seats.plan')}>
-        ${seats.map((each) => seatButton(each, chosen.includes(each), each === first))}</ul></div>`;
+        ${seats.map((each, at) => seatButton(each, names[at], chosen.includes(each), each === first))}</ul></div>`;
 }
 
 /**
@@ -120,9 +152,10 @@ function drawn({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
 export function arrange(floor, area, plan) {
   const list = /** @type {HTMLElement} */ (floor.querySelector('.room'));
   const items = /** @type {HTMLElement[]} */ ([...list.children]);
-  const isPlan = area.length > 1 && area.every((seat) => seat.position);
+  const isPlan = hasPositions(area);
   list.classList.toggle('plan', isPlan);
   list.classList.toggle('few', !isPlan && area.length <= few);
+  list.classList.toggle('long-names', !isPlan && area.some((seat) => widthOf(nameOf(seat)) > letters));
   list.removeAttribute('style');
   if (!isPlan) {
     items.forEach((item) => item.removeAttribute('style'));

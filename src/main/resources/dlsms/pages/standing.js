@@ -155,6 +155,8 @@ export const contextOf = (isGroupRoom) => (isGroupRoom ? 'room' : '');
  */
 export const nameOf = (seat) => seat.label || String(seat.id);
 
+export const labelCharsMax = 80;
+
 /** @typedef {import('dlsms/api').components['schemas']['WaitlistEntry']} WaitlistEntry */
 
 /**

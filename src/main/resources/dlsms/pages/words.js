@@ -53,12 +53,26 @@ const englishRules = new Intl.PluralRules('en');
  */
 const isolate = (value) => (sections[0].direction === 'rtl' ? `\u2068${value}\u2069` : `${value}`);
 
+/** The language's words for a seat and a room. */
+const nouns = ['seats.seat', 'staff.seat-named', 'kiosk-seat'].flatMap((key) => [key, `${key}_room`])
+  .filter((key) => texts[key]).map((key) => texts[key].split(' {{')[0].toLowerCase());
+
+/**
+ * Drops the noun before a label that has one itself, to avoid “Room Study Room 2”.
+ * @param {string} text
+ * @param {string} label
+ */
+const withoutRepeatedNoun = (text, label) => text.replace(/(\S+) (?=\{\{(?:seat|label)\}\})/g, (all, word) =>
+  (nouns.includes(word.toLowerCase()) && nouns.some((noun) => label.toLowerCase().includes(noun)) ? '' : all));
+
 /** @param {Record<string, string>} from @param {string} key @param {Values} values */
 function translate(from, key, values, inEnglish = englishPlurals) {
   const plural = inEnglish.includes(key) ? englishRules : ownRules;
   const text = from[`${key}_${values.context}`]
     ?? from[`${key}_${plural.select(Number(values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
-  return text.replace(/\{\{(\w+)\}\}/g, (all, name) => isolate(values[name] ?? all));
+  const label = values.seat ?? values.label;
+  return (label ? withoutRepeatedNoun(text, `${label}`) : text)
+    .replace(/\{\{(\w+)\}\}/g, (all, name) => isolate(values[name] ?? all));
 }
 
 /**

@@ -195,7 +195,7 @@ public final class StudentAtPage implements AutoCloseable {
         browser.find("main"); // a tab is empty until its script has loaded
         browser.picture(PICTURES.resolve(picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
-        assertThat(browser.ask("return document.documentElement.scrollWidth - innerWidth"))
+        assertThat(browser.ask("return Math.max(0, document.documentElement.scrollWidth - innerWidth)"))
                 .as("what is wider than the page: " + picture)
                 .isEqualTo(0L);
     }

@@ -26,7 +26,7 @@ final class LabelRanges {
     /** Matches a malformed range such as {@code A1-B20}, which is unlikely to be meant as a single label. */
     private static final Pattern UNEVEN_RANGE = Pattern.compile("\\p{L}+[0-9]+ ?[\\p{Pd}~] ?\\p{L}+[0-9]+");
 
-    private static final int TYPED_CHARS_MAX = 50;
+    private static final int TYPED_CHARS_MAX = 2 * TextRule.LABEL.max() + " .. ".length();
 
     private LabelRanges() {}
 

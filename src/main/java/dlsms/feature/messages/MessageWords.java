@@ -10,6 +10,9 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The message texts and date formats of one language. Formats come from ICU, because the packaged JDK has only English.
@@ -29,7 +32,18 @@ record MessageWords(Language language, boolean isAboutRoom) {
     /** Returns a text with its placeholders filled in, or empty if the key is unknown or a value is missing. */
     Optional<String> say(String key, Map<String, String> values) {
         boolean hasVariant = isAboutRoom && language.section("email").containsKey(key + "_room");
-        return language.say("email", hasVariant ? key + "_room" : key, values);
+        return language.say("email", hasVariant ? key + "_room" : key, values)
+                .map(text -> withoutRepeatedNoun(text, values.getOrDefault("seat", "")));
+    }
+
+    /** Drops the noun before a label that has one itself, to avoid "Room Study Room 2". */
+    private String withoutRepeatedNoun(String text, String label) {
+        String noun = Stream.of("seat", "seat_room")
+                .map(key -> Pattern.quote(language.section("email").get(key).replace(" {{seat}}", "")))
+                .collect(Collectors.joining("|", "(?iu:", ")"));
+        return Pattern.compile(noun).matcher(label).find()
+                ? text.replaceAll("(?<!\\S)" + noun + " (?=" + Pattern.quote(label) + ")", "")
+                : text;
     }
 
     String day(Instant moment, ZoneId zone) {

@@ -2,6 +2,7 @@
 
 import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
+import { widthOf } from '../room.js';
 import { contextOf, isRoom, nameOf } from '../standing.js';
 import { say } from '../words.js';
 import { addressField, printedAddress, slipWarning } from './address.js';
@@ -91,9 +92,10 @@ function choose(branch, area) {
 /** @param {Seat} seat @param {string} address */
 function code(seat, address) {
   const label = nameOf(seat);
+  const length = widthOf(label) > 32 ? 'very-long' : widthOf(label) > 9 ? 'long' : '';
   const picture = `/code.svg?${new URLSearchParams({ address: `${address}/s/${seat.id}` })}`;
   return html`
-    <li data-seat=${seat.id}><strong>${label}</strong><img src=${picture}
+    <li data-seat=${seat.id}><strong class=${length}>${label}</strong><img src=${picture}
       alt=${say('codes-seat', { label, context: contextOf(isRoom(seat)) })}>
       <small>${say('codes-scan')}</small>${slipWarning()}
       <small>${page.areas.find((each) => each.id === seat.area)?.name ?? seat.area}</small></li>`;

@@ -1,6 +1,7 @@
 /** Renders an area's plan as a full-screen SVG. Free seats have a frame, and taken seats have a bar. */
 
 import { html, nothing, svg } from '../lib/lit-html.js';
+import { shortNames } from '../room.js';
 import { nameOf } from '../standing.js';
 import { say } from '../words.js';
 import { isFree, summary } from './free.js';
@@ -26,6 +27,7 @@ export function planOf({ places, shapes, width, height }, now, isOpen) {
   const { free, kind, all } = summary(places.map(({ seat }) => seat), now, isOpen);
   const figure = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
   const letters = Math.max(30, Math.max(width, height) / 60);
+  const names = shortNames(places.map(({ seat }) => nameOf(seat)), 2 * lineCharsMax);
   return html`
     <main class="floor">
       <p class="area ${kind}"><strong>${figure}</strong>
@@ -34,7 +36,7 @@ export function planOf({ places, shapes, width, height }, now, isOpen) {
           <span class="key taken">${say('hall-is-taken')}</span></span></p>
       <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', { free, all, count: all })}>
         ${shapes.map(outline)}
-        ${places.map(({ seat, x, y }) => seatPicture(seat, x, y, isOpen && isFree(seat, now)))}
+        ${places.map(({ seat, x, y }, at) => seatPicture(seat, names[at], x, y, isOpen && isFree(seat, now)))}
         ${shapes.map((each) => caption(each, letters))}</svg>
     </main>`;
 }
@@ -70,12 +72,12 @@ const ems = (text) => [...text].reduce((sum, letter) => sum + (letter > '\u2e7f'
 
 /**
  * @param {Seat} seat
+ * @param {string} name
  * @param {number} x the centre's x coordinate
  * @param {number} y the centre's y coordinate
  * @param {boolean} free
  */
-function seatPicture(seat, x, y, free) {
-  const name = nameOf(seat);
+function seatPicture(seat, name, x, y, free) {
   const gap = name.length > lineCharsMax ? name.lastIndexOf(' ') : -1;
   const lines = gap > 0 ? [name.slice(0, gap), name.slice(gap + 1)] : [name];
   const size = apart - 2 * edge;

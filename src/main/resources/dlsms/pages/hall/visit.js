@@ -4,6 +4,7 @@ import { ask, Problem } from '../api.js';
 import { digitsForm } from '../digits.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../refusals.js';
+import { widthOf } from '../room.js';
 import { contextOf, isRoom, nameOf } from '../standing.js';
 import { clock, ending, libraryNow, time, useZone } from '../times.js';
 import { byName, say } from '../words.js';
@@ -164,7 +165,7 @@ export class Visit {
             @click=${() => attempt(async () => { this.hours = hours; return this; })}>
             ${say('kiosk-hours', { hours })}</button>`)}</p>
         <ul class="free-seats">${this.free.filter((seat) => seat.area === this.area).map((seat) => html`
-          <li><button data-seat=${seat.id} ?disabled=${isBusy}
+          <li class=${widthOf(nameOf(seat)) > 8 ? 'long' : ''}><button data-seat=${seat.id} ?disabled=${isBusy}
             @click=${() => attempt(() => this.proven((code) => this.sitDown(seat, code)))}>
             ${seat.label || seat.id}</button></li>`)}</ul>
       </section>`;

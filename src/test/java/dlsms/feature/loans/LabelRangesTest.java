@@ -27,7 +27,10 @@ class LabelRangesTest {
     void invalidRangeIsRefusedWithAnExplanation() {
         assertThat(LabelRanges.read("20-1").toString()).contains("runs backwards");
         assertThat(LabelRanges.read("1-999999").toString()).contains("allocationPlacesMax");
-        assertThat(LabelRanges.read("x".repeat(21)).toString()).contains("longer than 20");
+        assertThat(LabelRanges.read("x".repeat(81)).toString()).contains("longer than 80");
+        assertThat(LabelRanges.read("Graduate Research Carrel 101 - Graduate Research Carrel 103")
+                        .toString())
+                .contains("Carrel 102");
         assertThat(LabelRanges.read("A1-B20").toString()).contains("no range");
     }
 }

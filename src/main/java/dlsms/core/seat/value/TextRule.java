@@ -13,7 +13,7 @@ public enum TextRule {
     NAME("name", 200),
     BRANCH("branch", 100),
     AREA("area", 100),
-    LABEL("label", 20),
+    LABEL("label", 80),
     REASON("reason", 200),
     GROUP("group", 50),
     FLOOR("floor", 50),

@@ -2,7 +2,8 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { contextOf } from '../../standing.js';
+import { shortNames } from '../../room.js';
+import { contextOf, labelCharsMax } from '../../standing.js';
 import { count, say } from '../../words.js';
 import { areaName, attempt, close, desk, open, path, refreshAreas, seats, show } from '../desk.js';
 import { Draft, whole } from './draft.js';
@@ -66,7 +67,7 @@ function add(kind) {
 const addSeats = () => open(() => form(say('staff.add-seats'), html`
   <div class="pair">${field(say('staff.rows'), 'rows', 2, { type: 'number', least: 1, focus: true })}
     ${field(say('staff.in-a-row'), 'columns', 10, { type: 'number', least: 1 })}</div>
-  ${field(say('staff.first-label'), 'label', draft.nextLabel, { max: 20 })}
+  ${field(say('staff.first-label'), 'label', draft.nextLabel, { max: labelCharsMax })}
   ${featureBoxes()}`, {
   text: say('staff.add'),
   send: async (values) => {
@@ -77,7 +78,7 @@ const addSeats = () => open(() => form(say('staff.add-seats'), html`
 
 const number = () => open(() => form(say('staff.number'), html`
   <p>${say('staff.number-how')}</p>
-  ${field(say('staff.first-label'), 'label', 'A1', { max: 20, isNeeded: true, focus: true })}`, {
+  ${field(say('staff.first-label'), 'label', 'A1', { max: labelCharsMax, isNeeded: true, focus: true })}`, {
   text: say('staff.number'),
   send: async (values) => {
     draft.number(values.label);
@@ -86,7 +87,7 @@ const number = () => open(() => form(say('staff.number'), html`
 }));
 
 const write = () => open(() => form(say('staff.text'), html`
-  ${field(say('staff.text'), 'text', draft.those[0]?.text, { max: 20, focus: true })}`, {
+  ${field(say('staff.text'), 'text', draft.those[0]?.text, { max: labelCharsMax, focus: true })}`, {
   text: say('staff.change'),
   send: async (values) => {
     draft.changeThose(() => ({ text: values.text }));
@@ -177,8 +178,11 @@ const overlapWarning = (those) => html`
 function drawing(overlapping) {
   const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
   const height = Math.min(whole, Math.max(bottom, whole * 0.45));
+  const placed = draft.items.filter((each) => each.kind === 'SEAT');
+  const names = shortNames(placed.map((each) => each.text || String(each.id ?? '')));
+  const captions = new Map(placed.map((each, at) => [each, names[at]]));
   // All seat labels use one font size, chosen so that the longest label fits.
-  const longest = Math.max(1, ...draft.items.map((each) => (each.kind === 'SEAT' ? each.text.length : 0)));
+  const labelSize = draft.cell * Math.min(0.34, ...names.map((name) => 1 / name.length));
   const order = { WALL: 0, TABLE: 1, LABEL: 2, SEAT: 3 };
   const items = [...draft.items].sort((one, other) => order[one.kind] - order[other.kind]);
   return html`
@@ -189,11 +193,12 @@ function drawing(overlapping) {
       <defs><pattern id="dots" width=${draft.cell} height=${draft.cell} patternUnits="userSpaceOnUse">
         <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
       <rect class="ground" width=${whole} height=${height} fill="url(#dots)"></rect>
-      ${items.map((each) => itemPicture(each, draft.cell * Math.min(0.34, 1 / longest), overlapping.has(each)))}</svg>`;
+      ${items.map((each) => itemPicture(each, captions.get(each) ?? each.text, labelSize, overlapping.has(each)))}
+    </svg>`;
 }
 
-/** @param {Item} item @param {number} labelSize @param {boolean} overlaps */
-function itemPicture(item, labelSize, overlaps) {
+/** @param {Item} item @param {string} caption @param {number} labelSize @param {boolean} overlaps */
+function itemPicture(item, caption, labelSize, overlaps) {
   const { key: id, kind, width, height, text } = item;
   const gap = draft.cell * 0.07;
   const isChosen = draft.chosen.has(id);
@@ -209,8 +214,8 @@ function itemPicture(item, labelSize, overlaps) {
         role="button" tabindex="0" aria-pressed=${isChosen}
         aria-label=${say('staff.stands-at', { name, column, row })} transform="translate(${item.x} ${item.y})">
       <rect x=${gap} y=${gap} width=${width - 2 * gap} height=${height - 2 * gap} rx=${draft.cell / 6}></rect>
-      <text x=${left} y=${top} font-size=${kind === 'SEAT' ? labelSize : draft.cell * 0.36}>
-        ${kind === 'SEAT' ? text || item.id : text}</text>
+      <text x=${left} y=${top} font-size=${kind === 'SEAT' ? labelSize : draft.cell * 0.36}>${caption}</text>
+      ${text && text !== caption ? svg`<title>${text}</title>` : nothing}
       ${isChosen && kind !== 'SEAT' ? svg`
         <rect class="handle" x=${width - draft.cell / 2} y=${height - draft.cell / 2} width=${draft.cell / 2}
           height=${draft.cell / 2}></rect>` : nothing}

@@ -11,7 +11,7 @@ import {
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
 import { box, field, form, reason } from '../parts.js';
-import { isRoom } from '../../standing.js';
+import { isRoom, labelCharsMax } from '../../standing.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
@@ -66,7 +66,7 @@ const newSeatFields = (area, label, areRooms = false) => html`
     ${field(say(areRooms ? 'staff.how-many-rooms' : 'staff.how-many'), 'count', areRooms ? 1 : 10,
       { type: 'number', least: 1, most: seatsAtOnceMax, isNeeded: true })}
     ${field(say(areRooms ? 'staff.first-room' : 'staff.first-label'), 'label', label,
-      { max: 20, isNeeded: true })}</div>
+      { max: labelCharsMax, isNeeded: true })}</div>
   <p class="small">${say('staff.labels-how')}</p>
   ${featureBoxes([], features.filter((each) => each !== 'group_room'))}`;
 
@@ -134,7 +134,7 @@ export function editSeats(those, done) {
   let previewedArea = area;
   const preview = previewed(those, () => ({ area: areaId(previewedArea) }));
   open(() => form(titleOf(those), html`
-    ${one ? field(say('staff.label'), 'label', one.label, { max: 20, focus: true }) : nothing}
+    ${one ? field(say('staff.label'), 'label', one.label, { max: labelCharsMax, focus: true }) : nothing}
     ${featureBoxes(had)}
     ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
     ${one ? field(say('staff.note'), 'note', one.note) : nothing}

@@ -2,7 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { words } from '../../room.js';
+import { widthOf, words } from '../../room.js';
 import { nameOf, overlaps, standing } from '../../standing.js';
 import { ending, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
@@ -65,7 +65,7 @@ export function deskPage() {
   return html`
     <main class="reads desk">
       <small>${whereIs(seat)}</small>
-      <h1>${nameOf(seat)}</h1>
+      <h1 class=${widthOf(nameOf(seat)) > 9 ? 'long' : ''}>${nameOf(seat)}</h1>
       ${asOf()}
       ${page.user && !own && seat.people > 1 ? invitations(isHere) : nothing}
       ${own ? card(own) : html`<fieldset ?disabled=${!!page.asOf}>${offer(seat, wish)}${waitsNote()}</fieldset>`}

@@ -4,7 +4,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { nameOf } from '../../standing.js';
+import { labelCharsMax, nameOf } from '../../standing.js';
 import { plain, say } from '../../words.js';
 import { arrive, attempt, page, show } from '../page.js';
 import { takeScan } from './proof.js';
@@ -95,7 +95,7 @@ export function scanTab() {
     : canScan ? html`<button class="main wide" @click=${start}>${say('scan.start')}</button>` : nothing}
       <form @submit=${typed}>
         <label>${say('scan.seat')} <input name="seat" required autocomplete="off" autocapitalize="characters"
-          maxlength="20"></label>
+          maxlength=${labelCharsMax}></label>
         <button class=${canScan ? 'wide' : 'main wide'}>${say('scan.show')}</button>
       </form>
     </main>`;

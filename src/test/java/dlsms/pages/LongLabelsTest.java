@@ -1,0 +1,129 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.tier.NeedsBrowser;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@NeedsBrowser
+class LongLabelsTest {
+
+    private static final List<String> LABELS = List.of(
+            "Graduate Study Room 102",
+            "Group Study Room 101",
+            "Window Desk 7",
+            "Jane Austen Room",
+            "A1",
+            "Margaret and William Henderson Collaborative Learning and Presentation Room 2.14");
+
+    @TempDir
+    private static Path folder;
+
+    private static StudentAtPage alice;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start() throws Exception {
+        alice = new StudentAtPage(folder, 390);
+        browser = alice.browser;
+        var table = new StringBuilder("branch,area,label,Capacity,x,y\n");
+        for (String row : List.of("Plan,%s,1,%d,1000", "Rows,%s,1,,", "Rooms,%s,6,,")) {
+            for (int at = 0; at < LABELS.size(); at++) {
+                table.append("Engineering Library,")
+                        .append(row.formatted(LABELS.get(at), 1_000 + 500 * at))
+                        .append('\n');
+            }
+        }
+        String file = Base64.getEncoder().encodeToString(table.toString().getBytes(StandardCharsets.UTF_8));
+        assertThat(alice.staff("/v1/seats:import", "{\"file\":\"" + file + "\"}"))
+                .doesNotContain("longer than");
+    }
+
+    @AfterAll
+    static void stop() {
+        alice.close();
+    }
+
+    @Test
+    void plansAbbreviateLabelsAndOtherViewsShowThemInFull() {
+        alice.signIn("/");
+        alice.showArea("Plan");
+        assertThat(browser.texts(".seat")).containsExactlyInAnyOrder("102", "101", "7", "Jan…", "A1", "2.14");
+        browser.press("[data-seat='51'] .seat");
+        browser.await(".sheet h2", LABELS.getFirst());
+        alice.check("long-plan");
+        browser.press("select.area option[value='Rows']");
+        browser.await(".long-names", LABELS.getLast());
+        alice.check("long-rows");
+        alice.showArea("Rooms");
+        assertThat(browser.texts(".group-room b")).contains(LABELS.getFirst(), "Room A1");
+        browser.press("[data-seat='63'] button");
+        alice.check("long-rooms");
+        alice.showArea("Plan");
+        browser.press("[data-seat='56'] .seat");
+        browser.press(".sheet button.main");
+        browser.await(".mine", LABELS.getLast());
+        browser.pressText("List");
+        alice.check("long-list");
+        alice.open("/s/51");
+        browser.find("h1.long");
+        alice.check("long-desk");
+        checkStaffViews();
+    }
+
+    private static void checkStaffViews() {
+        browser.tell("Network.clearBrowserCookies", Map.of());
+        StaffPagesTest.signIn(alice.node, browser);
+        browser.find(".block");
+        browser.resize(1_200, 800);
+        browser.ask("document.querySelector('.block').scrollIntoView({block: 'center'})");
+        alice.check("long-today");
+        alice.open("/staff#seats/Plan");
+        browser.await(".item.seat text", "102");
+        browser.resize(1_200, 800);
+        alice.check("long-editor");
+        alice.open("/hall/codes.html?area=Plan&branch=" + StudentAtPage.BRANCH);
+        browser.fill("input[name=address]", "https://seats.example.org/\n");
+        browser.find(".codes .very-long");
+        browser.resize(718, 800); // the printable width of A4
+        browser.tell("Emulation.setEmulatedMedia", Map.of("media", "print"));
+        browser.picture(Path.of("target/pictures/student/long-codes.png"));
+        assertThat(browser.ask("return [...document.querySelectorAll('.codes li')]"
+                        + ".some((slip) => slip.scrollHeight > slip.clientHeight)"))
+                .isEqualTo(false);
+        browser.tell("Emulation.setEmulatedMedia", Map.of("media", ""));
+        alice.open("/hall?area=Plan&branch=" + StudentAtPage.BRANCH);
+        browser.press("button.main");
+        browser.find(".floor .seat");
+        browser.resize(1_200, 800);
+        assertThat(browser.texts("[data-seat='51'] text")).containsExactly("102");
+        alice.check("long-hall");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Room 101 Seat 1,Room 102 Seat 1 | 101·1,102·1
+            Window Desk 1,Corner Desk 1,1   | W1,C1,1
+            Study Room Oak,Study Room Elm   | Oak,Elm
+            Study Room 2 A,Study Room 2 B   | 2A,2B
+            研究生研讨室101,研究生研讨室102 | 101,102
+            10000001,10000002               | …001,…002
+            """)
+    void abbreviationsTellSeatsApart(String labels, String expected) {
+        alice.open("/");
+        assertThat(browser.run(
+                        "return (await import('/room.js')).shortNames('%s'.split(',')).join()".formatted(labels)))
+                .isEqualTo(expected);
+    }
+}
