@@ -38,7 +38,7 @@ public final class HoursImports {
 
     /** Imports the file, unless it contains any error. */
     public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, How how) {
-        var source = new TableSource("OPENING_HOURS", HoursTable.READER, line -> false);
+        var source = new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isNote);
         return queue.submit(
                 call,
                 source.kind(),
@@ -49,9 +49,11 @@ public final class HoursImports {
     }
 
     /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */
-    private static ImportReport take(ImportJob job, SheetFile.Table table, How how) {
+    private static ImportReport take(ImportJob job, SheetFile.Table file, How how) {
         var cells = new TableRows(Calendars.NONE);
-        List<PlaceHours> places = HoursTable.places(table, cells);
+        boolean isGrid = HoursGrid.isOne(file);
+        SheetFile.Table table = isGrid ? HoursGrid.prepared(file) : file;
+        List<PlaceHours> places = isGrid ? HoursGrid.places(table, cells) : HoursTable.places(table, cells);
         HoursTable.reportUntitledPlace(table, job, cells);
         int problemsBefore = cells.problemCount();
         List<PlaceChange> changes = places.stream()

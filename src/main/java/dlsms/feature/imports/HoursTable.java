@@ -19,6 +19,7 @@ import dlsms.integration.sheet.OpenCells;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import dlsms.integration.sheet.TimeCells;
+import dlsms.integration.sheet.WeekdayColumns;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.format.TextStyle;
@@ -42,7 +43,19 @@ import java.util.stream.Stream;
 final class HoursTable {
 
     static final SheetReader READER = new SheetReader(
-            List.of(SeatTable.BRANCH, SeatTable.AREA, DATE, LAST_DAY, DAY, WEEKDAY, OPENS, CLOSES, REASON),
+            Stream.concat(
+                            Stream.of(
+                                    SeatTable.BRANCH,
+                                    SeatTable.AREA,
+                                    DATE,
+                                    LAST_DAY,
+                                    DAY,
+                                    WEEKDAY,
+                                    OPENS,
+                                    CLOSES,
+                                    REASON),
+                            WeekdayColumns.ALL.stream())
+                    .toList(),
             DAY,
             DATE,
             WEEKDAY);

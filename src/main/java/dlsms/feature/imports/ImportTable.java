@@ -6,6 +6,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.SeatState;
 import dlsms.integration.sheet.SheetFile;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,6 +26,11 @@ interface ImportTable<W, R extends StateRecord> {
     /** Returns an error message if the table as a whole cannot be imported, or empty otherwise. */
     default Optional<String> refusal(SheetFile.Table table) {
         return Optional.empty();
+    }
+
+    /** Returns the table to use for importing this file on this day. */
+    default ImportTable<W, R> forFile(SheetFile.Table file, LocalDate today) {
+        return this;
     }
 
     /** Returns whether the line is a remark, such as a total, rather than a data row. */

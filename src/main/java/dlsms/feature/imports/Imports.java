@@ -1,5 +1,6 @@
 package dlsms.feature.imports;
 
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.Calendars;
@@ -11,6 +12,7 @@ import dlsms.service.Exports;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import java.nio.charset.Charset;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -55,13 +57,18 @@ public final class Imports {
                         file -> table.refusal(file)
                                 .map(ImportReport::unreadable)
                                 .orElseGet(() -> {
-                                    var rows = new TableImport<>(job, table, file);
+                                    var rows = new TableImport<>(job, table.forFile(file, today(job)), file);
                                     ImportReport report = rows.preview(
                                             table.max(gateway.machine().policy()));
                                     return validateOnly || !report.isValid()
                                             ? report
                                             : report.done(rows.write(new ImportCodes(gateway, job.user(), job.id())));
                                 }));
+    }
+
+    private LocalDate today(ImportJob job) {
+        return job.read(
+                state -> state.calendars().at(Scope.ALL).local(gateway.now()).toLocalDate());
     }
 
     /** Reads the table in a file without a mapping from the user, skipping remark lines such as totals. */

@@ -74,10 +74,15 @@ final class PeopleColumns {
 
     static final Column BLOCKED = Column.of("blocked", "Is blocked", "Gesperrt", "Sperre", "停用", "已停用");
 
+    static final Column VALID_UNTIL = Column.titledOnly("valid_until", "dateexpiry");
+
+    static final Column BLOCKED_UNTIL = Column.titledOnly("blocked_until", "debarred");
+
     static final List<Column> ALL = Stream.of(
                     Stream.of(ID, NAME, FIRST, LAST, GROUP, STATUS, CARD, BLOCKED),
                     ProfileField.ADDED.stream().map(PeopleColumns::of),
-                    AccountFlag.ADDED.stream().map(PeopleColumns::of))
+                    AccountFlag.ADDED.stream().map(PeopleColumns::of),
+                    Stream.of(VALID_UNTIL, BLOCKED_UNTIL))
             .flatMap(Function.identity())
             .toList();
 

@@ -23,6 +23,7 @@ import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,21 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     private static final Pattern WORDS = Pattern.compile(".*\\p{L}{2,}[:.,]? .*");
 
     private static final Pattern COLON = Pattern.compile("[:：=]");
+
+    private final Optional<AccountDates> dates;
+
+    PeopleTable() {
+        this(Optional.empty());
+    }
+
+    private PeopleTable(Optional<AccountDates> dates) {
+        this.dates = dates;
+    }
+
+    @Override
+    public PeopleTable forFile(SheetFile.Table file, LocalDate today) {
+        return new PeopleTable(AccountDates.of(file, today));
+    }
 
     @Override
     public TableSource source() {
@@ -120,7 +136,8 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         Optional<Boolean> blocked = change.blocked()
                 .or(() -> status.flatMap(StudentStatus::of)
                         .filter(StudentStatus.LEFT::equals)
-                        .map(left -> true));
+                        .map(left -> true))
+                .or(() -> dates.filter(each -> each.block(line, rows)).map(any -> true));
         return new SeatCommand.UserRow(id, change.blocked(blocked), "");
     }
 

@@ -114,6 +114,10 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     /** Matches labels that begin like a remark. */
     private static final Pattern ROW_LABEL = Pattern.compile("(?:row|stand) [^:.]+", Pattern.CASE_INSENSITIVE);
 
+    /** LibreBooking's last title lacks its closing quotation mark, so spreadsheets append the next row to it. */
+    private static final Pattern MERGED_TITLE =
+            Pattern.compile("Maximum Concurrent Reservations .+", Pattern.CASE_INSENSITIVE);
+
     @Override
     public TableSource source() {
         return new TableSource("SEATS", READER, this::isNote);
@@ -123,6 +127,11 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     public Optional<String> refusal(SheetFile.Table table) {
         return Optional.of("a table of seats has at most " + ROWS_MAX + " rows")
                 .filter(any -> table.lines().size() > ROWS_MAX)
+                .or(() -> table.titles().keySet().stream()
+                        .filter(MERGED_TITLE.asMatchPredicate())
+                        .findFirst()
+                        .map(any -> "the first resource has become part of the header row: import LibreBooking's file"
+                                + " without saving it in a spreadsheet"))
                 .or(() -> Stream.of(BRANCH, AREA)
                         .map(Column::name)
                         .filter(name -> !table.columns().contains(name))

@@ -24,6 +24,11 @@ public record Column(String name, Set<String> titles, Set<String> vague, boolean
         return new Column(name, keys(Stream.concat(Stream.of(name), Stream.of(others))), Set.of(), false);
     }
 
+    /** Creates a column whose name is not one of its titles, because files use that title for other things too. */
+    public static Column titledOnly(String name, String... titles) {
+        return new Column(name, keys(Stream.of(titles)), Set.of(), false);
+    }
+
     /** Returns a copy with fallback titles, which apply only if none of the regular titles is present. */
     public Column orElse(String... others) {
         return new Column(name, titles, keys(Stream.of(others)), isDispensable);

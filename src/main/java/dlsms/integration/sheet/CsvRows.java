@@ -30,7 +30,7 @@ final class CsvRows implements RawRows {
      * have no cell for that title, so only the titles before it, in group 1, are usable.
      */
     private static final Pattern UNCLOSED_HEADER =
-            Pattern.compile("\"(.*)\",\"Maximum Concurrent Reservations(?:,\".*)?\\R");
+            Pattern.compile("\"(.*)\",\"Maximum Concurrent Reservations(?:,\".*)?\\R(?=\\s*(?:\"|$))");
 
     private static final int UNCLOSED_HEADER_CHARS_MAX = 4_000;
 

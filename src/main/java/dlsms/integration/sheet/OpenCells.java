@@ -50,6 +50,7 @@ public final class OpenCells {
 
     private static final Pattern PIECES = Pattern.compile(
             "\\s*(?:[,;/&、，；]|(?<=\\s)(?:and|und|u\\.)(?=\\s)|和)\\s*"
+                    + "|(?<=[ap]m)\\s+(?=[0-9])"
                     + "|(?<=[:.][0-9]{2})\\s+(?=[0-9]{1,2}[:.][0-9]{2}\\s*[-–—])", // two lines in one cell
             Pattern.CASE_INSENSITIVE);
 
@@ -130,9 +131,9 @@ public final class OpenCells {
         return text.endsWith(".") && !text.endsWith("m.") ? text.substring(0, text.length() - 1) : text;
     }
 
-    /** Appends ":00" to a plain number, so that it is read as an hour and not as a spreadsheet's fraction of a day. */
+    /** Rewrites "noon" and plain numbers as times. A number could be taken for a spreadsheet's fraction of a day. */
     private static String time(String typed) {
-        return HOUR.matcher(typed).matches() ? typed + ":00" : typed;
+        return typed.equals("noon") ? "12pm" : HOUR.matcher(typed).matches() ? typed + ":00" : typed;
     }
 
     private static boolean isClosed(String cell) {

@@ -93,6 +93,11 @@ final class PackedLines {
         return place < titles.size() ? titles.get(place) : "";
     }
 
+    /** Returns what stands for the title of a column that has none. */
+    static String untitled(int place) {
+        return "column " + (place + 1);
+    }
+
     List<SheetFile.Line> lines() {
         return new LineView(rows.size(), this::line);
     }
@@ -106,7 +111,7 @@ final class PackedLines {
         var others = new LinkedHashMap<String, String>();
         while (fields.hasNext()) {
             int place = Integer.parseInt(fields.next());
-            others.putIfAbsent(title(place).isEmpty() ? "column " + (place + 1) : title(place), fields.next());
+            others.putIfAbsent(title(place).isEmpty() ? untitled(place) : title(place), fields.next());
         }
         return new SheetFile.Line(number, cells, others);
     }

@@ -58,6 +58,25 @@ public sealed interface SheetFile {
                     });
         }
 
+        /** Returns the table with a first column that has no title read as this column, unless it has that already. */
+        public Table withUntitledFirst(Column column) {
+            String first = PackedLines.untitled(0);
+            if (columns.contains(column.name())
+                    || lines.stream().noneMatch(line -> line.others().containsKey(first))) {
+                return this;
+            }
+            List<String> names =
+                    Stream.concat(Stream.of(column.name()), columns.stream()).toList();
+            return new Table(format, names, titles, product, new LineView(lines.size(), index -> {
+                Line line = lines.get(index);
+                var cells = new HashMap<>(line.cells());
+                var others = new LinkedHashMap<>(line.others());
+                cells.put(column.name(), others.getOrDefault(first, ""));
+                others.remove(first);
+                return new Line(line.row(), cells, others);
+            }));
+        }
+
         /** @param edit changes a copy of a line's cells whenever the line is read */
         Table edited(
                 List<String> newColumns, SequencedMap<String, String> newTitles, Consumer<Map<String, String>> edit) {

@@ -173,6 +173,7 @@ public final class SheetReader {
 
     private boolean isHeader(TitleRow row) {
         return row.product().isPresent()
+                || WeekdayColumns.formGrid(row.columns().values())
                 || !row.columns().isEmpty()
                         && needed.stream()
                                 .map(Column::name)

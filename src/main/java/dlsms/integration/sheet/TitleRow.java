@@ -50,6 +50,9 @@ final class TitleRow {
         });
         recognize(known, Column::titles);
         recognize(known, Column::vague);
+        if (known.containsAll(WeekdayColumns.ALL)) {
+            recognizeWeekdays();
+        }
         known.stream().filter(Column::isDispensable).map(Column::name).forEach(this::ignoreIfAmbiguous);
         for (int place = 0; place < titles.size(); place++) {
             String name = columns.get(place);
@@ -100,6 +103,15 @@ final class TitleRow {
                         .findFirst()
                         .filter(column -> !taken.contains(column.name()))
                         .ifPresent(column -> columns.putIfAbsent(place, column.name())));
+    }
+
+    private void recognizeWeekdays() {
+        Set<String> taken = Set.copyOf(columns.values());
+        WeekdayColumns.in(titles).forEach((place, name) -> {
+            if (!mapped.contains(place) && !taken.contains(name)) {
+                columns.putIfAbsent(place, name);
+            }
+        });
     }
 
     private void ignoreIfAmbiguous(String name) {

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,60 @@ class HoursImportsTest {
         assertThat(report.counts().unchanged()).isZero();
         assertThat(report.problems().stream().map(ImportReport.Problem::row)).containsExactlyInAnyOrder(2, 3, 4, 5);
         assertThat(report.problems().toString()).contains("can be two dates", "Branch not found", "'early'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Location,Sunday,Monday,Tuesday,Wednesday,Thursday,Friday,Saturday",
+                "Library,Sun,Mon,Tues,Wed,Thu.,Fri,Sat",
+                "Bibliothek,So,Mo,Di,Mi,Do,Fr,Sonnabend",
+                "分馆,周日,周一,周二,星期三,周四,周五,周六",
+                ",\"Nov 01\nSunday\",Nov 02Monday,Nov 03 Tue,Nov 04 Wed,Nov 05 Thu,Nov 06 Fri,Nov 07 Sat"
+            })
+    void gridSetsTheWeek(String titles) {
+        String grid = titles + "\nMain Library,Noon – 10pm,\"9am - 12pm\n1pm - 5pm\",8-22 Uhr,7:30am - 2am,24 Hours,"
+                + "12am - 8pm,Closed\nBring your card after 10pm";
+        ImportReport report = take(grid);
+        assertThat(report.problems()).isEmpty();
+        assertThat(report.changes().toString())
+                .contains(
+                        "Main Library",
+                        "Mon 09:00-12:00 13:00-17:00, Tue 08:00-22:00, Wed 07:30-02:00",
+                        "Thu 00:00-24:00, Fri 00:00-20:00, Sat closed, Sun 12:00-22:00");
+        var here =
+                ok(one.useCases.openingSettings().at(call(), "Main Library", "").join());
+        assertThat(here.calendar()
+                        .openUntil(Instant.parse("2027-03-03T09:00:00Z"), Instant.parse("2027-03-09T00:00:00Z")))
+                .isEqualTo("2027-03-05T20:00:00Z");
+        assertThat(take(grid).changes()).isEmpty();
+    }
+
+    @Test
+    void unclearGridsAreRefused() {
+        Map.of(
+                        "branch,Mo,Di\nMain Library,8-20,",
+                        "the cell is empty",
+                        "branch,Mo,Di\nMain Library,8-20,9-5",
+                        "morning or afternoon",
+                        "branch,Mo,Di\nMain Library,8-20,8-20\n,21-22,21-22",
+                        "branch must not be empty",
+                        "branch,Mo,Di\nMain Library,8-20,8-20\nMain Library,9-18,9-18",
+                        "row 2",
+                        "Building,Mo-Fr,Weekend\nAnnex,8-20,closed",
+                        "'Building' may hold",
+                        "branch,Mo,Di-Fr,Sa\nMain Library,8-20,8-20,8-20",
+                        "'Di-Fr' may hold",
+                        "Mo-Fr,Fr\n8-20,8-18",
+                        "the same weekday",
+                        "Period,Mo,Di\n2027-07-01 - 2027-08-31,8-20,8-20",
+                        "column 'date'",
+                        "Dec 24 Thursday,Dec 25 Friday\n8-14,closed",
+                        "none of the first",
+                        "Mo,Di" + "\n8-20,8-20".repeat(5_001),
+                        "at most 5000")
+                .forEach((grid, why) ->
+                        assertThat(take(grid).problems().toString()).contains(why));
     }
 
     private ImportReport take(String table) {

@@ -165,6 +165,61 @@ class MappedImportsTest {
     }
 
     @Test
+    void gridOfWeekdaysCanBeMapped() {
+        assertThat(rows(preview("openingHours", "Site,Semaine,Samedi\nOak,8h-20h,fermé", """
+                'columns':[{'title':'Site','name':'branch'},{'title':'Semaine','name':'monday_to_friday'},
+                {'title':'Samedi','name':'saturday'}],
+                'words':[{'column':'saturday','word':'fermé','meaning':'closed'}]"""))
+                        .getFirst())
+                .startsWith("Oak; Mon 08:00-20:00")
+                .endsWith("Fri 08:00-20:00, Sat closed, Sun closed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2099-09-30,'',no",
+        "2020-09-30,'',yes",
+        "2099-09-30,9999-12-31,yes",
+        "2099-09-30,2020-01-01,no",
+        "0000-00-00,NULL,no",
+        "'',1,yes",
+        "01/02/2099,12/31/9999,yes",
+        "2958465,0,no"
+    })
+    void expiredAndRestrictedKohaPatronsAreBlocked(String expiry, String debarred, String blocked) {
+        String table = "cardnumber,surname,firstname,categorycode,dateexpiry,debarred,userid\n4711,Ott,Kim,UG,%s,%s,ko";
+        assertThat(rows(preview("users", table.formatted(expiry, debarred), "")).getFirst())
+                .contains("ko, name: Kim Ott, group: ug, card: 4711, blocked: " + blocked);
+    }
+
+    @Test
+    void accountDatesNeverUnblockAndAreNeverGuessed() {
+        store("users", "userid,dateexpiry\nk1,2020-01-01", "");
+        assertThat(store("users", "userid,dateexpiry\nk1,2099-01-01", "")).isEmpty();
+        assertThat(store("users", "userid,Valid until\nalind,2020-01-01", "")).isEmpty();
+        assertThat(problems(preview("users", "userid,dateexpiry\nk1,01/02/2027", "")))
+                .contains("not a clear date");
+    }
+
+    @Test
+    void libreBookingFileDamagedByASpreadsheetIsRefused() {
+        String table = """
+        'Name','Status','Schedule','Resource Type','Maximum Concurrent Reservations
+        R1''','Available','Default',''
+        'R2','Available','Default',''
+        """.replace('\'', '"');
+        assertThat(problems(preview("seats", table, PLACE.formatted("A")))).contains("part of the header row");
+    }
+
+    @Test
+    void hiddenSortKeysOfMrbsAreDropped() {
+        String table = "Name,Enabled,Description,Capacity,Notification emails,\nRoom 3Room 3,,,6,,\n1010,,,0,,";
+        assertThat(rows(preview("seats", table, PLACE.formatted("A"))))
+                .map(row -> row.split(";")[0])
+                .containsExactly("Elm, A, Room 3", "Elm, A, 1010");
+    }
+
+    @Test
     void unknownStatusBesideActiveIsRefused() {
         assertThat(problems(preview("seats", "label,Status\nR1,Active\nR2,Repair", PLACE.formatted("A"))))
                 .contains("Repair");

@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { value } from '../parts.js';
+import { weekdayName, weekdays } from '../weekdays.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {{column: string, word: string, meaning: string}} Word */
@@ -51,6 +52,8 @@ const names = {
   name: 'field.name',
   card: 'field.card',
   blocked: 'field.blocked',
+  valid_until: 'staff.column-valid-until',
+  blocked_until: 'staff.column-blocked-until',
   email: 'field.email',
   language: 'field.language',
   messages: 'field.messages',
@@ -71,7 +74,10 @@ const yesOrNo = ['active', 'closed', 'retired', 'blocked', 'power', 'monitor', '
   'standing', 'group_room'];
 
 /** @param {string} column */
-const nameOf = (column) => (names[column] ? say(names[column]) : column);
+function nameOf(column) {
+  const days = column.split('_to_').map((day) => weekdays.findIndex((each) => each === day.toUpperCase()));
+  return names[column] ? say(names[column]) : days.includes(-1) ? column : days.map((at) => weekdayName(at)).join('–');
+}
 
 /**
  * Returns the values that a column can have, or none if it takes any text.

@@ -1,0 +1,56 @@
+package dlsms.feature.imports;
+
+import static dlsms.feature.imports.PeopleColumns.BLOCKED_UNTIL;
+import static dlsms.feature.imports.PeopleColumns.VALID_UNTIL;
+
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.SheetFile;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides from a library system's dates whether an account is expired or restricted on the day of an import. */
+record AccountDates(LocalDate today, DateCells.Order order) {
+
+    /** How database exports write a missing date. */
+    private static final Set<String> NO_DATE = Set.of("", "NULL", "\\N", "0000-00-00");
+
+    /** The serial number of 9999-12-31, which means "for ever". */
+    private static final String LAST_SERIAL = "2958465";
+
+    /** Returns empty if the file has no such dates. */
+    static Optional<AccountDates> of(SheetFile.Table file, LocalDate today) {
+        if (Stream.of(VALID_UNTIL, BLOCKED_UNTIL).map(Column::name).noneMatch(file.columns()::contains)) {
+            return Optional.empty();
+        }
+        List<String> dates = file.lines().stream()
+                .flatMap(line -> Stream.of(line.cell(VALID_UNTIL), line.cell(BLOCKED_UNTIL)))
+                .distinct()
+                .toList();
+        return Optional.of(new AccountDates(today, DateCells.order(dates)));
+    }
+
+    /** Older versions of Koha store a restriction as 0 or 1 instead of a date. */
+    boolean block(SheetFile.Line line, TableRows rows) {
+        boolean isExpired = date(line, VALID_UNTIL, rows).filter(today::isAfter).isPresent();
+        boolean isRestricted = TableRows.answer(line.cell(BLOCKED_UNTIL))
+                .orElseGet(() ->
+                        date(line, BLOCKED_UNTIL, rows).filter(today::isBefore).isPresent());
+        return isExpired || isRestricted;
+    }
+
+    private Optional<LocalDate> date(SheetFile.Line line, Column column, TableRows rows) {
+        String cell = line.cell(column);
+        if (NO_DATE.contains(cell)) {
+            return Optional.empty();
+        }
+        Optional<LocalDate> date = cell.equals(LAST_SERIAL) ? Optional.of(LocalDate.MAX) : DateCells.date(cell, order);
+        if (date.isEmpty()) {
+            rows.problem(line, column, "'" + cell + "' is not a clear date: write it like 2026-12-24");
+        }
+        return date;
+    }
+}

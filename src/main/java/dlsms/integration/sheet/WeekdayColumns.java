@@ -1,0 +1,56 @@
+package dlsms.integration.sheet;
+
+import java.time.DayOfWeek;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The columns of a grid whose titles are weekdays, such as "Mon", "Mo-Fr" or "周六". */
+public final class WeekdayColumns {
+
+    public static final List<Column> ALL = Stream.concat(
+                    Stream.of(DayOfWeek.values()).map(day -> day.name().toLowerCase(Locale.ROOT)),
+                    Stream.of("monday_to_thursday", "monday_to_friday", "saturday_to_sunday"))
+            .map(name -> Column.titledOnly(name))
+            .toList();
+
+    private static final Map<Set<DayOfWeek>, String> NAMES =
+            ALL.stream().collect(Collectors.toMap(column -> days(column.name()), Column::name));
+
+    /** Matches the date in the titles of LibCal's weekly view, such as "Nov 05 Sunday". */
+    private static final Pattern DATE = Pattern.compile("^" + DayNames.MONTH + " [0-9]{1,2}", Pattern.CASE_INSENSITIVE);
+
+    private static final int TITLE_CHARS_MAX = 40;
+
+    private WeekdayColumns() {}
+
+    /** Returns the weekdays that a title or a column's name stands for. */
+    public static Set<DayOfWeek> days(String title) {
+        return title.length() > TITLE_CHARS_MAX ? Set.of() : Set.copyOf(TimeCells.weekdays(title.replace('_', ' ')));
+    }
+
+    /** A row with a single weekday is a data row of an ordinary table, not the header of a grid. */
+    static boolean formGrid(Collection<String> names) {
+        return NAMES.values().stream().filter(names::contains).count() > 1;
+    }
+
+    /** Returns the names of a grid's columns by position. Titles with dates count only if they cover a whole week. */
+    static Map<Integer, String> in(List<String> titles) {
+        boolean isDatedWeek = titles.stream().filter(DATE.asPredicate()).count() == DayOfWeek.values().length;
+        Map<Integer, String> found = new HashMap<>();
+        for (int place = 0; place < titles.size(); place++) {
+            String title = titles.get(place);
+            String name = NAMES.get(days(isDatedWeek ? DATE.matcher(title).replaceFirst("") : title));
+            if (name != null) {
+                found.put(place, name);
+            }
+        }
+        return formGrid(found.values()) ? found : Map.of();
+    }
+}
