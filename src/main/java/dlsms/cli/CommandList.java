@@ -27,6 +27,7 @@ final class CommandList {
         ALL.put("terms", TermsCommand.class);
         ALL.put("reservation", ReservationCommand.class);
         ALL.put("waitlist", WaitlistCommand.class);
+        ALL.put("loan", LoansCommand.class);
         ALL.put("user", UserCommand.class);
         ALL.put("accounts", AccountsCommand.class);
         ALL.put("rules", RulesCommand.class);

@@ -7,10 +7,12 @@ import dlsms.server.FatalCondition;
 import dlsms.wire.v1.BookingRules;
 import dlsms.wire.v1.BookingRulesServiceGrpc;
 import dlsms.wire.v1.BookingRulesTrial;
+import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ListBookingRulesRequest;
 import dlsms.wire.v1.TryBookingRulesRequest;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,6 +86,22 @@ final class RulesCommand {
             output.print(() -> text(trial), () -> Json.of(trial));
             return ExitCode.OK.number();
         }
+    }
+
+    @Command(
+            name = "import",
+            description = {
+                "Imports booking rules from a spreadsheet with one rule in each row.",
+                "Columns: branch, area, group, first_day, last_day, rule, value, explanation."
+            })
+    int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
+        return table.importTable(ImportServiceGrpc.getImportBookingRulesMethod(), options, Optional.empty());
+    }
+
+    @Command(name = "export", description = "Exports all booking rules to a new file that can be imported again.")
+    int save(@Mixin TableFiles table) {
+        return table.exportTable(
+                (client, request) -> client.callLong(ImportServiceGrpc.getExportBookingRulesMethod(), request));
     }
 
     private static String text(BookingRulesTrial trial) {

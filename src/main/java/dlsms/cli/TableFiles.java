@@ -271,7 +271,7 @@ final class TableFiles {
             return nameless;
         }
         String table = TextTable.of(
-                List.of("ROW", "", "RESERVATION", "CONFLICT"),
+                List.of("ROW", "", "WHO OR WHAT", "CONFLICT"),
                 report.getConflictsList(),
                 each -> List.of(
                         Integer.toString(each.getRow()),

@@ -45,8 +45,14 @@ class PermissionsIT {
     private static final Set<String> OF_ACCOUNTS = Set.of("GetUser", "ListUsers", "GetMessageSettings");
 
     /** The methods for staff that show only what every student sees, or that need a file to affect anything. */
-    private static final Set<String> WITHOUT_RECORDS =
-            Set.of("ExportSeats", "ExportOpeningHours", "FindHolidays", "ImportSeats", "ImportOpeningHours");
+    private static final Set<String> WITHOUT_RECORDS = Set.of(
+            "ExportSeats",
+            "ExportOpeningHours",
+            "FindHolidays",
+            "ImportSeats",
+            "ImportOpeningHours",
+            "ImportBookingRules",
+            "ExportBookingRules");
 
     private static WebNode node;
     private static EveryTransport transports;

@@ -2,6 +2,7 @@ package dlsms.core.codec;
 
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.command.AllocationCommand;
+import dlsms.core.seat.command.ImportLoans;
 import dlsms.core.seat.command.LendingCommand;
 import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.value.SeatId;
@@ -26,6 +27,7 @@ final class LendingCodec {
                         .setKind(add.kind().name())
                         .addAllLabels(add.labels())
                         .addAllSeatIds(add.seats().stream().map(SeatId::value).toList());
+            case ImportLoans list -> target.setImportLoans(LoanImportCodec.encode(list));
             case LoanCommand.OfPlace one -> put(target.setId(one.place()), one);
             case LoanCommand.OfLoan one -> put(target.setId(one.loan()), one);
             case AllocationCommand.Announce announce ->
@@ -93,6 +95,7 @@ final class LendingCodec {
             case ADD_LOAN_PLACES -> decode(command.getAddLoanPlaces());
             case SET_OUT_OF_ORDER -> new LoanCommand.SetOutOfOrder(id, command.getSetOutOfOrder());
             case REMOVE_LOAN_PLACE -> new LoanCommand.RemoveLoanPlace(id);
+            case IMPORT_LOANS -> LoanImportCodec.decode(command.getImportLoans());
             case LEND -> decode(id, command.getLend());
             case HAND_OVER ->
                 new LoanCommand.HandOver(
@@ -170,6 +173,7 @@ final class LendingCodec {
                 "add " + (add.labels().size() + add.seats().size()) + " places for loans";
             case LoanCommand.SetOutOfOrder set ->
                 "mark place " + set.place() + (set.outOfOrder() ? " as out of order" : " as repaired");
+            case ImportLoans list -> "import " + list.items().size() + " places with their loans";
             case LoanCommand.RemoveLoanPlace remove -> "remove place " + remove.place();
             case LoanCommand.Lend lend ->
                 "lend place " + lend.place() + " to user " + lend.user() + " from "

@@ -39,6 +39,8 @@ final class LoanDraft {
     private final SortedMap<Integer, Loan> loans = new TreeMap<>();
     private final SortedMap<Integer, Allocation> allocations = new TreeMap<>();
     private final SortedMap<Integer, Application> applications = new TreeMap<>();
+    private final SortedMap<Integer, LoanPlace> newPlaces = new TreeMap<>();
+    private final SortedSet<Integer> withdrawnLoans = new TreeSet<>();
     private final SortedSet<Integer> touchedPlaces = new TreeSet<>();
     private final SortedMap<Integer, Boolean> outOfOrder = new TreeMap<>(); // places that broke or were repaired
 
@@ -90,6 +92,27 @@ final class LoanDraft {
         events.add(SeatEvent.Changed.removed(cause, record));
     }
 
+    /** Adds a place. Unlike a repair, this doesn't reopen its seat. */
+    LoanPlace addPlace(LoanPlace place) {
+        events.add(SeatEvent.Changed.added(Cause.LOAN_PLACE_ADDED, place));
+        newPlaces.put(place.number(), place);
+        return place.outOfOrder() ? keep(place) : place;
+    }
+
+    /** Deletes a loan that may still hold its place. */
+    void withdraw(Loan loan) {
+        remove(Cause.LOAN_WITHDRAWN, loan);
+        withdrawnLoans.add(loan.number());
+        touch(loan.place());
+    }
+
+    Stream<Loan> loansAt(int place) {
+        return Stream.concat(
+                book.loansAt(place)
+                        .filter(loan -> !loans.containsKey(loan.number()) && !withdrawnLoans.contains(loan.number())),
+                loans.values().stream().filter(loan -> loan.place() == place));
+    }
+
     private <R extends LoanRecord> R keep(R record) {
         switch (record) {
             case Loan loan -> {
@@ -113,14 +136,11 @@ final class LoanDraft {
 
     /** Returns the periods in which loans and allocations hold the place. */
     Stream<Slot> promised(int place) {
-        Stream<Loan> lent = Stream.concat(
-                book.loansAt(place).filter(loan -> !loans.containsKey(loan.number())),
-                loans.values().stream().filter(loan -> loan.place() == place));
         Stream<Allocation> drawn = Stream.concat(
                 book.recentAllocations().filter(each -> !allocations.containsKey(each.number())),
                 allocations.values().stream());
         return Stream.concat(
-                lent.flatMap(loan -> loan.held().stream()),
+                loansAt(place).flatMap(loan -> loan.held().stream()),
                 drawn.filter(each -> each.holds(place, now())).map(Allocation::period));
     }
 
@@ -185,7 +205,12 @@ final class LoanDraft {
 
     private List<SeatEvent.Changed> changedSeats() {
         return touchedPlaces.stream()
-                .flatMap(place -> book.place(place).flatMap(this::seat).map(seat -> changed(seat, place)).stream())
+                .flatMap(place -> book
+                        .place(place)
+                        .or(() -> Optional.ofNullable(newPlaces.get(place)))
+                        .flatMap(this::seat)
+                        .map(seat -> changed(seat, place))
+                        .stream())
                 .filter(changed -> !changed.before().equals(changed.after()))
                 .toList();
     }

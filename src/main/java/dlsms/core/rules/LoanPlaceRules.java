@@ -97,7 +97,7 @@ final class LoanPlaceRules {
                 : new Decision(new Outcome.Imported(events.size(), 0), List.copyOf(events));
     }
 
-    private static String key(LoanPlace place) {
+    static String key(LoanPlace place) {
         return place.seat()
                 .map(SeatId::toString)
                 .orElseGet(() -> String.join("\n", place.branch(), place.area(), TypedText.key(place.label())));

@@ -14,6 +14,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.ImportLoans;
 import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.state.LoanBook;
 import dlsms.core.seat.value.Level;
@@ -41,6 +42,7 @@ final class LoanRules {
         var draft = new LoanDraft(context);
         return switch (command) {
             case LoanCommand.AddLoanPlaces add -> LoanPlaceRules.add(context, add);
+            case ImportLoans list -> new LoanImport(context, policy).decide(list);
             case LoanCommand.SetOutOfOrder set ->
                 at(draft, set, place -> LoanPlaceRules.setOutOfOrder(draft, place, set.outOfOrder(), policy));
             case LoanCommand.RemoveLoanPlace remove -> at(draft, remove, place -> LoanPlaceRules.remove(draft, place));
@@ -110,7 +112,7 @@ final class LoanRules {
                 .filter(any -> draft.book().loans().size() >= LoanLimits.LOANS_MAX);
     }
 
-    /** Adds a loan. One log entry adds at most one. */
+    /** Adds a loan. A log entry may call this only once. */
     static Loan make(LoanDraft draft, int place, UserId user, int allocation, Loan.Term term) {
         int number = LoanBook.nextNumber(draft.book().loans());
         return draft.add(
@@ -119,7 +121,7 @@ final class LoanRules {
     }
 
     /** Returns whether the loan is so short that its holder needs no reminder of the end. */
-    private static boolean isShort(LoanDraft draft, Slot slot) {
+    static boolean isShort(LoanDraft draft, Slot slot) {
         return draft.context().rest(slot).length().compareTo(LoanLimits.ENDS_SOON) <= 0;
     }
 

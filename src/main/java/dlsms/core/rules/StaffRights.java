@@ -11,6 +11,7 @@ import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.AllocationCommand;
 import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.ImportLoans;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.LendingCommand;
 import dlsms.core.seat.command.LoanCommand;
@@ -97,6 +98,7 @@ final class StaffRights {
                 ? state.user(one.user()).stream().allMatch(StaffRights::isOrdinary)
                 : command instanceof AccountCommand
                         || command instanceof SeatCommand.SetTexts
+                        || command instanceof ImportLoans
                         || command instanceof ImportReservations
                         || command instanceof PrivacyCommand.SetTerms
                         || command instanceof PrivacyCommand.NoteExport;
@@ -138,6 +140,7 @@ final class StaffRights {
             case SeatCommand.SetTexts _ -> Stream.empty();
             case SeatCommand.ChangePlace change ->
                 Stream.of(named(state, change.scope().branch()));
+            case ImportLoans _ -> Stream.empty();
             case LendingCommand lending -> Stream.of(of(state, lending));
             case SeatCommand.InitializeCluster _, SeatCommand.RaiseLevel _, SeatCommand.Operation _ -> Stream.empty();
             case SeatCommand.Tick _, SeatCommand.SetTimeBack _, SeatCommand.RenewTimeZone _ -> Stream.empty();
@@ -159,6 +162,7 @@ final class StaffRights {
     private static Optional<String> of(SeatState state, LendingCommand command) {
         LoanBook book = state.loans();
         return switch (command) {
+            case ImportLoans _ -> Optional.empty();
             case LoanCommand.AddLoanPlaces add -> named(state, add.branch());
             case LoanCommand.OfPlace one -> book.place(one.place()).map(LoanPlace::branch);
             case LoanCommand.OfLoan one ->

@@ -143,6 +143,10 @@ public enum Cause {
     SEAT_LENT,
     /** A place was lent to a user. */
     LOAN_MADE,
+    /** An import added or corrected the loan. */
+    LOAN_IMPORTED,
+    /** The loan was deleted, because an imported file lacks it. */
+    LOAN_WITHDRAWN,
     /** The loan moved to a place that its holder ranked higher in the application. */
     LOAN_MOVED,
     LOAN_EXTENDED,

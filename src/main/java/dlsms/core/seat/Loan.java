@@ -91,6 +91,14 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
         return !isOver(now) || key.isOut();
     }
 
+    /** Returns whether an import may correct or delete the loan without undoing a draw, an extension or a return. */
+    public boolean canBeReimported() {
+        return allocation == 0
+                && !term.extended()
+                && term.ended().isEmpty()
+                && (key.isOut() || key.state() == LoanKey.State.NOT_GIVEN);
+    }
+
     public Loan at(int other) {
         return new Loan(number, other, user, allocation, term, key, toldOfEnd);
     }

@@ -20,6 +20,14 @@ public record LoanPlace(
         SEAT
     }
 
+    public LoanPlace withNumber(int next) {
+        return new LoanPlace(next, branch, area, label, kind, seat, outOfOrder);
+    }
+
+    public LoanPlace withKind(Kind next) {
+        return new LoanPlace(number, branch, area, label, next, seat, outOfOrder);
+    }
+
     public LoanPlace withOutOfOrder(boolean next) {
         return new LoanPlace(number, branch, area, label, kind, seat, next);
     }

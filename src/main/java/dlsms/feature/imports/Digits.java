@@ -75,6 +75,12 @@ final class Digits {
         return GROUPED.matcher(id).matches() ? NO_DIGIT.matcher(id).replaceAll("") : id;
     }
 
+    /** Removes formatting from the number on a locker or key. Numbers of rooms such as 1.00 and 1.203 are kept. */
+    static String repairedLabel(String typed) {
+        String label = TypedText.clean(typed);
+        return label.endsWith(".0") ? repairedNumber(label) : repaired(label);
+    }
+
     /** Removes spreadsheet formatting from an ordinary number, such as a room's capacity. */
     static String repairedNumber(String typed) {
         String number = TypedText.clean(typed);

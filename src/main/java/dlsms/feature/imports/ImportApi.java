@@ -30,12 +30,16 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     private static final String EXCEL = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
     private static final String CSV = "text/csv; charset=utf-8";
 
+    private final RuleImports rules;
+    private final LoanImports loans;
     private final Imports imports;
     private final HoursImports hours;
     private final ReservationImports reservations;
     private final ImportQueue queue;
 
     public ImportApi(Gateway gateway, ImportQueue queue) {
+        this.rules = new RuleImports(gateway, queue);
+        this.loans = new LoanImports(gateway, queue);
         this.imports = new Imports(gateway, queue);
         this.hours = new HoursImports(gateway, queue);
         this.reservations = new ReservationImports(gateway, queue);
@@ -50,6 +54,35 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     @Override
     public void exportUsers(ExportRequest request, StreamObserver<HttpBody> to) {
         export(Imports.Kind.PEOPLE, request, to);
+    }
+
+    @Override
+    public void importBookingRules(ImportRequest request, StreamObserver<ImportReport> to) {
+        Replies.send(
+                to,
+                incoming -> rules.take(incoming.call(""), upload(request), request.getValidateOnly()),
+                ImportApi::message);
+    }
+
+    @Override
+    public void exportBookingRules(ExportRequest request, StreamObserver<HttpBody> to) {
+        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
+        Replies.send(to, incoming -> rules.export(incoming.read(), excel), file -> file(file, excel));
+    }
+
+    @Override
+    public void importLoans(ImportRequest request, StreamObserver<ImportReport> to) {
+        Replies.send(
+                to,
+                incoming -> loans.take(
+                        incoming.call(""), upload(request), request.getValidateOnly(), request.getRemoveMissing()),
+                ImportApi::message);
+    }
+
+    @Override
+    public void exportLoans(ExportRequest request, StreamObserver<HttpBody> to) {
+        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
+        Replies.send(to, incoming -> loans.export(incoming.read(), excel), file -> file(file, excel));
     }
 
     @Override

@@ -96,7 +96,7 @@ final class KnownNames {
         return Optional.empty();
     }
 
-    private static boolean fits(String typed, String name) {
+    static boolean fits(String typed, String name) {
         return typed.isEmpty() || TypedText.same(typed, name);
     }
 }

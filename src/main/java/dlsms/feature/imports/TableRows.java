@@ -101,6 +101,21 @@ final class TableRows {
         return cell;
     }
 
+    /** Reads a required whole number, or reports a problem. */
+    Optional<Integer> number(SheetFile.Line line, Column column, int min, int max) {
+        String cell = line.cell(column);
+        Optional<Integer> number = Optional.of(TypedText.clean(cell))
+                .filter(text -> !text.matches("[1-9][0-9]*[.,]000")) // 1.000 can be one or a thousand
+                .map(Digits::repairedNumber)
+                .filter(text -> text.matches("[0-9]{1,9}"))
+                .map(Integer::valueOf)
+                .filter(value -> value >= min && value <= max);
+        if (number.isEmpty()) {
+            problem(line, column, "'" + cell + "' must be a number from " + min + " to " + max + ", in digits only");
+        }
+        return number;
+    }
+
     Optional<Boolean> answer(SheetFile.Line line, Column column) {
         if (line.cell(column).isEmpty()) {
             return Optional.empty();

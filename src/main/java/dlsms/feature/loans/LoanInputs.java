@@ -4,15 +4,14 @@ import dlsms.core.lot.PublicNumber;
 import dlsms.core.seat.AllocationTerms;
 import dlsms.core.seat.LoanLimits;
 import dlsms.core.seat.Refusal;
-import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.value.TextRule;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
+import dlsms.service.LoanPeriods;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,24 +20,9 @@ import java.util.stream.Stream;
 /** Validates the terms of loans and allocations. Checks that depend on the state are left to the rules. */
 final class LoanInputs {
 
-    private static final int LAST_YEAR = 9_000;
     private static final Pattern WEB_ADDRESS = Pattern.compile("https://[^\\s\\p{Z}/?#@]+([/?#][^\\s\\p{Z}]*)?");
 
     private LoanInputs() {}
-
-    static Optional<Failure> days(RuleTerms.Days days, int extensionDays) {
-        long length = ChronoUnit.DAYS.between(days.first(), days.last()) + 1;
-        return Inputs.unless(
-                        days.first().getYear() >= 1970 && days.first().getYear() <= LAST_YEAR,
-                        "first_day",
-                        "first_day is a day of the years 1970 to " + LAST_YEAR)
-                .or(() -> Inputs.unless(length >= 1, "last_day", "last_day must not be before first_day"))
-                .or(() -> Inputs.unless(
-                        length <= LoanLimits.LOAN_DAYS_MAX,
-                        "last_day",
-                        "a loan has at most " + LoanLimits.LOAN_DAYS_MAX + " days"))
-                .or(() -> Inputs.between("extension_days", extensionDays, 0, LoanLimits.EXTENSION_DAYS_MAX));
-    }
 
     static Result<Inputs.Success> check(AllocationTerms terms) {
         return Inputs.check(
@@ -49,7 +33,7 @@ final class LoanInputs {
                 Inputs.required(TextRule.BRANCH, terms.branch()),
                 Inputs.unless(!terms.places().isEmpty(), "place_ids", "an allocation needs at least one place"),
                 limit("allocationPlacesMax", terms.places().size(), LoanLimits.ALLOCATION_PLACES_MAX),
-                days(terms.days(), terms.extensionDays()),
+                LoanPeriods.check(terms.days(), terms.extensionDays()),
                 applicants(terms.applicants()),
                 number("number", terms.number(), terms.applyUntil(), "apply_until_time"),
                 number("substitute", terms.substitute(), terms.number().time(), "the first number"),

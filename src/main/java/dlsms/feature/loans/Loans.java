@@ -17,6 +17,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import dlsms.service.LoanPeriods;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -149,7 +150,7 @@ public final class Loans {
         boolean leaksReason =
                 command.cancelReservations() && !call.actor().reason().isEmpty();
         return Inputs.check(
-                        LoanInputs.days(command.days(), command.extensionDays()),
+                        LoanPeriods.check(command.days(), command.extensionDays()),
                         Inputs.unless(
                                 !leaksReason,
                                 "reason",

@@ -70,7 +70,7 @@ public final class BookingSettings {
     }
 
     /** Validates the command and returns it with its strings normalized. */
-    static Result<SeatCommand.SetBookingRules> checked(SeatCommand.SetBookingRules typed) {
+    public static Result<SeatCommand.SetBookingRules> checked(SeatCommand.SetBookingRules typed) {
         RuleTerms terms = typed.terms();
         var texts = new TreeMap<BookingRule, String>();
         return Inputs.check(

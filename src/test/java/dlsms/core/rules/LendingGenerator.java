@@ -19,6 +19,7 @@ import dlsms.core.seat.command.AllocationCommand.EnterNumber;
 import dlsms.core.seat.command.AllocationCommand.RemoveTicket;
 import dlsms.core.seat.command.AllocationCommand.TakeOut;
 import dlsms.core.seat.command.AllocationCommand.Withdraw;
+import dlsms.core.seat.command.ImportLoans;
 import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.command.LoanCommand.AddLoanPlaces;
 import dlsms.core.seat.command.LoanCommand.EndLoan;
@@ -46,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Generates random loan and allocation commands for a {@link Term}. */
 public final class LendingGenerator implements CommandGenerator {
@@ -134,7 +136,12 @@ public final class LendingGenerator implements CommandGenerator {
     }
 
     private Drawn ofLoan(LoanBook book, Instant now) {
-        int kind = dice.nextInt(12);
+        int kind = dice.nextInt(14);
+        if (kind >= 12) {
+            return staff(new ImportLoans(Stream.generate(() -> imported(book, now))
+                    .limit(dice.nextInt(1, 3))
+                    .toList()));
+        }
         if (kind == 0 || book.loans().isEmpty() && kind < 2) {
             return staff(new Lend(dice.nextInt(1, 8), student(), days(now), 30, dice.nextBoolean()));
         }
@@ -156,6 +163,28 @@ public final class LendingGenerator implements CommandGenerator {
             case 10 -> staff(book.loan(loan).map(LendingGenerator::renewal).orElse(new Remind(loan)));
             default -> by(holder, new EndLoan(loan, false));
         };
+    }
+
+    /** Adds or corrects a loan at a known or new place, and may remove the place's other loans. */
+    private ImportLoans.Item imported(LoanBook book, Instant now) {
+        LoanPlace place = book.place(dice.nextInt(9))
+                .orElse(new LoanPlace(0, "Main", "Attic", "C2", LoanPlace.Kind.CARREL, Optional.empty(), false));
+        List<Loan> chosen =
+                book.loansAt(place.number()).filter(any -> dice.nextBoolean()).toList();
+        Optional<Loan> corrected = chosen.stream().findFirst().filter(any -> dice.nextBoolean());
+        var row = new ImportLoans.Row(
+                corrected.map(Loan::number).orElse(0),
+                corrected.map(Loan::user).orElseGet(this::student),
+                dice.nextInt(5) == 0 ? Term.days(now, -9, -2) : days(now),
+                30,
+                Optional.of(new ImportLoans.Key("", dice.nextInt(4) == 0)).filter(any -> dice.nextBoolean()));
+        return new ImportLoans.Item(
+                place.withOutOfOrder(dice.nextInt(8) == 0),
+                List.of(row),
+                chosen.stream()
+                        .map(Loan::number)
+                        .filter(number -> number != row.loan())
+                        .toList());
     }
 
     /** Lends the place to the same user for the following month. */
@@ -202,7 +231,7 @@ public final class LendingGenerator implements CommandGenerator {
                         new SeatCommand.ChangeSeat(
                                 seat,
                                 dice.nextInt(3) == 0
-                                        ? SeatChanges.closed(new Slot(now, now.plus(Duration.ofDays(10))), "Paint")
+                                        ? SeatChanges.closed(new Slot(now, now.plus(Duration.ofDays(90))), "Paint")
                                         : Library.closed(dice.nextBoolean()),
                                 SeatCommand.WhenReserved.CANCEL);
                     case 6, 7 ->

@@ -18,6 +18,7 @@ import dlsms.core.seat.command.AllocationCommand;
 import dlsms.core.seat.command.AllocationCommand.Apply;
 import dlsms.core.seat.command.AllocationCommand.EnterNumber;
 import dlsms.core.seat.command.AllocationCommand.Withdraw;
+import dlsms.core.seat.command.ImportLoans;
 import dlsms.core.seat.command.LendingCommand;
 import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.state.LoanBook;
@@ -210,14 +211,14 @@ class LendingProperties {
     }
 
     @Example
-    void randomWalksCoverEveryCauseAndEveryCommandNeedsLevelTwo() {
+    void randomWalksCoverEveryCauseAndEveryCommandNeedsItsLevel() {
         var causes = EnumSet.noneOf(Cause.class);
         var commands = new HashSet<Class<?>>();
         for (int seed = 0; seed < 60; seed++) {
             var walk = new LendingWalk(seed);
             for (int step = 0; step < STEPS; step++) {
                 if (walk.step().command() instanceof LendingCommand command) {
-                    assertThat(command.since()).isEqualTo(Level.TWO);
+                    assertThat(command.since()).isEqualTo(command instanceof ImportLoans ? Level.THREE : Level.TWO);
                     commands.add(command.getClass());
                 }
             }

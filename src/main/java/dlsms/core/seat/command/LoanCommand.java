@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** A command about a loan, or about a place that can be lent. */
-public sealed interface LoanCommand extends LendingCommand {
+public sealed interface LoanCommand extends LendingCommand
+        permits LoanCommand.AddLoanPlaces, LoanCommand.OfPlace, LoanCommand.OfLoan, ImportLoans {
 
     /** A command about one loan place. */
     sealed interface OfPlace extends LoanCommand {

@@ -25,6 +25,16 @@ const names = {
   area: 'staff.column-area',
   date: 'staff.column-date',
   last_day: 'staff.column-last-day',
+  first_day: 'lending.first-day',
+  kind: 'lending.kind',
+  out_of_order: 'lending.place-broken',
+  extension_days: 'lending.extension-days',
+  key: 'lending.key',
+  key_status: 'staff.column-key-status',
+  rule: 'staff.column-rule',
+  value: 'staff.column-value',
+  explanation: 'staff.explanation',
+  time_zone: 'staff.time-zone',
   day: 'staff.column-day',
   weekday: 'staff.column-weekday',
   number: 'staff.column-number',
@@ -71,7 +81,7 @@ const names = {
 };
 
 const yesOrNo = ['active', 'closed', 'retired', 'blocked', 'power', 'monitor', 'window', 'quiet', 'accessible',
-  'standing', 'group_room'];
+  'standing', 'group_room', 'out_of_order'];
 
 /** @param {string} column */
 function nameOf(column) {
@@ -85,6 +95,14 @@ function nameOf(column) {
  * @param {string} column
  */
 function meanings(kind, column) {
+  if (column === 'kind') {
+    return [{ id: 'locker', text: say('lending.kind-LOCKER') }, { id: 'carrel', text: say('lending.kind-CARREL') },
+      { id: 'seat', text: say('lending.kind-SEAT') }];
+  }
+  if (column === 'key_status') {
+    return [{ id: 'issued', text: say('lending.key-OUT') }, { id: 'code', text: say('lending.code-OUT') },
+      { id: 'none', text: say('lending.key-NOT_GIVEN') }];
+  }
   if (kind === 'users' && column === 'status') {
     return [{ id: 'active', text: nameOf('active') }, { id: 'blocked', text: nameOf('blocked') }];
   }

@@ -1,0 +1,166 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanKey;
+import dlsms.core.seat.LoanLimits;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.ImportLoans;
+import dlsms.core.seat.state.LoanBook;
+import dlsms.core.seat.value.Slot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The import of one list of loan places and loans. */
+final class LoanImport {
+
+    private final RuleContext context;
+    private final Policy policy;
+    private final LoanBook book;
+    private final SortedSet<String> placeKeys = new TreeSet<>(); // filled when the first place is added
+    private final SortedSet<Integer> changedPlaces = new TreeSet<>();
+    private int placesAdded;
+    private int loansAdded;
+
+    LoanImport(RuleContext context, Policy policy) {
+        this.context = context;
+        this.policy = policy;
+        this.book = context.state().loans();
+    }
+
+    Decision decide(ImportLoans command) {
+        List<SeatEvent> events = new ArrayList<>();
+        for (int at = 0; at < command.items().size(); at++) {
+            ImportLoans.Item item = command.items().get(at);
+            var draft = new LoanDraft(context);
+            Decision decision = item.place().number() == 0 ? add(draft, item) : change(draft, item);
+            if (decision.outcome() instanceof Outcome.Rejected rejected) {
+                return Decision.of(rejected.ofItem(at + 1));
+            }
+            events.addAll(decision.events());
+        }
+        return new Decision(new Outcome.Imported(placesAdded, changedPlaces.size()), List.copyOf(events));
+    }
+
+    private Decision add(LoanDraft draft, ImportLoans.Item item) {
+        LoanPlace wanted = item.place();
+        if (!context.state().places().hasBranch(wanted.branch())) {
+            return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
+        }
+        if (wanted.seat().isPresent()
+                && wanted.seat().flatMap(context.state()::seat).isEmpty()) {
+            return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
+        }
+        if (placeKeys.isEmpty()) {
+            book.places().forEach(place -> placeKeys.add(LoanPlaceRules.key(place)));
+        }
+        if (!placeKeys.add(LoanPlaceRules.key(wanted))) {
+            return Decision.of(Refusal.PLACE_IN_USE.rejected());
+        }
+        if (book.places().size() + placesAdded >= LoanLimits.LOAN_PLACES_MAX) {
+            return Decision.of(Refusal.limitReached("loanPlacesMax", LoanLimits.LOAN_PLACES_MAX));
+        }
+        int number = LoanBook.nextNumber(book.places()) + placesAdded;
+        placesAdded += 1;
+        return setLoans(draft, draft.addPlace(wanted.withNumber(number)), item);
+    }
+
+    private Decision change(LoanDraft draft, ImportLoans.Item item) {
+        LoanPlace after = item.place();
+        Optional<LoanPlace> before = book.place(after.number())
+                .filter(place -> place.withKind(after.kind())
+                        .withOutOfOrder(after.outOfOrder())
+                        .equals(after));
+        if (before.isEmpty() || !changedPlaces.add(after.number())) {
+            return Decision.of(Refusal.LOAN_PLACE_UNKNOWN.rejected());
+        }
+        if (!before.get().equals(after)) {
+            if (book.recentAllocations().anyMatch(each -> each.terms().has(after.number()))) {
+                return Decision.of(Refusal.PLACE_IN_USE.rejected());
+            }
+            if (after.seat()
+                    .flatMap(context.state()::seat)
+                    .filter(seat -> seat.details().retired())
+                    .isPresent()) {
+                return Decision.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
+            }
+            draft.change(Cause.LOAN_PLACE_CHANGED, before.get(), after);
+        }
+        return setLoans(draft, after, item);
+    }
+
+    private Decision setLoans(LoanDraft draft, LoanPlace place, ImportLoans.Item item) {
+        SortedMap<Integer, Loan> changeable = new TreeMap<>();
+        book.loansAt(place.number()).filter(Loan::canBeReimported).forEach(loan -> changeable.put(loan.number(), loan));
+        for (int number : item.removed()) {
+            if (!changeable.containsKey(number)) {
+                return Decision.of(Refusal.LOAN_UNKNOWN.rejected());
+            }
+            draft.withdraw(changeable.remove(number));
+        }
+        List<Loan> stored = new ArrayList<>();
+        for (ImportLoans.Row row : item.loans()) {
+            Optional<Loan> before = Optional.ofNullable(changeable.remove(row.loan()))
+                    .filter(loan -> loan.user().equals(row.user()));
+            if (row.loan() != 0 && before.isEmpty()) {
+                return Decision.of(Refusal.LOAN_UNKNOWN.rejected());
+            }
+            if (context.state()
+                    .user(row.user())
+                    .filter(user -> !user.isErased())
+                    .isEmpty()) {
+                return Decision.of(Refusal.USER_UNKNOWN.rejected());
+            }
+            stored.add(store(draft, place, row, before));
+        }
+        return conflict(draft, place, stored).map(Decision::of).orElseGet(() -> draft.done(place, false, policy));
+    }
+
+    private Loan store(LoanDraft draft, LoanPlace place, ImportLoans.Row row, Optional<Loan> before) {
+        Slot slot = LoanRules.slot(context, place.branch(), row.days());
+        var term = new Loan.Term(row.days(), slot, row.extensionDays(), false, Optional.empty());
+        LoanKey key = before.map(Loan::key)
+                .filter(old -> ImportLoans.Key.of(old).equals(row.key()))
+                .map(old -> slot.end().isAfter(draft.now()) ? old.withoutReminders() : old)
+                .or(() -> row.key()
+                        .map(given ->
+                                new LoanKey(LoanKey.State.OUT, given.name(), given.isCode(), draft.now(), List.of())))
+                .orElse(LoanKey.NONE);
+        int number = before.map(Loan::number).orElse(LoanBook.nextNumber(book.loans()) + loansAdded);
+        var after = new Loan(number, place.number(), row.user(), 0, term, key, LoanRules.isShort(draft, slot));
+        if (before.isPresent()) {
+            return draft.change(Cause.LOAN_IMPORTED, before.get(), after);
+        }
+        loansAdded += 1;
+        return draft.add(Cause.LOAN_IMPORTED, after);
+    }
+
+    /** Checks the place after all of its changes, so that their order doesn't matter. */
+    private Optional<Outcome.Rejected> conflict(LoanDraft draft, LoanPlace place, List<Loan> stored) {
+        if (place.outOfOrder() && draft.loansAt(place.number()).anyMatch(loan -> !loan.isOver(draft.now()))) {
+            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.shown()));
+        }
+        if (stored.stream()
+                .filter(loan -> !loan.isOver(draft.now()))
+                .map(loan -> context.rest(loan.term().slot()))
+                .anyMatch(rest ->
+                        draft.promised(place.number()).filter(rest::overlaps).count() > 1)) {
+            return Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.shown()));
+        }
+        if (draft.loansAt(place.number()).filter(loan -> loan.key().isOut()).count() > 1) {
+            return Optional.of(Refusal.KEY_STILL_OUT.rejected());
+        }
+        return book.loans().size() + loansAdded > LoanLimits.LOANS_MAX
+                ? Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,70 @@
+package dlsms.feature.imports;
+
+import dlsms.integration.sheet.SheetFile;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects what an import would change, for its report. Not thread-safe. */
+final class ChangeList {
+
+    private final List<ImportReport.Change> shown = new ArrayList<>();
+    private final Map<ImportReport.Kind, Integer> counts = new EnumMap<>(ImportReport.Kind.class);
+    private int unchanged;
+
+    /**
+     * Records the differences between two versions of a record, and returns whether there are any.
+     *
+     * @param before the stored values by name; empty for a new record
+     */
+    boolean compare(int row, String title, Map<String, String> before, Map<String, String> after) {
+        if (before.equals(after)) {
+            unchanged += 1;
+            return false;
+        }
+        add(new ImportReport.Change(
+                row,
+                before.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED,
+                title,
+                differences(before, after)));
+        return true;
+    }
+
+    void missing(String title, Map<String, String> values) {
+        add(new ImportReport.Change(0, ImportReport.Kind.MISSING, title, differences(Map.of(), values)));
+    }
+
+    private static String differences(Map<String, String> before, Map<String, String> after) {
+        return Stream.concat(after.keySet().stream(), before.keySet().stream())
+                .distinct()
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .map(name -> name + ": " + (before.containsKey(name) ? before.get(name) + " → " : "")
+                        + after.getOrDefault(name, "not set"))
+                .collect(Collectors.joining(", "));
+    }
+
+    private void add(ImportReport.Change change) {
+        counts.merge(change.kind(), 1, Integer::sum);
+        if (shown.size() < ImportReport.SHOWN_MAX) {
+            shown.add(change);
+        }
+    }
+
+    int count(ImportReport.Kind kind) {
+        return counts.getOrDefault(kind, 0);
+    }
+
+    ImportReport report(SheetFile.Table table, TableRows cells) {
+        var total = new ImportReport.Counts(
+                count(ImportReport.Kind.ADDED),
+                count(ImportReport.Kind.CHANGED),
+                unchanged,
+                count(ImportReport.Kind.MISSING),
+                cells.problemCount());
+        return ImportReport.checked(table.format(), table.ignored(), List.copyOf(shown), total, cells.problems());
+    }
+}

@@ -1,0 +1,246 @@
+package dlsms.feature.imports;
+
+import dlsms.core.hours.ClockTime;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand.SetBookingRules;
+import dlsms.core.seat.value.TextRule;
+import dlsms.feature.settings.BookingSettings;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.RemarkLines;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.TimeCells;
+import dlsms.service.Problem;
+import dlsms.service.Result;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A spreadsheet of booking rules. Each row sets one rule for a place, a group and a date range. Not thread-safe. */
+final class RuleTable {
+
+    private static final Column RULE = Column.of("rule", "Regel", "规则");
+    private static final Column VALUE = Column.of("value", "Wert", "值");
+    private static final Column EXPLANATION = Column.of("explanation", "Erklärung", "Begründung", "说明");
+    private static final List<Column> TARGET =
+            List.of(SeatTable.BRANCH, SeatTable.AREA, PeopleColumns.GROUP, DayRangeCells.FIRST, DayRangeCells.LAST);
+
+    static final TableSource SOURCE = new TableSource(
+            "BOOKING_RULES",
+            new SheetReader(
+                    Stream.concat(TARGET.stream(), Stream.of(RULE, VALUE, EXPLANATION))
+                            .toList(),
+                    RULE),
+            line -> RemarkLines.isOne(line, RULE));
+
+    private static final Map<String, BookingRule> RULES =
+            Stream.of(BookingRule.values()).collect(Collectors.toMap(rule -> Column.key(rule.field()), rule -> rule));
+
+    private final ImportJob job;
+    private final TableRows cells;
+    private final DayRangeCells dates;
+    private final Map<Scope, Scope> storedNames = new HashMap<>();
+    private final Map<Target, RuleSet> sets = new LinkedHashMap<>();
+    private boolean hasSeenBranch;
+
+    /** The place, group and days to which a set of rules applies. */
+    record Target(Scope scope, Optional<RuleTerms.Days> days) {
+
+        static Target of(BookingRules rules) {
+            return new Target(rules.scope(), rules.terms().days());
+        }
+
+        String title() {
+            return (scope.branch().isEmpty() ? "all seats" : scope.branch())
+                    + (scope.area().isEmpty() ? "" : ", " + scope.area())
+                    + (scope.group().isEmpty() ? "" : ", group " + scope.group())
+                    + days.map(range -> ", " + range.first() + " to " + range.last())
+                            .orElse("");
+        }
+    }
+
+    /** @param row the number of the set's first row */
+    record RuleSet(int row, SetBookingRules command) {}
+
+    private RuleTable(SheetFile.Table table, ImportJob job, TableRows cells) {
+        this.job = job;
+        this.cells = cells;
+        this.dates = new DayRangeCells(table, cells);
+    }
+
+    /** Returns the sets of rules in a table. Problems are reported to {@code cells}. */
+    static Map<Target, RuleSet> read(SheetFile.Table table, ImportJob job, TableRows cells) {
+        Optional<String> refusal = refusal(table);
+        if (refusal.isPresent()) {
+            cells.problem(refusal.get());
+            return Map.of();
+        }
+        var read = new RuleTable(table, job, cells);
+        for (SheetFile.Line line : table.lines()) {
+            ImportJob.checkCancelled();
+            if (read.sets.size() <= PlaceRecord.NUMBERS_MAX) { // the caller reports the limit
+                read.command(line).ifPresent(command -> read.add(line, command));
+            }
+        }
+        return read.sets;
+    }
+
+    /** An unknown column may hold the place, group or days. Ignoring it would apply its rules too widely. */
+    private static Optional<String> refusal(SheetFile.Table table) {
+        if (!table.columns().contains(VALUE.name())) {
+            return Optional.of("no column has the title 'value'");
+        }
+        boolean isComplete = TARGET.stream().map(Column::name).allMatch(table.columns()::contains);
+        return table.lines().stream()
+                .flatMap(line -> line.others().keySet().stream())
+                .findFirst()
+                .filter(any -> !isComplete)
+                .map(title -> "the unknown column '" + title + "' may say where the rules apply: map or ignore it");
+    }
+
+    private Optional<SetBookingRules> command(SheetFile.Line line) {
+        int problems = cells.problemCount();
+        var values = new TreeMap<BookingRule, Integer>();
+        var texts = new TreeMap<BookingRule, String>();
+        BookingRule rule = RULES.get(Column.key(line.cell(RULE)));
+        if (rule == null) {
+            cells.problem(line, RULE, "'" + line.cell(RULE) + "' is not the name of a rule, such as minutes_max");
+        } else if (rule.kind() == BookingRule.Kind.TEXT) {
+            texts.put(rule, cells.text(line, VALUE, any -> Optional.empty()).orElse(""));
+        } else {
+            number(line, rule).ifPresent(value -> values.put(rule, value));
+        }
+        var terms = new RuleTerms(
+                texts,
+                days(line),
+                cells.text(line, EXPLANATION, TextRule.EXPLANATION).orElse(""));
+        var typed = new SetBookingRules(scope(line), values, terms);
+        return cells.problemCount() == problems ? checked(line, typed) : Optional.empty();
+    }
+
+    private Optional<SetBookingRules> checked(SheetFile.Line line, SetBookingRules typed) {
+        return switch (BookingSettings.checked(typed)) {
+            case Result.Ok<SetBookingRules> ok -> Optional.of(ok.value());
+            case Result.Failed<SetBookingRules> failed -> {
+                cells.problem(line.row(), "", Problem.of(failed.failure()).text());
+                yield Optional.empty();
+            }
+        };
+    }
+
+    private Optional<Integer> number(SheetFile.Line line, BookingRule rule) {
+        String cell = line.cell(VALUE);
+        if (rule.kind() == BookingRule.Kind.NUMBER) {
+            return cells.number(line, VALUE, rule.min(), rule.max());
+        }
+        boolean isFlag = rule.kind() == BookingRule.Kind.FLAG;
+        Optional<Integer> value = isFlag
+                ? TableRows.answer(cell).map(yes -> yes ? 1 : 0)
+                : TimeCells.minutes(cell).stream().boxed().findFirst();
+        if (value.isEmpty()) {
+            cells.problem(line, VALUE, "'" + cell + "' must be " + (isFlag ? "yes or no" : "a time, such as 08:00"));
+        }
+        return value;
+    }
+
+    private Optional<RuleTerms.Days> days(SheetFile.Line line) {
+        return line.cell(DayRangeCells.FIRST).isEmpty()
+                        && line.cell(DayRangeCells.LAST).isEmpty()
+                ? Optional.empty()
+                : dates.day(line, DayRangeCells.FIRST)
+                        .flatMap(first ->
+                                dates.day(line, DayRangeCells.LAST).map(last -> new RuleTerms.Days(first, last)));
+    }
+
+    private Scope scope(SheetFile.Line line) {
+        String branch = line.cell(SeatTable.BRANCH);
+        if (branch.isEmpty() && hasSeenBranch) { // as with merged cells
+            cells.problem(line, SeatTable.BRANCH, "repeat the branch in each row, and put rules for all seats first");
+        }
+        hasSeenBranch |= !branch.isEmpty();
+        return new Scope(
+                branch,
+                line.cell(SeatTable.AREA),
+                cells.text(line, PeopleColumns.GROUP, TextRule.GROUP).orElse(""));
+    }
+
+    /** Adds a row's rule to the earlier rows of the same target. */
+    private void add(SheetFile.Line line, SetBookingRules rule) {
+        Scope scope = storedNames.computeIfAbsent(
+                rule.scope(),
+                typed -> job.read(state -> state.places().find(typed).orElse(typed)));
+        var target = new Target(scope, rule.terms().days());
+        cells.once(line, RULE, target + Column.key(line.cell(RULE)));
+        RuleSet earlier = sets.getOrDefault(target, new RuleSet(line.row(), rule));
+        var values = new TreeMap<>(earlier.command().values());
+        values.putAll(rule.values());
+        var texts = new TreeMap<>(earlier.command().terms().texts());
+        texts.putAll(rule.terms().texts());
+        List<String> explanations = Stream.of(earlier.command(), rule)
+                .map(each -> each.terms().explanation())
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList();
+        if (explanations.size() > 1) {
+            cells.problem(line, EXPLANATION, "an earlier row for " + target.title() + " has another explanation");
+        }
+        var terms = new RuleTerms(texts, target.days(), explanations.isEmpty() ? "" : explanations.getFirst());
+        sets.put(target, new RuleSet(earlier.row(), new SetBookingRules(scope, values, terms)));
+    }
+
+    /** Returns the rules and their explanation by name, for the preview. */
+    static Map<String, String> fields(Map<BookingRule, Integer> values, RuleTerms terms) {
+        Map<String, String> fields = valueCells(values, terms);
+        if (!terms.explanation().isEmpty()) {
+            fields.put(EXPLANATION.name(), terms.explanation());
+        }
+        return fields;
+    }
+
+    private static Map<String, String> valueCells(Map<BookingRule, Integer> values, RuleTerms terms) {
+        Map<String, String> all = new LinkedHashMap<>();
+        values.forEach((rule, value) -> all.put(
+                rule.field(),
+                switch (rule.kind()) {
+                    case TIME_OF_DAY -> ClockTime.text(value);
+                    case FLAG -> value > 0 ? "yes" : "no";
+                    case NUMBER, TEXT -> value.toString();
+                }));
+        terms.texts().forEach((rule, text) -> all.put(rule.field(), text));
+        return all;
+    }
+
+    /** Returns the titles and rows of an export. */
+    static List<List<String>> rows(List<BookingRules> all) {
+        List<List<String>> rows = new ArrayList<>(List.of(SOURCE.reader().names()));
+        for (BookingRules set :
+                all.stream().sorted(Comparator.comparing(BookingRules::scope)).toList()) {
+            Scope scope = set.scope();
+            RuleTerms terms = set.terms();
+            String first = terms.days().map(days -> days.first().toString()).orElse("");
+            String last = terms.days().map(days -> days.last().toString()).orElse("");
+            valueCells(set.values(), terms)
+                    .forEach((rule, value) -> rows.add(List.of(
+                            scope.branch(),
+                            scope.area(),
+                            scope.group(),
+                            first,
+                            last,
+                            rule,
+                            value,
+                            terms.explanation())));
+        }
+        return rows;
+    }
+}

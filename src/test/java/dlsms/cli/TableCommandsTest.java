@@ -1,0 +1,38 @@
+package dlsms.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TableCommandsTest {
+
+    @Test
+    void loansAndRulesAreImportedWithAMappingAndExported(@TempDir Path folder) throws IOException {
+        try (var node = new NodeAtHand(folder, Map.of())) {
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> node.type("rules", "list").out().contains("offer_minutes"));
+            assertThat(importAndExport(node, folder, "loan", "Box,area\nL1,Hall", "Box=label"))
+                    .contains("Main Library,Hall,L1,locker");
+            assertThat(importAndExport(node, folder, "rules", "Limit,value\nminutes_max,90", "Limit=rule"))
+                    .contains("Main Library,,,,,minutes_max,90");
+        }
+    }
+
+    private static String importAndExport(NodeAtHand node, Path folder, String noun, String table, String column)
+            throws IOException {
+        Path in = Files.writeString(folder.resolve("in.csv"), table);
+        NodeAtHand.Said said =
+                node.type(noun, "import", in.toString(), "--column", column, "--set", "branch=Main Library", "--yes");
+        assertThat(said.code()).as(said.text()).isZero();
+        Path out = folder.resolve(noun + ".csv");
+        node.type(noun, "export", out.toString());
+        return Files.readString(out);
+    }
+}
