@@ -4,7 +4,9 @@ import dlsms.core.statemachine.OutageDetector;
 import dlsms.engine.node.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** The system clocks, with an adjustable offset on the wall clock. */
 public final class MovableClock implements Clock {
@@ -13,6 +15,7 @@ public final class MovableClock implements Clock {
     public static final OutageDetector NO_OUTAGES = new OutageDetector(Duration.ofDays(36_500));
 
     private final AtomicLong aheadMicros = new AtomicLong();
+    private volatile Supplier<Instant> wall = Instant::now;
 
     @Override
     public long nanos() {
@@ -21,13 +24,19 @@ public final class MovableClock implements Clock {
 
     @Override
     public long wallMicros() {
-        Instant now = Instant.now();
+        Instant now = wall.get();
         return now.getEpochSecond() * 1_000_000 + now.getNano() / 1_000 + aheadMicros.get();
     }
 
     public Instant now() {
         long micros = wallMicros();
         return Instant.ofEpochSecond(micros / 1_000_000, micros % 1_000_000 * 1_000);
+    }
+
+    /** Stops the wall clock at a time that is not in its past. */
+    public void stopAt(Instant time) {
+        Instant base = time.minus(aheadMicros.get(), ChronoUnit.MICROS);
+        wall = () -> base;
     }
 
     public void forward(Duration by) {

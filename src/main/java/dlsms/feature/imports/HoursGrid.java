@@ -74,7 +74,7 @@ final class HoursGrid {
         if (Set.copyOf(covered).size() < covered.size()) {
             return Optional.of("two columns cover the same weekday: ignore one of them");
         }
-        List<String> allowed = Stream.concat(Stream.of(BRANCH, AREA), days.stream())
+        List<String> allowed = Stream.concat(Stream.of(BRANCH, AREA, HoursZones.ZONE), days.stream())
                 .map(Column::name)
                 .toList();
         boolean isComplete =

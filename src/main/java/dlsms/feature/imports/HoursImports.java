@@ -49,11 +49,13 @@ public final class HoursImports {
     }
 
     /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */
-    private static ImportReport take(ImportJob job, SheetFile.Table file, How how) {
+    private ImportReport take(ImportJob job, SheetFile.Table file, How how) {
         var cells = new TableRows(Calendars.NONE);
         boolean isGrid = HoursGrid.isOne(file);
         SheetFile.Table table = isGrid ? HoursGrid.prepared(file) : file;
-        List<PlaceHours> places = isGrid ? HoursGrid.places(table, cells) : HoursTable.places(table, cells);
+        List<PlaceHours> hours = isGrid ? HoursGrid.places(table, cells) : HoursTable.places(table, cells);
+        List<PlaceHours> places =
+                cells.problemCount() > 0 ? hours : HoursZones.addTo(hours, table, gateway.now(), cells);
         HoursTable.reportUntitledPlace(table, job, cells);
         int problemsBefore = cells.problemCount();
         List<PlaceChange> changes = places.stream()

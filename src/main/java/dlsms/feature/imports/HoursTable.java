@@ -53,7 +53,8 @@ final class HoursTable {
                                     WEEKDAY,
                                     OPENS,
                                     CLOSES,
-                                    REASON),
+                                    REASON,
+                                    HoursZones.ZONE),
                             WeekdayColumns.ALL.stream())
                     .toList(),
             DAY,
@@ -93,13 +94,13 @@ final class HoursTable {
             cells.problem("a table of opening hours has at most " + ROWS_MAX + " rows");
             return List.of();
         }
-        var read = new HoursTable(table, cells);
+        var read = new HoursTable(table.without(HoursZones::isOnlyZone), cells);
         Optional<String> noTimes = read.noTimes();
         if (noTimes.isPresent()) {
             cells.problem(noTimes.get());
             return List.of();
         }
-        for (SheetFile.Line line : table.lines()) {
+        for (SheetFile.Line line : read.table.lines()) {
             ImportJob.checkCancelled();
             read.take(line);
             if (read.dayCount > DAYS_MAX) {
@@ -306,8 +307,12 @@ final class HoursTable {
                 DAY.name(),
                 OPENS.name(),
                 CLOSES.name(),
-                REASON.name()));
+                REASON.name(),
+                HoursZones.ZONE.name()));
         for (OpeningHours set : all) {
+            set.zone()
+                    .ifPresent(zone ->
+                            rows.add(List.of(set.scope().branch(), set.scope().area(), "", "", "", "", zone.zone())));
             if (!set.hours().week().isEmpty()) {
                 for (DayOfWeek day : DayOfWeek.values()) {
                     add(
@@ -324,7 +329,7 @@ final class HoursTable {
 
     private static void add(List<List<String>> rows, Scope scope, String day, SpecialDay open) {
         if (open.open().isEmpty()) {
-            rows.add(List.of(scope.branch(), scope.area(), day, "closed", "", open.reason()));
+            rows.add(List.of(scope.branch(), scope.area(), day, "closed", "", open.reason(), ""));
         }
         open.open()
                 .forEach(span -> rows.add(List.of(
@@ -333,6 +338,7 @@ final class HoursTable {
                         day,
                         ClockTime.text(span.from()),
                         ClockTime.text(span.until()),
-                        open.reason())));
+                        open.reason(),
+                        "")));
     }
 }

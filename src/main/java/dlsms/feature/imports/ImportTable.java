@@ -41,6 +41,11 @@ interface ImportTable<W, R extends StateRecord> {
         return line;
     }
 
+    /** Returns the file with the changes to its cells that depend on the existing records. */
+    default SheetFile.Table prepared(SheetFile.Table file, List<R> known) {
+        return file;
+    }
+
     /** Reads a row. Problems are reported to {@code rows}. */
     W row(SheetFile.Line line, TableRows rows);
 

@@ -17,7 +17,6 @@ import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Imports and exports lockers, carrels and their loans. An import validates the whole file first. Thread-safe. */
@@ -130,7 +129,7 @@ record LoanImports(Gateway gateway, ImportQueue queue) {
         return gateway.read(call, this::snapshot)
                 .thenCompose(result ->
                         gateway.runAsync(() -> result.map(all -> SheetWriter.file(new StoredLoans(all).rows(), excel))))
-                .thenCompose(file -> Exports.recorded(gateway, call, Optional.empty(), file));
+                .thenCompose(file -> Exports.recorded(gateway, call, "loans", file));
     }
 
     private StoredLoans.Snapshot snapshot(SeatState state) {

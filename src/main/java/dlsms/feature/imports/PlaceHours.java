@@ -3,6 +3,7 @@ package dlsms.feature.imports;
 import dlsms.core.hours.ClockTime;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
@@ -23,23 +24,43 @@ import java.util.stream.Collectors;
  *
  * @param row the number of the place's first row
  * @param week the rows for each weekday; empty to leave the weekly hours unchanged
+ * @param zone empty to leave the time zone unchanged
  */
-record PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, SortedMap<LocalDate, DayRows> special) {
+record PlaceHours(
+        int row,
+        Scope scope,
+        SortedMap<DayOfWeek, DayRows> week,
+        SortedMap<LocalDate, DayRows> special,
+        Optional<ZoneOffsets> zone) {
 
     /** The maximum number of days that a report lists for one place. */
     private static final int DAYS_SHOWN_MAX = 20;
+
+    PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, SortedMap<LocalDate, DayRows> special) {
+        this(row, scope, week, special, Optional.empty());
+    }
 
     SeatCommand.SetOpeningHours command(Optional<OpeningHours> before, boolean cancelReservations) {
         var days = new TreeMap<LocalDate, SpecialDay>();
         special.forEach((date, rows) -> days.put(date, new SpecialDay(rows.open(), rows.reason())));
         return new SeatCommand.SetOpeningHours(
                 scope,
-                week.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new SeatCommand.UsualHours(before.flatMap(OpeningHours::zone), openDays())),
+                week.isEmpty() && zone.isEmpty() ? Optional.empty() : Optional.of(usual(before)),
                 days,
                 new TreeSet<>(),
                 cancelReservations);
+    }
+
+    /** A zone that stays the same keeps its stored offsets. */
+    private SeatCommand.UsualHours usual(Optional<OpeningHours> before) {
+        return new SeatCommand.UsualHours(
+                before.flatMap(OpeningHours::zone)
+                        .filter(old ->
+                                zone.stream().allMatch(named -> named.zone().equals(old.zone())))
+                        .or(() -> zone),
+                before.filter(any -> week.isEmpty())
+                        .map(set -> set.hours().week())
+                        .orElseGet(this::openDays));
     }
 
     /**
@@ -65,6 +86,7 @@ record PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, Sort
     /** Returns the hours as they were parsed, for staff to check. */
     String text() {
         List<String> days = new ArrayList<>();
+        zone.ifPresent(named -> days.add("time zone " + named.zone()));
         if (!week.isEmpty()) {
             for (DayOfWeek day : DayOfWeek.values()) { // weekdays without a row are closed
                 List<OpenSpan> open = week.containsKey(day) ? week.get(day).open() : List.of();

@@ -21,6 +21,7 @@ import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,9 +67,10 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     private static final Column CLOSED_FROM =
             Column.of("closed_from", "Closed from", "Gesperrt ab", "Gesperrt von", "关闭开始");
     private static final Column CLOSED_UNTIL = Column.of("closed_until", "Closed until", "Gesperrt bis", "关闭结束");
+    private static final Column CLOSED_ZONE = Column.of("closed_zone");
     private static final Column CLOSED_REASON =
             Column.of("closed_reason", "Reason", "Reason for closing", "Grund", "Sperrgrund", "原因");
-    private static final Column RETIRED = Column.of("retired", "Removed", "Ausgemustert", "Entfernt", "停用");
+    static final Column RETIRED = Column.of("retired", "Removed", "Ausgemustert", "Entfernt", "停用");
     private static final Column X = Column.of("plan_x", "x", "Plan x");
     private static final Column Y = Column.of("plan_y", "y", "Plan y");
     private static final SortedMap<SeatFeature, Column> FEATURES = new TreeMap<>(Map.of(
@@ -97,7 +99,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                             features(Level.ONE).values().stream(),
                             TEXTS.values().stream(),
                             features(Level.TWO).values().stream(),
-                            Stream.of(CAPACITY, ACTIVE))
+                            Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE))
                     .flatMap(columns -> columns)
                     .toList(),
             BRANCH);
@@ -148,6 +150,11 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         Column key = line.cell(LABEL).isEmpty() ? NUMBER : LABEL;
         return RemarkLines.isOne(line, key)
                 && !ROW_LABEL.matcher(line.cell(key)).matches();
+    }
+
+    @Override
+    public SheetFile.Table prepared(SheetFile.Table file, List<Seat> known) {
+        return ExportedSeats.withoutNewNumbers(file, known.size());
     }
 
     @Override
@@ -241,8 +248,10 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     }
 
     private static Optional<SeatDetails.Closing> closing(SheetFile.Line line, Scope place, TableRows rows) {
-        Optional<Instant> from = rows.moment(line, CLOSED_FROM, place, false);
-        Optional<Instant> until = rows.moment(line, CLOSED_UNTIL, place, true);
+        // An export names the zone, because an empty cluster gets its seats before its time zones.
+        Function<LocalDateTime, Instant> zone = rows.zone(line, CLOSED_ZONE, place);
+        Optional<Instant> from = rows.moment(line, CLOSED_FROM, zone, false);
+        Optional<Instant> until = rows.moment(line, CLOSED_UNTIL, zone, true);
         Optional<String> reason = rows.text(line, CLOSED_REASON, TextRule.REASON);
         if (line.cell(CLOSED_FROM).isEmpty() != line.cell(CLOSED_UNTIL).isEmpty()) {
             rows.problem(
@@ -420,6 +429,9 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         TEXTS.forEach((field, column) ->
                 cells.add(new Cell(column.name(), seat.details().texts().getOrDefault(field, ""))));
         features(Level.TWO).forEach(addFeature);
+        cells.add(new Cell(
+                CLOSED_ZONE.name(),
+                closing.map(any -> calendars.at(seat).zone().zone()).orElse("")));
         return cells;
     }
 

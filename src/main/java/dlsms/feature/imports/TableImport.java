@@ -34,7 +34,8 @@ final class TableImport<W, R extends StateRecord> {
         this.table = table;
         this.file = file;
         this.calendars = job.read(SeatState::calendars);
-        this.rows = new CheckedRows<>(table, file, job.read(table::all), calendars);
+        List<R> known = job.read(table::all);
+        this.rows = new CheckedRows<>(table, table.prepared(file, known), known, calendars);
     }
 
     /**

@@ -9,7 +9,10 @@ import dlsms.core.seat.value.TypedText;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.TimeCells;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -134,17 +137,31 @@ final class TableRows {
     }
 
     /**
-     * Parses a date and time in the place's time zone.
+     * Parses a local date and time.
      *
      * @param isEnd whether a date without a time means the end of that day rather than its start
      */
-    Optional<Instant> moment(SheetFile.Line line, Column column, Scope typed, boolean isEnd) {
+    Optional<Instant> moment(SheetFile.Line line, Column column, Function<LocalDateTime, Instant> zone, boolean isEnd) {
         String cell = line.cell(column);
-        Optional<Instant> moment = TimeCells.dateTime(cell, isEnd).map(zone(typed)::instant);
+        Optional<Instant> moment = TimeCells.dateTime(cell, isEnd).map(zone);
         if (moment.isEmpty() && !cell.isEmpty()) {
             problem(line, column, "'" + cell + "' is no time, such as 2026-12-24 08:00");
         }
         return moment;
+    }
+
+    /** Returns the conversion from local time in the cell's time zone, or in the place's if the cell is empty. */
+    Function<LocalDateTime, Instant> zone(SheetFile.Line line, Column column, Scope place) {
+        String cell = line.cell(column);
+        if (!cell.isEmpty()) {
+            try {
+                ZoneId named = ZoneId.of(cell);
+                return time -> time.atZone(named).toInstant();
+            } catch (DateTimeException e) {
+                problem(line, column, "'" + cell + "' is not a time zone, such as Europe/Berlin");
+            }
+        }
+        return zone(place)::instant;
     }
 
     private ZoneOffsets zone(Scope typed) {

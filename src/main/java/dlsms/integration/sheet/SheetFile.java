@@ -46,6 +46,16 @@ public sealed interface SheetFile {
                     .toList();
         }
 
+        /** Returns the table with a function applied to each line whenever it is read. */
+        public Table map(UnaryOperator<Line> change) {
+            return new Table(
+                    format,
+                    columns,
+                    titles,
+                    product,
+                    new LineView(lines.size(), index -> change.apply(lines.get(index))));
+        }
+
         /** Returns the table with a column under another name, or ignored if that name is empty. */
         public Table renamed(Column column, String name) {
             UnaryOperator<String> rename = old -> old.equals(column.name()) ? name : old;

@@ -79,7 +79,7 @@ class ImportsTest {
         ImportReport done = take(Imports.Kind.SEATS, bytes(closed.formatted("1.3.2030 8:00", "2030-03-02")), false);
         assertThat(done.changes().getFirst().what())
                 .isEqualTo("closed_from:  → 2030-03-01 08:00, closed_until:  → 2030-03-03 00:00,"
-                        + " closed_reason:  → Painters");
+                        + " closed_reason:  → Painters" + ", closed_zone:  → UTC");
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         byte[] file = ((Result.Ok<byte[]>)
                         one.imports.export(call, Imports.Kind.SEATS, false).join())

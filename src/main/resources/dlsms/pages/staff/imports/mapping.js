@@ -44,6 +44,7 @@ const names = {
   active: 'staff.column-active',
   plan_x: 'staff.column-plan-x',
   plan_y: 'staff.column-plan-y',
+  closed_zone: 'staff.time-zone',
   closed_from: 'staff.column-closed-from',
   closed_until: 'staff.column-closed-until',
   closed_reason: 'staff.column-closed-reason',
