@@ -64,11 +64,13 @@ final class Eligibility {
 
     /** Like {@link #refused}, but checks only the rules that bind users, and not whether the seat is available. */
     static Optional<Outcome.Rejected> refusedByRules(RuleContext context, Seat seat, SeatRequest request) {
-        return context.actor().staff()
+        return refusedByRules(RuledRequest.of(context, seat, request));
+    }
+
+    static Optional<Outcome.Rejected> refusedByRules(RuledRequest asked) {
+        return asked.context().actor().staff()
                 ? Optional.empty()
-                : first(
-                        RuledRequest.of(context, seat, request),
-                        each -> each.isRuleForUsers() && each != Requirement.DRAW_OVER);
+                : first(asked, each -> each.isRuleForUsers() && each != Requirement.DRAW_OVER);
     }
 
     private static Optional<Outcome.Rejected> first(RuledRequest asked, Predicate<Requirement> applies) {

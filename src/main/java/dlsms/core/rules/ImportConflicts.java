@@ -12,6 +12,7 @@ import dlsms.core.seat.value.ReservationId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks a reservation that is imported before its end. Its seat must exist. */
 public final class ImportConflicts {
@@ -34,10 +35,16 @@ public final class ImportConflicts {
      * Returns the first rule that would prevent the user from making the reservation now.
      *
      * @param replaced the reservation that the row replaces
+     * @param withdrawn all reservations that the file replaces or deletes
      * @param earlier the user's earlier rows in the same file
      */
     public static Optional<Outcome.Rejected> brokenRule(
-            SeatState state, Instant now, Row row, Optional<ReservationId> replaced, List<Row> earlier) {
+            SeatState state,
+            Instant now,
+            Row row,
+            Optional<ReservationId> replaced,
+            Set<ReservationId> withdrawn,
+            List<Row> earlier) {
         RuleContext context =
                 new RuleContext(state, Actor.SYSTEM, now).by(row.user()).about(row.slot());
         List<Reservation> made = earlier.stream()
@@ -50,6 +57,8 @@ public final class ImportConflicts {
                 replaced.flatMap(state::reservation),
                 made,
                 new PartyWish(row.extras().people(), List.of()));
-        return Eligibility.refusedByRules(context, state.seat(row.seat()).orElseThrow(), request);
+        return Eligibility.refusedByRules(
+                RuledRequest.of(context, state.seat(row.seat()).orElseThrow(), request)
+                        .without(withdrawn));
     }
 }

@@ -6,10 +6,12 @@ import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.state.LiveReservation;
+import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A request for a seat together with the data that its checks share. Every node runs these checks for every
@@ -35,6 +37,14 @@ record RuledRequest(
     /** Returns the user's other reservations that count towards a limit at the seat. */
     List<LiveReservation> countedWith(BookingRule limit) {
         return context.countedWith(limit, seat, user(), others);
+    }
+
+    /** Returns a copy in which some of the user's other reservations don't count. */
+    RuledRequest without(Set<ReservationId> ignored) {
+        List<LiveReservation> rest = others.stream()
+                .filter(each -> !ignored.contains(each.reservation().id()))
+                .toList();
+        return new RuledRequest(context, seat, request, rules, calendar, rest);
     }
 
     BookingPath path() {

@@ -132,15 +132,16 @@ public final class ReservationImports {
                 reader.hasStatus(),
                 reader.isOwnExport() ? Optional.of(new ExportedRows(known.users())) : Optional.empty());
         List<StoredReservation> missing = compare(rows, known, totals, now, choices.removeMissing());
-        ImportReport.Review review = new ReservationReview(rows, now, choices.skipConflicts()).run(job, cells);
+        List<StoredReservation> withdrawn = Stream.concat(
+                        rows.outdated(), missing.stream().filter(any -> choices.removeMissing()))
+                .toList();
+        ImportReport.Review review =
+                new ReservationReview(rows, withdrawn, now, choices.skipConflicts()).run(job, cells);
         String tooOld = without(
                 read.size() - kept.size(),
                 "that are older than the " + known.retention().days() + " days for which history is kept");
         String counted = without(kept.size() - uncounted.size(), "of days that are in the totals already");
         String assumed = reader.hasStatus() ? "" : ", without a status column, so new rows count as confirmed";
-        List<StoredReservation> withdrawn = Stream.concat(
-                        rows.outdated(), missing.stream().filter(any -> choices.removeMissing()))
-                .toList();
         Stream<ImportReport.Change> absent = missing.stream().map(each -> missing(each, known, choices));
         return new Preview(
                 rows,

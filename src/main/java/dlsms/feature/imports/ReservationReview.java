@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides which new and changed rows can be imported, and lists the conflicts for staff. Not thread-safe. */
 final class ReservationReview {
@@ -22,6 +24,7 @@ final class ReservationReview {
     private static final int CHECKED_ROWS_MAX = 100;
 
     private final NewReservations rows;
+    private final Set<ReservationId> withdrawn;
     private final Instant now;
     private final boolean skipsConflicts;
     private final Map<UserId, List<Row>> accepted = new HashMap<>();
@@ -29,7 +32,11 @@ final class ReservationReview {
     private int count;
     private int leftOut;
 
-    ReservationReview(NewReservations rows, Instant now, boolean skipsConflicts) {
+    ReservationReview(NewReservations rows, List<StoredReservation> withdrawn, Instant now, boolean skipsConflicts) {
+        this.withdrawn = withdrawn.stream()
+                .filter(StoredReservation::wasOpen)
+                .map(each -> new ReservationId(each.number()))
+                .collect(Collectors.toSet());
         this.rows = rows;
         this.now = now;
         this.skipsConflicts = skipsConflicts;
@@ -79,7 +86,7 @@ final class ReservationReview {
         Optional<Finding> found = rows.collision(entry)
                 .or(() -> ImportConflicts.obstacle(state, now, row).map(why -> why.text()))
                 .map(text -> new Finding(entry, text, true))
-                .or(() -> ImportConflicts.brokenRule(state, now, row, replaced, before)
+                .or(() -> ImportConflicts.brokenRule(state, now, row, replaced, withdrawn, before)
                         .map(why -> new Finding(entry, why.text(), skipsConflicts && replaced.isEmpty())));
         if (found.filter(Finding::isLeftOut).isEmpty()) {
             before.add(row);

@@ -78,4 +78,18 @@ class ImportConflictsTest extends ReservationImportFixture {
                 false);
         assertThat(stored()).extracting(each -> each.user().value()).containsExactly(1, 3);
     }
+
+    @Test
+    void rulesIgnoreReservationsThatTheFileReplacesOrDeletes() {
+        ok(propose(
+                STAFF,
+                new SeatCommand.SetBookingRules(
+                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1)))));
+        take(TITLES + row(1, -180, -120, "confirmed") + row(1, -300, -240, "confirmed"), false);
+        String newer = TITLES + row(1, -180, -120, "cancelled") + row(2, -420, -360, "confirmed");
+
+        assertThat(take(newer, true).review().count()).isOne();
+        choices = new ReservationImports.Choices(true, true);
+        assertThat(take(newer, true).review().conflicts()).isEmpty();
+    }
 }
