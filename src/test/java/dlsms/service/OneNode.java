@@ -141,7 +141,8 @@ public final class OneNode implements AutoCloseable {
         database = new RocksDatabase(place.folder(), self);
         var log = new RocksLogStore(database);
         machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT, MovableClock.NO_OUTAGES);
-        var raft = new RaftSettings(self, all, 4, 1, RaftSettings.Limits.DEFAULT);
+        long disk = log.membership().isPresent() ? database.disk() : 0; // a restored cluster names its disk
+        var raft = new RaftSettings(self, disk, Membership.ofVoters(all), 4, 1, RaftSettings.Limits.DEFAULT);
         var settings = new NodeSettings(raft, Duration.ofMillis(25), place.limits());
         node = new Node(settings, new NodePorts(place.log().apply(log), new NoDisk(), machine, peers, clock));
         gateway = new Gateway(node, machine);

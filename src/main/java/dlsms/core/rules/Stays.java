@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Stay;
@@ -22,10 +23,15 @@ final class Stays {
     /** Returns {@code next} as the continuation of {@code old}, with its guests, approval and proof of presence. */
     static Reservation continuing(RuleContext context, Reservation old, Reservation next) {
         Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
+        // The user of an imported reservation may not know this system yet, unless they make the change themselves.
+        boolean staysExempt = old.details().source().isPresent()
+                && old.details().noCheckIn()
+                && !context.actor().user().equals(old.user());
         return with(
                 context,
                 next.with(ReservationDetails.movedFrom(old)
-                        .withNoCheckIn(next.details().noCheckIn())
+                        .withSource(Optional.of(ImportSource.MOVED).filter(any -> staysExempt))
+                        .withNoCheckIn(staysExempt || next.details().noCheckIn())
                         .withInterrupted(staysInterrupted(context, old, next.slot()))),
                 new Stay(start, Optional.empty(), Optional.empty(), false));
     }

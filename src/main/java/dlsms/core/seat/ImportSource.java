@@ -3,6 +3,7 @@ package dlsms.core.seat;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.StableHash;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -15,21 +16,33 @@ public record ImportSource(String id, Optional<Instant> openUntil) {
 
     public static final int ID_CHARS_MAX = 100;
 
+    /** Marks the continuation of an imported reservation that staff or a closure have moved. */
+    public static final ImportSource MOVED = new ImportSource("", Optional.empty());
+
     /** Returns whether the reservation was imported and nobody has changed it since, so an import may replace it. */
     public static boolean isReplaceable(Reservation reservation) {
         ReservationDetails details = reservation.details();
         if (details.source().isEmpty()) {
-            // Level 2 marks imports and walk-ins alike, but a walk-in is checked in at the time of its creation.
+            // Level 2 marks imports and walk-ins alike.
             return details.equals(ReservationDetails.USUAL.withUncounted(true))
                     && !reservation.status().isOpen()
-                    && !reservation.checkedIn().equals(Optional.of(reservation.created()));
+                    && !mayBeWalkIn(reservation);
         }
         return !reservation.isContinued()
+                && details.origin().isEmpty()
                 && details.party().guests().isEmpty()
                 && !details.interrupted()
                 && details.source().get().openUntil().stream()
                         .allMatch(end -> reservation.status() != Reservation.Status.CANCELLED
                                 && end.equals(reservation.slot().end()));
+    }
+
+    /** A walk-in is created and checked in at its start. Imports of level 2 have no seconds. */
+    private static boolean mayBeWalkIn(Reservation reservation) {
+        Instant created = reservation.created();
+        return reservation.checkedIn().equals(Optional.of(created))
+                && (created.equals(reservation.slot().start())
+                        || !created.equals(created.truncatedTo(ChronoUnit.MINUTES)));
     }
 
     void hashInto(StableHash hash) {

@@ -4,14 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.Backup;
+import dlsms.core.storage.Restore;
+import dlsms.engine.raft.NodeId;
 import dlsms.service.OneNode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,5 +162,68 @@ class RepeatedImportsTest extends ReservationImportFixture {
         choices = new ReservationImports.Choices(false, true);
         take(TITLES + "S2021002,1" + hours(24, 25) + ",confirmed", false);
         assertThat(stored()).hasSize(3);
+    }
+
+    @Test
+    void onlyAMoveByTheUserEndsTheExemptionFromCheckingIn() {
+        String table = TITLES + row(1, -180, -120, "confirmed");
+        take(table, false);
+        ok(propose(
+                STAFF,
+                new SeatCommand.ChangeSeat(
+                        new SeatId(1), SeatChange.builder().maintenance(true).build(), SeatCommand.WhenReserved.MOVE)));
+        ok(propose(
+                STAFF, new SeatCommand.Move(new ReservationId(2), new SeatId(30), Optional.empty(), Optional.empty())));
+        assertThat(take(table + row(30, -200, -120, "confirmed"), false)
+                        .review()
+                        .leftOut())
+                .isEqualTo(2);
+        ok(propose(
+                ALICE, new SeatCommand.Move(new ReservationId(3), new SeatId(6), Optional.empty(), Optional.empty())));
+
+        assertThat(stored()).extracting(each -> each.details().noCheckIn()).containsExactly(true, true, true, false);
+    }
+
+    @Test
+    void rowOfLevelTwoCanBeCorrectedUnlessItLooksLikeAWalkIn(@TempDir Path folder) {
+        one.close();
+        one = OneNode.ofTheFirstLevel(folder);
+        one.raiseTo(Level.TWO);
+        String table = """
+                student_id,number,start,end,created,checked_in
+                S2021001,1,2023-07-13 09:00,11:00,09:05,09:05
+                S2021002,2,2023-07-13 09:00,11:00,09:00,09:00
+                """;
+        take(table, false);
+        one.raiseTo(Level.THREE);
+
+        ImportReport report = take(table.replace("11:00", "12:00"), true);
+        assertThat(report.counts().changed()).isOne();
+        assertThat(report.problems()).extracting(ImportReport.Problem::row).containsExactly(3);
+    }
+
+    @Test
+    void rowsStillMatchAfterARestore(@TempDir Path folder) {
+        String past = "source_id," + TITLES + "a," + row(1, 5_000, 5_060, "no-show");
+        take(past + "b," + row(2, -180, -120, "confirmed") + "c," + row(3, -120, -60, "confirmed"), false);
+        restoreInto(folder);
+
+        choices = new ReservationImports.Choices(false, true);
+        assertThat(take(past + "b," + row(4, -300, -240, "confirmed"), false).counts())
+                .isEqualTo(new ImportReport.Counts(0, 1, 1, 1, 0));
+        assertThat(stored()).extracting(each -> each.seat().value()).containsExactly(1, 4);
+    }
+
+    private void restoreInto(Path folder) {
+        var file = new ByteArrayOutputStream();
+        try (Backup backup = Backup.open(one.database(), InstantSource.system())) {
+            Stream.generate(backup::next)
+                    .takeWhile(Optional::isPresent)
+                    .forEach(piece -> file.writeBytes(piece.orElseThrow()));
+        }
+        one.close();
+        Restore.into(
+                new Restore.Target(folder, new NodeId("n1"), "", false), new ByteArrayInputStream(file.toByteArray()));
+        one = OneNode.withSampleData(folder);
     }
 }

@@ -10,7 +10,6 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
@@ -23,12 +22,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,17 +70,11 @@ abstract class ReservationImportFixture {
     }
 
     List<Reservation> stored() {
-        return ok(one.gateway
-                .read(
-                        call(STAFF),
-                        state -> IntStream.rangeClosed(1, state.lastIds().reservation())
-                                .mapToObj(ReservationId::new)
-                                .flatMap(id -> state
-                                        .reservation(id)
-                                        .or(() -> one.gateway.machine().past(id))
-                                        .stream())
-                                .toList())
-                .join());
+        List<Reservation> all = new ArrayList<>();
+        ok(one.gateway.read(call(STAFF), ReservationData::of).join())
+                .scan(one.gateway.machine(), Instant.EPOCH, all::add);
+        all.sort(Comparator.comparing(Reservation::id));
+        return all;
     }
 
     /** Returns a table row for a reservation of Alice, with times in minutes before now. */
