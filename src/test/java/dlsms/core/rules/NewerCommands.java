@@ -84,7 +84,10 @@ final class NewerCommands {
                 step.length() % 2 == 0
                         ? new PrivacyCommand.RenewCalendar(user)
                         : new PrivacyCommand.EndSession(user, now.minus(Duration.ofHours(step.length() % 30)));
-            case NOTE_EXPORT -> new PrivacyCommand.NoteExport(Optional.of(user).filter(any -> step.length() % 3 > 0));
+            case NOTE_EXPORT ->
+                new PrivacyCommand.NoteExport(
+                        Optional.of(user).filter(any -> step.length() % 3 > 0),
+                        step.length() % 6 == 0 ? "reservations" : "");
             case SET_TERMS ->
                 new PrivacyCommand.SetTerms(
                         step.length() == 0 ? "" : "Terms " + step.length(),

@@ -4,16 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Reservation;
-import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.value.Level;
-import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.SeatId;
-import dlsms.core.seat.value.UserId;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -76,17 +70,7 @@ class ReimportProperties {
         for (Step step : steps) {
             SeatChecks.run(library, step);
             if (random.nextInt(3) == 0) {
-                var row = new ImportReservations.Row(
-                        new UserId(random.nextInt(4)),
-                        new SeatId(step.seat()),
-                        step.slot(library.now()),
-                        Status.values()[random.nextInt(Status.values().length)],
-                        library.now(),
-                        Optional.empty(),
-                        Optional.of(""),
-                        ImportReservations.Extras.NONE);
-                var withdrawn = new ReservationId(library.state.lastIds().reservation() - random.nextInt(-2, 4));
-                library.does(new ImportReservations(List.of(row), 0, List.of(withdrawn)));
+                library.does(RandomImports.next(step, library.state, library.now(), random));
             }
         }
         return library;

@@ -1,9 +1,11 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,15 +23,18 @@ public final class StepGenerator implements CommandGenerator {
 
     private static final int STEPS_MAX = 300;
     private static final int JQWIK_SIZE = 1_000;
+    private static final int STEPS_PER_IMPORT = 15;
     private static final Arbitrary<List<Step>> LISTS =
             Arbitraries.frequencyOf(Tuple.of(1, Step.lists(STEPS_MAX)), Tuple.of(2, NewerSteps.lists(STEPS_MAX)));
 
     private final Random dice;
+    private final Random importDice; // separate, so that imports don't change the steps of a seed
     private final Level firstLevel;
     private final Deque<Step> steps = new ArrayDeque<>();
 
     public StepGenerator(long seed) {
         dice = new Random(seed);
+        importDice = new Random(~seed);
         firstLevel = dice.nextBoolean() ? Level.NEWEST : Level.values()[dice.nextInt(1, Level.values().length)];
     }
 
@@ -43,6 +48,9 @@ public final class StepGenerator implements CommandGenerator {
     public Drawn next(SeatState state, Instant now) {
         while (steps.isEmpty()) {
             steps.addAll(draw(dice));
+        }
+        if (state.level().compareTo(Level.THREE) >= 0 && importDice.nextInt(STEPS_PER_IMPORT) == 0) {
+            return new Drawn(Duration.ZERO, Actor.SYSTEM, RandomImports.next(steps.peek(), state, now, importDice));
         }
         Step step = steps.poll();
         return new Drawn(step.pauses(), step.asks(), step.command(now.plus(step.pauses()), state.lastIds()));

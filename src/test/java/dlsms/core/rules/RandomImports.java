@@ -1,0 +1,52 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** Generates imports of level 3, which add past or future rows, replace a recent reservation, or only withdraw one. */
+final class RandomImports {
+
+    private RandomImports() {}
+
+    static ImportReservations next(Step step, SeatState state, Instant now, Random random) {
+        int last = state.lastIds().reservation();
+        var withdrawn = new ReservationId(Math.max(1, last - random.nextInt(-2, 4)));
+        return new ImportReservations(
+                Stream.generate(() -> row(step, now, random))
+                        .limit(random.nextInt(3))
+                        .toList(),
+                0,
+                List.of(withdrawn));
+    }
+
+    private static ImportReservations.Row row(Step step, Instant now, Random random) {
+        Status status = Status.values()[random.nextInt(Status.values().length)];
+        Slot slot = step.slot(now.minus(Duration.ofHours(random.nextInt(3) == 0 ? 12 : 0)));
+        var extras = new ImportReservations.Extras(
+                random.nextInt(1, 3),
+                !status.isOpen() && random.nextInt(4) == 0,
+                Optional.of(slot.start()).filter(any -> !status.blocks() && random.nextBoolean()),
+                Optional.of(Proof.CODE).filter(any -> status == Status.COMPLETED && random.nextBoolean()));
+        return new ImportReservations.Row(
+                new UserId(random.nextInt(4)),
+                new SeatId(step.seat()),
+                slot,
+                status,
+                now,
+                Optional.empty(),
+                Optional.of(random.nextBoolean() ? "" : "id" + random.nextInt(3)),
+                extras);
+    }
+}
