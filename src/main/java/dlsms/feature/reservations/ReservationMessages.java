@@ -31,7 +31,7 @@ public final class ReservationMessages {
                 .setArea(detail.seat().area())
                 .setSeatLabel(detail.seat().label())
                 .setGroupRoom(detail.seat().isRoom())
-                .setStudentId(detail.user().studentId())
+                .setStudentId(reservation.isNameless() ? "" : detail.user().studentId())
                 .setUserName(detail.user().name());
         reservation.checkedIn().map(Convert::timestamp).ifPresent(message::setCheckInTime);
         if (reservation.status() == dlsms.core.seat.Reservation.Status.CONFIRMED && !reservation.startsAutomatically()

@@ -72,7 +72,7 @@ function optional(key, values) {
 
 /** @param {Partial<Schemas['NamedPerson']>} person */
 export const personName = ({ id = 0, name, student_id: studentId, erased }) =>
-  (erased ? say('did.erased-person', { id }) : name || studentId || '');
+  (erased ? say(id ? 'did.erased-person' : 'staff.imported-nameless', { id }) : name || studentId || '');
 
 /** @param {Entry} entry */
 function actorName({ actor = '', actor_id: id = 0 }) {

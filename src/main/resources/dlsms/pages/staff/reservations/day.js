@@ -8,7 +8,7 @@ import { bookFor } from './booking.js';
 import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show } from '../desk.js';
 import { keep, kept } from '../kept.js';
 import { openOn } from './open-times.js';
-import { openReservation } from './reservation.js';
+import { openReservation, userName } from './reservation.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 /** @typedef {import('../desk.js').Seat} Seat */
@@ -227,8 +227,8 @@ function block(each, others, seat) {
   return html`
     <button class="block ${kind} ${isMoved ? 'moved' : isLeft ? 'left' : ''}"
       data-reservation=${each.id} .reservation=${each}
-      title="${each.user_name}, ${times}, ${said}" aria-label="${each.user_name}, ${where}, ${times}, ${said}"
-      .style=${place(from, until)} @click=${() => openReservation(each)}><span>${mark}${each.user_name}${each.away
+      title="${userName(each)}, ${times}, ${said}" aria-label="${userName(each)}, ${where}, ${times}, ${said}"
+      .style=${place(from, until)} @click=${() => openReservation(each)}><span>${mark}${userName(each)}${each.away
         ? ` · ${said}` : ''}</span></button>`;
 }
 

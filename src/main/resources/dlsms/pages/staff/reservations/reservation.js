@@ -13,6 +13,9 @@ import { field, form, reason, seatChoices, select } from '../parts.js';
 /** @param {Reservation} each @param {string} what @param {object} [body] @returns {Promise<Reservation>} */
 const act = (each, what, body = {}) => ask(`/v1/reservations/${each.id}:${what}`, { verb: 'POST', body });
 
+/** @param {Reservation} each */
+export const userName = (each) => (each.user_id ? each.user_name ?? '' : say('staff.imported-nameless'));
+
 /**
  * Checks a user in, either on arrival or after a break.
  * @param {Reservation} each
@@ -143,9 +146,9 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
       ${say('staff.end')}</button>` : isFarAhead(each) ? nothing : html`
     <button type="button" autofocus @click=${() => press(() => act(each, 'checkIn'), 'staff.said-here')}>
       ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
-  open(() => form(each.user_name ?? '', html`
+  open(() => form(userName(each), html`
     <p>${sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) })}<br>
-      ${span(each)}<br><span class="small">${standing(each)} · ${each.student_id}</span></p>
+      ${span(each)}<br><span class="small">${[standing(each), each.student_id].filter(Boolean).join(' · ')}</span></p>
     ${particulars(each)}
     ${isOpen(each) ? html`<div class="pair">
       ${select(seatKind(wanted.seat), 'seat', seatChoices(fits), wanted.seat)}
