@@ -44,6 +44,7 @@ import java.util.stream.Stream;
 final class ReservationTable {
 
     private static final int NOON_MINUTES = 720;
+    private static final int SAMPLED_ROWS = 1_000;
     private static final Optional<String> NO_ID = Optional.of("");
     private static final Pattern POSITIVE = Pattern.compile("[1-9][0-9]{0,8}");
     private static final Duration LONGEST = Policy.DEFAULT.reservationMax();
@@ -68,9 +69,7 @@ final class ReservationTable {
             Calendars calendars,
             Instant now,
             TableRows cells) {
-        this.moments = new MomentCells(table.lines().stream()
-                .flatMap(
-                        line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN).map(line::cell)));
+        this.moments = moments(table);
         this.names = names;
         this.people = people;
         this.hasStatus = table.columns().contains(STATUS.name());
@@ -78,6 +77,21 @@ final class ReservationTable {
         this.calendars = calendars;
         this.now = now;
         this.cells = cells;
+    }
+
+    /** Infers the day/month order from the numbers in the dates, or else from the weekdays of starts without a year. */
+    private static MomentCells moments(SheetFile.Table table) {
+        List<SheetFile.Line> withoutYear = table.lines().stream()
+                .limit(SAMPLED_ROWS)
+                .filter(line -> MomentCells.lacksYear(line.cell(START)))
+                .toList();
+        Stream<String> dates = table.lines().stream()
+                .flatMap(
+                        line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN).map(line::cell));
+        return new MomentCells(dates)
+                .withOrderThat(parser -> withoutYear.stream()
+                        .allMatch(line -> parser.bookedMoment(line.cell(START), line.cell(CREATED))
+                                .isPresent()));
     }
 
     /** Returns false if the file has no status column, and so can't undo a cancellation or a no-show. */
@@ -258,7 +272,8 @@ final class ReservationTable {
     }
 
     private Optional<Moment> moment(SheetFile.Line line, Column column) {
-        Optional<Moment> moment = moments.moment(line.cell(column));
+        Optional<Moment> moment =
+                moments.moment(line.cell(column)).or(() -> moments.bookedMoment(line.cell(column), line.cell(CREATED)));
         if (moment.isEmpty()) {
             cells.problem(line, column, unreadable(line.cell(column), "time", "2026-12-24 08:00"));
         }
@@ -266,6 +281,11 @@ final class ReservationTable {
     }
 
     private static String unreadable(String cell, String kind, String example) {
+        if (MomentCells.lacksYear(cell)) {
+            return "'" + cell
+                    + "' has no year, and its weekday and the column 'created' don't determine one: write it like "
+                    + example;
+        }
         String why = DateCells.isAmbiguous(cell.split(" ")[0]) ? "can be two dates" : "is no " + kind;
         return "'" + cell + "' " + why + ": write it like " + example;
     }

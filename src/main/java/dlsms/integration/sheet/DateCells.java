@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -80,7 +81,11 @@ public final class DateCells {
     public enum Order {
         DAY_FIRST,
         MONTH_FIRST,
-        UNKNOWN
+        UNKNOWN;
+
+        private boolean allows(Order other) {
+            return this == UNKNOWN || this == other;
+        }
     }
 
     /** A range of days, including the first and the last. */
@@ -255,6 +260,31 @@ public final class DateCells {
             };
         }
         return typed(PARTS, split);
+    }
+
+    /** Returns whether the cell has a weekday, a day and a month, but no year, as in "Tue, 11/03". */
+    static boolean lacksYear(String cell) {
+        return withWeekday(cell, Order.MONTH_FIRST).isPresent();
+    }
+
+    private static Optional<Typed> withWeekday(String cell, Order order) {
+        return part(clean(cell), order, false).filter(typed -> typed.weekday().isPresent() && typed.month() > 0);
+    }
+
+    /** Completes a date that {@linkplain #lacksYear lacks its year}, if exactly one day of the period fits. */
+    static Optional<LocalDate> dateWithin(String cell, Order order, Period period) {
+        Order own = order(List.of(DayNames.split(clean(cell)).date() + "/" + CENTURY));
+        List<LocalDate> fitting = Stream.of(Order.DAY_FIRST, Order.MONTH_FIRST)
+                .filter(each -> order.allows(each) && own.allows(each))
+                .flatMap(each -> withWeekday(cell, each).stream())
+                .flatMap(typed -> IntStream.rangeClosed(
+                                period.first().getYear(), period.last().getYear())
+                        .boxed()
+                        .flatMap(year -> typed.date(year, 0).stream()))
+                .filter(date -> !date.isBefore(period.first()) && !date.isAfter(period.last()))
+                .distinct()
+                .toList();
+        return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
     }
 
     /** Returns whether the cell contains a date that could be either month-day or day-month. */

@@ -10,9 +10,11 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +24,9 @@ import java.util.stream.Stream;
  * kept apart, because spreadsheets drop them. Not thread-safe.
  */
 public final class MomentCells {
+
+    /** How far ahead a booking without a year can be. A date falls on the same weekday again after five years or more. */
+    private static final int YEARS_AHEAD_MAX = 3;
 
     private static final int DAY_SECONDS = 86_400;
 
@@ -46,10 +51,44 @@ public final class MomentCells {
 
     /** @param cells all date cells, used to infer the day/month order */
     public MomentCells(Stream<String> cells) {
-        this.order = DateCells.order(cells.map(cell -> TIME_PART.matcher(cell).replaceFirst(""))
-                .distinct()
-                .limit(DATES_MAX)
-                .toList());
+        this(DateCells.order(
+                cells.map(MomentCells::datePart).distinct().limit(DATES_MAX).toList()));
+    }
+
+    private MomentCells(DateCells.Order order) {
+        this.order = order;
+    }
+
+    private static String datePart(String cell) {
+        return TIME_PART.matcher(cell).replaceFirst("");
+    }
+
+    /** Returns a parser with the only day/month order that passes a test, or this one if it knows its order. */
+    public MomentCells withOrderThat(Predicate<MomentCells> fits) {
+        List<MomentCells> fitting = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
+                .map(MomentCells::new)
+                .filter(each -> order == DateCells.Order.UNKNOWN && fits.test(each))
+                .toList();
+        return fitting.size() == 1 ? fitting.getFirst() : this;
+    }
+
+    /** Returns whether the cell's date has a weekday but no year, as in "Tue, 11/03 9:00 AM". */
+    public static boolean lacksYear(String cell) {
+        return DateCells.lacksYear(datePart(cell));
+    }
+
+    /**
+     * Parses a booked time that {@linkplain #lacksYear lacks its year}. Returns empty unless exactly one date fits.
+     *
+     * @param created the cell that says when the booking was made
+     */
+    public Optional<Moment> bookedMoment(String cell, String created) {
+        String typed = datePart(cell);
+        return moment(created)
+                .flatMap(Moment::date)
+                .map(day -> new DateCells.Period(day.minusMonths(1), day.plusYears(YEARS_AHEAD_MAX)))
+                .flatMap(period -> DateCells.dateWithin(typed, order, period))
+                .flatMap(date -> moment(date + cell.substring(typed.length())));
     }
 
     /**

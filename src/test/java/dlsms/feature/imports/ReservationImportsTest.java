@@ -17,6 +17,7 @@ import dlsms.core.seat.value.Slot;
 import dlsms.feature.reports.BranchReport;
 import dlsms.feature.reports.Reports;
 import dlsms.feature.reservations.ReservationList;
+import dlsms.feature.reservations.ReservationMessages;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Failure;
 import dlsms.service.Result;
@@ -30,6 +31,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReservationImportsTest extends ReservationImportFixture {
 
@@ -211,6 +214,11 @@ class ReservationImportsTest extends ReservationImportFixture {
 
         assertThat(take(table, false).review().nameless()).isEqualTo(3);
         assertThat(stored()).extracting(Reservation::isNameless).containsExactly(false, false, false, true, true, true);
+        var newest =
+                ok(one.useCases.reservationList().newest(call(STAFF), "", 10, 0).join());
+        assertThat(newest)
+                .extracting(each -> ReservationMessages.of(each).getStudentId())
+                .containsOnly("ada", "");
         assertThat(take(table, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 6, 0, 0));
         var report = ok(one.useCases
                 .reports()
@@ -231,5 +239,26 @@ class ReservationImportsTest extends ReservationImportFixture {
                 take("student_id,Name,Name,number,start,end\nS2021001,Alice,Desk,1" + hours(-9, -8), false);
         assertThat(report.done()).isTrue();
         assertThat(report.ignored()).contains("Name");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Tue, 11/03 | 11/01/2020 8:15:00 AM | 2020-11-03 09:00 to 2020-11-03 11:00
+            Tue, 03/11 | 01/11/2020 8:15:00 AM | 2020-11-03 09:00 to 2020-11-03 11:00
+            Mon, 11/16 | 11/01/2020 8:15:00 AM | 2020-11-16 09:00 to 2020-11-16 11:00
+            Mon, 1/04  | 12/20/2020 8:15:00 AM | 2021-01-04 09:00 to 2021-01-04 11:00
+            Sat, 2/29  | 12/20/2019 8:15:00 AM | 2020-02-29 09:00 to 2020-02-29 11:00
+            Sat, 5/09  | 01/01/2020 8:15:00 AM | has no year
+            Sun, 11/03 | 10/20/2020 8:15:00 AM | has no year
+            Tue, 11/03 | ''                    | has no year
+            """)
+    void missingYearFollowsFromTheWeekdayAndTheCreationTime(String day, String created, String expected) {
+        ImportReport report = take(
+                "name;number;begin;end;created\nAda;1;%1$s 9:00 AM;%1$s 11:00 AM;%2$s".formatted(day, created), true);
+        assertThat(
+                        report.isValid()
+                                ? report.changes().getFirst().what()
+                                : report.problems().getFirst().text())
+                .contains(expected);
     }
 }
