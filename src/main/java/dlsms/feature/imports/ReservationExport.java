@@ -92,7 +92,7 @@ final class ReservationExport {
         }
     }
 
-    /** @param number empty if the label identifies the seat, because another cluster may number its seats differently */
+    /** @param number empty if the label identifies the seat, because another cluster may use other numbers */
     private record Place(Seat seat, ZoneId zone, String number) {}
 
     ReservationExport(ReservationData known, Days days) {

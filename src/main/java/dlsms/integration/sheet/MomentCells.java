@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class MomentCells {
 
-    /** How far ahead a booking without a year can be. A date falls on the same weekday again after five years or more. */
+    /** How far ahead a booking without a year can be. A date's weekday repeats after five years at the earliest. */
     private static final int YEARS_AHEAD_MAX = 3;
 
     private static final int DAY_SECONDS = 86_400;

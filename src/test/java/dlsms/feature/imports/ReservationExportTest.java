@@ -72,7 +72,8 @@ class ReservationExportTest extends ReservationImportFixture {
     private void useTheLibrary() {
         ok(propose(
                 STAFF,
-                new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 7)))));
+                new SeatCommand.SetBookingRules(
+                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 7)))));
         take(
                 TITLES + row(5, 3_000, 3_060, "completed") + (",6" + hours(-72, -71) + ",cancelled\n").repeat(2)
                         + "S2021002,6" + hours(5, 6) + ",confirmed",
