@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -103,13 +104,20 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "USER", description = WHO) String user,
             @Parameters(paramLabel = "SEAT", arity = "1..*", description = "the seats' numbers") List<Integer> seats,
-            @Mixin Times times) {
+            @Mixin Times times,
+            @Option(
+                            names = "--room-answer",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "the answer to the rule room_question")
+                    String roomAnswer) {
         if (seats.size() > 1 || times.weeks > 0) {
-            return makeSeveral(cluster, output, batchRequest(user, seats, times));
+            return makeSeveral(cluster, output, batchRequest(user, seats, times, roomAnswer));
         }
         var request = CreateReservationRequest.newBuilder()
                 .setUser(name(user))
                 .setSeatId(seats.getFirst())
+                .setRoomAnswer(roomAnswer)
                 .setStartTime(times.from)
                 .setEndTime(times.to);
         return callAndPrint(
@@ -118,13 +126,15 @@ final class ReservationCommand {
                 client -> client.call(ReservationServiceGrpc.getCreateReservationMethod(), request.build()));
     }
 
-    private static BatchCreateReservationsRequest batchRequest(String user, List<Integer> seats, Times times) {
+    private static BatchCreateReservationsRequest batchRequest(
+            String user, List<Integer> seats, Times times, String roomAnswer) {
         var each = SeatTime.newBuilder().setStartTime(times.from).setEndTime(times.to);
         return BatchCreateReservationsRequest.newBuilder()
                 .setUser(name(user))
                 .addAllReservations(
                         seats.stream().map(seat -> each.setSeatId(seat).build()).toList())
                 .setWeeks(times.weeks)
+                .setRoomAnswer(roomAnswer)
                 .build();
     }
 
@@ -272,8 +282,7 @@ final class ReservationCommand {
 
     static int print(Output output, List<Reservation> reservations) {
         output.print(
-                () -> TextTable.of(HEADER, reservations, ReservationCommand::row),
-                () -> Json.list(reservations, Json::of));
+                () -> table(HEADER, reservations, ReservationCommand::row), () -> Json.list(reservations, Json::of));
         return ExitCode.OK.number();
     }
 
@@ -281,9 +290,20 @@ final class ReservationCommand {
         List<String> header = new ArrayList<>(HEADER);
         header.addAll(List.of("MADE", "CHECKED IN"));
         output.print(
-                () -> TextTable.of(header, List.of(reservation), ReservationCommand::longRow),
-                () -> Json.of(reservation));
+                () -> table(header, List.of(reservation), ReservationCommand::longRow), () -> Json.of(reservation));
         return ExitCode.OK.number();
+    }
+
+    /** Formats a table, with a last column for room answers if there are any. */
+    private static String table(List<String> header, List<Reservation> all, Function<Reservation, List<String>> row) {
+        return all.stream().allMatch(each -> each.getRoomAnswer().isEmpty())
+                ? TextTable.of(header, all, row)
+                : TextTable.of(
+                        append(header, "ROOM ANSWER"), all, each -> append(row.apply(each), each.getRoomAnswer()));
+    }
+
+    private static List<String> append(List<String> cells, String last) {
+        return Stream.concat(cells.stream(), Stream.of(last)).toList();
     }
 
     private static List<String> longRow(Reservation reservation) {

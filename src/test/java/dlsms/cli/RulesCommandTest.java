@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,9 +30,7 @@ class RulesCommandTest {
     @Test
     void branchCanHaveRulesForSeveralPeriods() throws IOException {
         try (var node = new NodeAtHand(folder, Map.of())) {
-            // Wait for the sample rules, which are set only after the new cluster has raised its level.
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> node.type("rules", "list").out().contains("offer_minutes"));
+            awaitSampleRules(node);
             assertThat(typed(node, "try", RULES)).contains("would have been refused");
             typed(node, "set", RULES);
             assertThat(node.type("rules", "list").out().replaceAll(" +", " ").lines())
@@ -48,6 +49,27 @@ class RulesCommandTest {
             typed(node, "set", saved);
             assertThat(node.type("rules", "list", "--json").out()).isEqualTo(saved);
         }
+    }
+
+    @Test
+    void roomQuestionIsSetAndAnswered() throws IOException {
+        try (var node = new NodeAtHand(folder, Map.of())) {
+            awaitSampleRules(node);
+            typed(node, "set", "{\"room_question\": \"Purpose?\"}");
+            Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+            String make = "reservation make S2021002 %s --room-answer Seminar --from " + start + " --to "
+                    + start.plusSeconds(3_600);
+
+            for (String seats : List.of("1", "2 3")) {
+                assertThat(node.type(make.formatted(seats).split(" ")).text()).contains("ROOM ANSWER", "Seminar");
+            }
+        }
+    }
+
+    /** Waits for the sample rules, which are set only after the new cluster has raised its level. */
+    private static void awaitSampleRules(NodeAtHand node) {
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> node.type("rules", "list").out().contains("offer_minutes"));
     }
 
     private String typed(NodeAtHand node, String command, String json) throws IOException {

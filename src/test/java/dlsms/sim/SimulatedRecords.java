@@ -54,6 +54,11 @@ final class SimulatedRecords implements SeatRecords {
     }
 
     @Override
+    public List<Reservation> pastWithRoomAnswer(UserId user) {
+        return disk.records().pastWithRoomAnswer(user);
+    }
+
+    @Override
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return disk.records().pastUpTo(last, max);
     }

@@ -30,7 +30,9 @@ final class PartyCodec {
     }
 
     static dlsms.wire.command.Party encode(PartyWish wish) {
-        return encode(wish.people(), wish.guests()).build();
+        return encode(wish.people(), wish.guests())
+                .setRoomAnswer(wish.roomAnswer())
+                .build();
     }
 
     private static dlsms.wire.command.Party.Builder encode(int people, List<Guest> guests) {
@@ -56,7 +58,9 @@ final class PartyCodec {
     }
 
     static PartyWish wish(dlsms.wire.command.Party record) {
-        return record.getPeople() == 0 ? PartyWish.ALONE : new PartyWish(record.getPeople(), guests(record));
+        return record.getPeople() == 0
+                ? PartyWish.ALONE
+                : new PartyWish(record.getPeople(), guests(record), record.getRoomAnswer());
     }
 
     private static List<Guest> guests(dlsms.wire.command.Party record) {

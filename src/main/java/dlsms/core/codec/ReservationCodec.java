@@ -2,6 +2,7 @@ package dlsms.core.codec;
 
 import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Party;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.SeatProblem;
@@ -61,6 +62,7 @@ public final class ReservationCodec {
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
         record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
         record.setExtensions(details.extensions()).setNoCheckIn(details.noCheckIn());
+        record.setRoomAnswer(details.roomAnswer());
         details.problem()
                 .ifPresent(
                         problem -> record.setProblem(problem.kind().name()).setProblemTime(Micros.of(problem.time())));
@@ -112,7 +114,8 @@ public final class ReservationCodec {
                 record.getProblem().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new SeatProblem(
-                                problem(record.getProblem()), Micros.toInstant(record.getProblemTime()))));
+                                problem(record.getProblem()), Micros.toInstant(record.getProblemTime()))),
+                record.getRoomAnswer());
     }
 
     static ReservationStatus encode(Reservation.Status status) {
@@ -141,7 +144,7 @@ public final class ReservationCodec {
         var reserve = encode(new SeatCommand.SeatTime(command.seat(), command.slot()))
                 .setUserId(command.user().value())
                 .setLate(command.late());
-        if (!command.party().isAlone()) {
+        if (!command.party().equals(PartyWish.ALONE)) {
             reserve.setParty(PartyCodec.encode(command.party()));
         }
         return reserve.build();
@@ -168,7 +171,7 @@ public final class ReservationCodec {
     static ReserveSeveral encode(SeatCommand.ReserveSeveral command) {
         var several = ReserveSeveral.newBuilder().setUserId(command.user().value());
         command.wanted().forEach(wanted -> several.addWanted(encode(wanted)));
-        if (!command.party().isAlone()) {
+        if (!command.party().equals(PartyWish.ALONE)) {
             several.setParty(PartyCodec.encode(command.party()));
         }
         return several.build();

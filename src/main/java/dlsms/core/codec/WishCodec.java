@@ -2,6 +2,7 @@ package dlsms.core.codec;
 
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.DrawResult;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatPreference;
 import dlsms.core.seat.SeatWish;
@@ -105,7 +106,7 @@ final class WishCodec {
                     .addAllFeatures(each.features())
                     .setNearSeatId(each.near().map(SeatId::value).orElse(0)));
         }
-        if (!wish.party().isAlone()) {
+        if (!wish.party().equals(PartyWish.ALONE)) {
             record.setParty(PartyCodec.encode(wish.party()));
         }
         return record.build();

@@ -97,6 +97,7 @@ final class AccountEndRules {
         context.state()
                 .waitlistOf(user.id())
                 .forEach(entry -> events.add(SeatEvent.Changed.removed(Cause.WAITLIST_LEFT, entry)));
+        events.addAll(EraseRules.roomAnswersErased(context, user.id()));
         erasure.ifPresent(events::add);
         events.add(SeatEvent.Changed.removed(
                 Cause.ACCOUNT_REMOVED, erasure.map(SeatEvent.Changed::record).orElse(user)));

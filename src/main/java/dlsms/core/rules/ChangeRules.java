@@ -3,6 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
@@ -14,6 +15,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -102,12 +104,17 @@ final class ChangeRules {
     }
 
     /** Moves a reservation to an offered seat, and returns the same outcome as a new reservation of that seat would. */
-    Decision takeOffer(RuleContext context, SeatCommand.Move command) {
+    Decision takeOffer(RuleContext context, SeatCommand.Move command, PartyWish wish) {
         Reservation own = context.state().reservation(command.reservation()).orElseThrow();
         Decision moved = move(context.about(own.slot()), command);
-        return moved.outcome() instanceof Outcome.Changed(Reservation there)
-                ? new Decision(new Outcome.Reserved(there), moved.events())
-                : moved;
+        if (!(moved.outcome() instanceof Outcome.Changed(Reservation there))) {
+            return moved;
+        }
+        Reservation answered = there.id().equals(own.id()) ? there : PartyRules.withRoomAnswer(context, there, wish);
+        List<SeatEvent> events = new ArrayList<>(moved.events());
+        Collections.replaceAll(
+                events, SeatEvent.Changed.added(Cause.MOVED, there), SeatEvent.Changed.added(Cause.MOVED, answered));
+        return new Decision(new Outcome.Reserved(answered), List.copyOf(events));
     }
 
     /** Reschedules a reservation atomically, if the user could cancel it and reserve the new time. */

@@ -159,7 +159,8 @@ final class DailyDraw {
                         party.people(),
                         party.guests().stream()
                                 .filter(guest -> context.hasAccount(guest.user()))
-                                .toList()));
+                                .toList(),
+                        party.roomAnswer()));
     }
 
     private int losses(DrawEntry entry) {

@@ -42,6 +42,7 @@ final class EraseRules {
         // Only clusters from level 2 on have guests, loans and messages.
         events.addAll(LoanRules.erased(context, command.user()));
         events.addAll(uninvited(context, command.user()));
+        events.addAll(roomAnswersErased(context, command.user()));
         MessageRules.withdrawn(context, command.user()::equals).ifPresent(events::add);
         SeatEvent.Changed erased = erased(user.get(), context.now());
         events.add(erased);
@@ -58,7 +59,8 @@ final class EraseRules {
         waiting.forEach(entry -> events.addAll(OfferRules.declined(context, entry, done)));
         for (Reservation reservation : open) {
             Cause cause = reservation.status() == Reservation.Status.CHECKED_IN ? Cause.ENDED : Cause.CANCELLED;
-            events.add(SeatEvent.Changed.updated(cause, reservation, ChangeRules.left(context, reservation)));
+            events.add(SeatEvent.Changed.updated(
+                    cause, reservation, ChangeRules.left(context, reservation).withoutRoomAnswer()));
             events.addAll(OfferRules.seatFreed(context, reservation, done));
         }
         return events;
@@ -72,6 +74,17 @@ final class EraseRules {
                         Cause.PARTY_CHANGED,
                         room,
                         room.with(room.details().with(room.party().without(user)))))
+                .toList();
+    }
+
+    /**
+     * Removes the answers from the user's completed reservations that are still in memory. The state machine removes
+     * those in the history when it applies {@link Cause#USER_ERASED}.
+     */
+    static List<SeatEvent> roomAnswersErased(RuleContext context, UserId user) {
+        return context.state().reservationsOf(user).stream()
+                .filter(each -> !each.status().isOpen() && each.hasRoomAnswer())
+                .<SeatEvent>map(room -> SeatEvent.Changed.updated(Cause.PARTY_CHANGED, room, room.withoutRoomAnswer()))
                 .toList();
     }
 

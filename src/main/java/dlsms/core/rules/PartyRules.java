@@ -92,8 +92,24 @@ final class PartyRules {
                 .map(guest -> Refusal.GUEST_UNKNOWN.rejected("guest", guest.toString()));
     }
 
-    /** Returns a new reservation with its party, and with the deadlines for confirmations and approval. */
+    /** Returns a new reservation with everything that the wish adds to it. */
     static Reservation with(RuleContext context, Reservation made, PartyWish wish) {
+        return withParty(context, withRoomAnswer(context, made, wish), wish);
+    }
+
+    /** Adds the user's answer, but only where the library asks a question. */
+    static Reservation withRoomAnswer(RuleContext context, Reservation made, PartyWish wish) {
+        boolean isAnswered = !wish.roomAnswer().isEmpty()
+                && !context.about(made.slot())
+                        .rules(made)
+                        .text(BookingRule.ROOM_QUESTION)
+                        .orElse("")
+                        .isEmpty();
+        return isAnswered ? made.with(made.details().withRoomAnswer(wish.roomAnswer())) : made;
+    }
+
+    /** Adds the party, with the deadlines for confirmations and approval. */
+    private static Reservation withParty(RuleContext context, Reservation made, PartyWish wish) {
         if (isPlain(context, wish)) {
             return made;
         }
@@ -120,7 +136,7 @@ final class PartyRules {
                 .filter(any -> context.rules(there).isOn(BookingRule.CONFIRMATIONS_MIN))
                 .filter(any -> !inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
         var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
-        return with(context, there.with(there.details().with(guestsOnly)), old.wish());
+        return withParty(context, there.with(there.details().with(guestsOnly)), old.wish());
     }
 
     private static Instant confirmDeadline(RuleContext context, Reservation reservation) {

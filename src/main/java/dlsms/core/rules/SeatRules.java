@@ -144,7 +144,7 @@ public final class SeatRules {
             case SeatCommand.AddSeat addSeat -> catalogue.addSeat(context, addSeat);
             case SeatCommand.Reserve reserve ->
                 OfferChecks.asMove(context, reserve)
-                        .map(move -> changes.takeOffer(context, move))
+                        .map(move -> changes.takeOffer(context, move, reserve.party()))
                         .orElseGet(() -> reservations.reserve(context, reserve));
             case SeatCommand.CheckIn checkIn -> reservations.checkIn(context, checkIn);
             case SeatCommand.Cancel cancel -> reservations.cancel(context, cancel);

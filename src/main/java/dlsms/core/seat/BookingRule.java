@@ -138,7 +138,9 @@ public enum BookingRule {
     /** Quotas and suspensions also apply to guests who confirm an invitation. */
     LIMITS_FOR_GUESTS(Kind.FLAG),
     /** A day's seats are drawn among the entries when {@link #AHEAD_DAYS_MAX} releases the day. */
-    DAILY_DRAW(Kind.FLAG);
+    DAILY_DRAW(Kind.FLAG),
+    /** A question that users may answer when they reserve a room. */
+    ROOM_QUESTION(RuleText.QUESTION);
 
     private static final int DAY_MINUTES = 1_440;
     private static final int LEVEL_ONE_STEP_MINUTES_MAX = 60;
@@ -184,7 +186,7 @@ public enum BookingRule {
     }
 
     /** Returns whether any of these rules needs level 3. */
-    public static boolean needLevelThree(Map<BookingRule, Integer> values) {
+    public static boolean needLevelThree(Map<BookingRule, ?> values) {
         return values.keySet().stream().anyMatch(rule -> rule.compareTo(GAP_MINUTES) >= 0);
     }
 

@@ -70,6 +70,9 @@ public record DrawEntry(
             hash.add(each.place().area()).add(String.join(" ", each.features()));
         }
         hash.add(wish.party().people());
+        if (!wish.party().roomAnswer().isEmpty()) {
+            hash.add(wish.party().roomAnswer());
+        }
         wish.party()
                 .guests()
                 .forEach(guest ->

@@ -1,13 +1,16 @@
 package dlsms.core.seat;
 
+import dlsms.core.seat.value.Level;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The number of people and the guests requested for a reservation.
  *
  * @param people the number of people including the host; raised to cover all guests who have not declined
+ * @param roomAnswer the answer to {@link BookingRule#ROOM_QUESTION} for a new reservation, or an empty string
  */
-public record PartyWish(int people, List<Guest> guests) {
+public record PartyWish(int people, List<Guest> guests, String roomAnswer) {
 
     public static final PartyWish ALONE = new PartyWish(1, List.of());
 
@@ -19,6 +22,18 @@ public record PartyWish(int people, List<Guest> guests) {
         people = Math.max(
                 people,
                 1 + (int) guests.stream().filter(each -> !each.hasDeclined()).count());
+    }
+
+    public PartyWish(int people, List<Guest> guests) {
+        this(people, guests, "");
+    }
+
+    /** Returns the level that a command needs because of this wish, if any. */
+    public Optional<Level> since() {
+        if (!roomAnswer.isEmpty()) {
+            return Optional.of(Level.THREE);
+        }
+        return isAlone() ? Optional.empty() : Optional.of(Level.TWO);
     }
 
     public boolean isAlone() {

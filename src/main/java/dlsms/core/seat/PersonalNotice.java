@@ -38,6 +38,11 @@ public record PersonalNotice(
         String branch,
         Optional<ReservationId> replaces) {
 
+    public PersonalNotice {
+        // Notices also go to guests and webhooks, and may still be queued when the host is erased.
+        reservation = reservation.map(Reservation::withoutRoomAnswer);
+    }
+
     public PersonalNotice(
             NoticeId id,
             UserId user,

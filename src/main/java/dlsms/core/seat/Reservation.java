@@ -149,6 +149,14 @@ public record Reservation(
         return !details.uncounted() && details.source().isEmpty() && created.isBefore(moment);
     }
 
+    public boolean hasRoomAnswer() {
+        return !details.roomAnswer().isEmpty();
+    }
+
+    public Reservation withoutRoomAnswer() {
+        return hasRoomAnswer() ? with(details.withRoomAnswer("")) : this;
+    }
+
     public Party party() {
         return details.party();
     }

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
  * @param extensions how often the user has extended the stay after its start; needs level 3
  * @param noCheckIn true if the reservation is checked in automatically at its start; needs level 3
  * @param problem the user's latest report of a problem with this reservation's seat
+ * @param roomAnswer the user's answer to {@link BookingRule#ROOM_QUESTION}, or an empty string; needs level 3
  */
 public record ReservationDetails(
         Optional<Origin> origin,
@@ -37,7 +38,8 @@ public record ReservationDetails(
         boolean interrupted,
         int extensions,
         boolean noCheckIn,
-        Optional<SeatProblem> problem) {
+        Optional<SeatProblem> problem,
+        String roomAnswer) {
 
     /** The default details. Nearly all reservations share this instance. */
     public static final ReservationDetails USUAL = new ReservationDetails(
@@ -52,7 +54,8 @@ public record ReservationDetails(
             false,
             0,
             false,
-            Optional.empty());
+            Optional.empty(),
+            "");
 
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
     public record Origin(ReservationId id, Instant created) {
@@ -126,6 +129,10 @@ public record ReservationDetails(
         return changed(copy -> copy.problem = Optional.of(other));
     }
 
+    public ReservationDetails withRoomAnswer(String other) {
+        return changed(copy -> copy.roomAnswer = other);
+    }
+
     private ReservationDetails changed(Consumer<Copy> change) {
         var copy = new Copy();
         change.accept(copy);
@@ -141,7 +148,8 @@ public record ReservationDetails(
                 copy.interrupted,
                 copy.extensions,
                 copy.noCheckIn,
-                copy.problem);
+                copy.problem,
+                copy.roomAnswer);
         return result.equals(this) ? this : result;
     }
 
@@ -159,6 +167,7 @@ public record ReservationDetails(
         int extensions = extensions();
         boolean noCheckIn = noCheckIn();
         Optional<SeatProblem> problem = problem();
+        String roomAnswer = roomAnswer();
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -188,5 +197,8 @@ public record ReservationDetails(
             hash.add("no check-in");
         }
         problem.ifPresent(latest -> hash.add(latest.kind().name()).add(Micros.of(latest.time())));
+        if (!roomAnswer.isEmpty()) {
+            hash.add("room answer").add(roomAnswer);
+        }
     }
 }

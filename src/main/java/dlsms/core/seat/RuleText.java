@@ -15,14 +15,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The formats of text-valued rules. All but {@link #PRESENCE} are lists, stored with ", " between items. */
+/** The formats of text-valued rules. Lists are stored with ", " between items. */
 public enum RuleText {
     TIMES("a list of periods such as 08:00-13:00, 13:00-18:00"),
     DAYS_OF_YEAR("a list of months with their days, such as 04-01, 10-01"),
     NUMBERS_OF_DAYS("a list of numbers from 1 to 366, such as 14, 30"),
     GROUPS("a list of groups, such as doctoral, staff"),
     NETWORKS("a list of networks, such as 192.0.2.0/24, 2001:db8:7::/48"),
-    PRESENCE("none, network, code or desk");
+    PRESENCE("none, network, code or desk"),
+    QUESTION("one line of at most " + TextRule.ROOM_QUESTION.max() + " characters");
 
     /** The maximum number of items in a list. */
     public static final int ITEMS_MAX = 100;
@@ -44,8 +45,15 @@ public enum RuleText {
         return expected;
     }
 
+    public boolean isList() {
+        return this != PRESENCE && this != QUESTION;
+    }
+
     /** Normalizes user input for storage. Returns empty if the input is not in this format. */
     public Optional<String> clean(String typed) {
+        if (this == QUESTION) {
+            return cleanItem(typed.strip());
+        }
         List<Optional<String>> items = TYPED_BETWEEN
                 .splitAsStream(Normalizer.normalize(typed, Normalizer.Form.NFKC))
                 .map(String::strip)
@@ -75,6 +83,9 @@ public enum RuleText {
             case NETWORKS ->
                 Optional.of(lower).filter(text -> text.length() <= NETWORK_CHARS_MAX && text.matches("[0-9a-f.:/]+"));
             case PRESENCE -> Presence.of(lower).map(Presence::field);
+            case QUESTION ->
+                Optional.of(item)
+                        .filter(text -> TextRule.ROOM_QUESTION.problem(text).isEmpty());
         };
     }
 

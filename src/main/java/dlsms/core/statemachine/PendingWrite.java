@@ -8,6 +8,7 @@ import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.AppliedState;
 import dlsms.core.storage.RememberedRequest;
 import dlsms.core.storage.SeatRecords;
@@ -15,6 +16,7 @@ import dlsms.core.storage.StateChange;
 import dlsms.engine.raft.LogPosition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -32,6 +34,7 @@ final class PendingWrite {
     private final List<SeatEvent.MessagesChanged> messages = new ArrayList<>();
     private final SortedMap<ReservationId, Reservation> past = new TreeMap<>();
     private final SortedSet<ReservationId> deleted = new TreeSet<>();
+    private final SortedSet<ReservationId> rewritten = new TreeSet<>();
     private final List<DayTotals> totals = new ArrayList<>();
     private long eventsHash;
 
@@ -84,6 +87,17 @@ final class PendingWrite {
         reservations.forEach(reservation -> past.put(reservation.id(), reservation));
     }
 
+    /** Removes the room answers from a user's past reservations, whether they are on disk or in this batch. */
+    void eraseRoomAnswers(UserId user, SeatRecords records) {
+        records.pastWithRoomAnswer(user).forEach(stored -> past.putIfAbsent(stored.id(), stored));
+        for (Map.Entry<ReservationId, Reservation> each : past.entrySet()) {
+            if (each.getValue().user().equals(user) && each.getValue().hasRoomAnswer()) {
+                each.setValue(each.getValue().withoutRoomAnswer());
+                rewritten.add(each.getKey());
+            }
+        }
+    }
+
     /** Finds a past reservation as if this batch had already been written to disk. */
     Optional<Reservation> past(ReservationId id, SeatRecords records) {
         return deleted.contains(id)
@@ -93,7 +107,9 @@ final class PendingWrite {
 
     /** Returns the batch to write to disk. */
     StateChange change(AppliedState applied, List<RememberedRequest> requests, long requestsKeptFrom) {
-        return new StateChange(applied, events, forgotten, messages, totals, requests, requestsKeptFrom);
+        List<Reservation> toHistory = new ArrayList<>(forgotten);
+        rewritten.stream().filter(id -> !deleted.contains(id)).map(past::get).forEach(toHistory::add);
+        return new StateChange(applied, events, toHistory, messages, totals, requests, requestsKeptFrom);
     }
 
     List<StateChange.EntryEvents> events() {

@@ -6,6 +6,7 @@ import dlsms.core.codec.Request;
 import dlsms.core.rules.Decision;
 import dlsms.core.rules.SeatRules;
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cause;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Outcome;
@@ -14,6 +15,7 @@ import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.UpgradeHold;
+import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
@@ -231,6 +233,8 @@ public final class SeatMachine implements StateMachine {
             requestIds.timeSetBack(setBack);
         } else if (event instanceof NamesEvent) {
             history.changes();
+        } else if (event instanceof SeatEvent.Changed changed && changed.cause() == Cause.USER_ERASED) {
+            changes.eraseRoomAnswers(((User) changed.record()).id(), records);
         }
     }
 

@@ -22,6 +22,12 @@ final class PastRecords {
     static final byte BY_USER = 'u';
     static final byte BY_NUMBER = 'n';
 
+    /**
+     * Marks a reservation that has a room answer, so that an erasure need not read the user's whole history. The mark
+     * stays until the reservation is deleted.
+     */
+    static final byte ANSWERED = 'a';
+
     private final RocksDatabase database;
 
     PastRecords(RocksDatabase database) {
@@ -36,6 +42,9 @@ final class PastRecords {
         byte[] byUser = byUser(user, id);
         batch.put(ColumnFamily.PAST, byUser, reservation);
         batch.put(ColumnFamily.PAST, byNumber(id), Integer.BYTES, payload -> payload.putInt(user.value()));
+        if (!reservation.getRoomAnswer().isEmpty()) {
+            batch.put(ColumnFamily.PAST, ofUser(ANSWERED, user, id), 0, payload -> {});
+        }
     }
 
     /** Deletes a reservation, whether live or past. */
@@ -43,6 +52,7 @@ final class PastRecords {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.id().value()));
         batch.delete(ColumnFamily.PAST, byUser(reservation.user(), reservation.id()));
         batch.delete(ColumnFamily.PAST, byNumber(reservation.id()));
+        batch.delete(ColumnFamily.PAST, ofUser(ANSWERED, reservation.user(), reservation.id()));
     }
 
     Optional<Reservation> find(ReservationId id) {
@@ -64,12 +74,22 @@ final class PastRecords {
         return found.map(bytes -> decode(byUser, bytes));
     }
 
+    List<Reservation> withRoomAnswer(UserId user) {
+        var found = new ArrayList<Reservation>();
+        byte[] prefix = prefix(ANSWERED, user);
+        byte[] end = ofUser(ANSWERED, user, new ReservationId(Integer.MAX_VALUE));
+        try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
+            for (cursor.at(prefix); cursor.valid(); cursor.next()) {
+                var id = new ReservationId(ByteBuffer.wrap(cursor.key()).getInt(prefix.length));
+                find(id).filter(Reservation::hasRoomAnswer).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
     List<Reservation> of(UserId user, int max) {
         var found = new ArrayList<Reservation>();
-        byte[] prefix = ByteBuffer.allocate(1 + Integer.BYTES)
-                .put(BY_USER)
-                .putInt(user.value())
-                .array();
+        byte[] prefix = prefix(BY_USER, user);
         byte[] newest = byUser(user, new ReservationId(Integer.MAX_VALUE));
         try (Cursor cursor = database.cursor(ColumnFamily.PAST).atOrBefore(newest)) {
             while (found.size() < max && cursor.validWithin(prefix)) {
@@ -131,8 +151,19 @@ final class PastRecords {
     }
 
     static byte[] byUser(UserId user, ReservationId id) {
+        return ofUser(BY_USER, user, id);
+    }
+
+    private static byte[] prefix(byte kind, UserId user) {
+        return ByteBuffer.allocate(1 + Integer.BYTES)
+                .put(kind)
+                .putInt(user.value())
+                .array();
+    }
+
+    static byte[] ofUser(byte kind, UserId user, ReservationId id) {
         return ByteBuffer.allocate(1 + 2 * Integer.BYTES)
-                .put(BY_USER)
+                .put(kind)
                 .putInt(user.value())
                 .putInt(id.value())
                 .array();

@@ -41,6 +41,9 @@ public interface SeatRecords {
     /** Returns at most {@code max} of a user's past reservations, in descending order of id. Thread-safe. */
     List<Reservation> pastOf(UserId user, int max);
 
+    /** Returns a user's past reservations that have a room answer, without reading the others. */
+    List<Reservation> pastWithRoomAnswer(UserId user);
+
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
     List<Reservation> pastUpTo(ReservationId last, int max);
 

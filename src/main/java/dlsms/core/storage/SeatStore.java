@@ -193,6 +193,11 @@ public final class SeatStore implements SeatRecords, StoredHistory {
     }
 
     @Override
+    public List<Reservation> pastWithRoomAnswer(UserId user) {
+        return database.watched(() -> past.withRoomAnswer(user));
+    }
+
+    @Override
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return database.watched(() -> past.upTo(last, max));
     }

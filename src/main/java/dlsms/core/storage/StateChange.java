@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param applied how far the state has applied the log after these entries
  * @param events the entries that have events, in order
- * @param forgotten reservations that leave memory and become history
+ * @param forgotten reservations that leave memory and become history, or that replace their records there
  * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
  * @param requests applied requests

@@ -200,6 +200,7 @@ final class StateVerification {
             switch (key[0]) {
                 case PastRecords.BY_USER -> pastByUser(key, record);
                 case PastRecords.BY_NUMBER -> pastByNumber(key, record);
+                case PastRecords.ANSWERED -> Frame.open(ColumnFamily.PAST, key, record);
                 case TotalsRecords.KIND -> TotalsRecords.decode(key, record);
                 default -> throw new CorruptDataException("a key of the unknown kind " + key[0]);
             }
@@ -219,6 +220,11 @@ final class StateVerification {
                         .filter(found -> PastRecords.userOf(byNumber, found).equals(reservation.user()))
                         .isPresent(),
                 "reservation " + reservation.id() + " is not found by its number");
+        byte[] mark = PastRecords.ofUser(PastRecords.ANSWERED, reservation.user(), reservation.id());
+        require(
+                !reservation.hasRoomAnswer()
+                        || folder.get(ColumnFamily.PAST, mark).isPresent(),
+                "an erasure would miss the answer of reservation " + reservation.id());
     }
 
     private void pastByNumber(byte[] key, byte[] record) {

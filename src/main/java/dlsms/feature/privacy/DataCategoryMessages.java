@@ -113,7 +113,7 @@ final class DataCategoryMessages {
         add(
                 "reservations",
                 "reservations: seat, times, check-in and its proof, breaks, reports of an empty seat, guests and their"
-                        + " answers, approval, outcome",
+                        + " answers, approval, outcome; the answer to a room question, which an erasure deletes",
                 "to give out seats and rooms, and for reports",
                 "the person, guests, staff, other users",
                 reservationsKept(held.keeping()));
@@ -127,7 +127,8 @@ final class DataCategoryMessages {
                 || held.anybody(user -> user.standing().history().drawLosses() > 0)) {
             add(
                     "draw_entries",
-                    "entries in the daily draw: period, preferences, guests, weekdays; the number of lost draws",
+                    "entries in the daily draw: period, preferences, guests, room answer, weekdays;"
+                            + " the number of lost draws",
                     "to give out seats in random order, starting with the people who lost most often",
                     "the person, the system",
                     "an entry until its last draw; the number until the next win or the end of the account");

@@ -59,8 +59,7 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
                 .then(weekdays -> rooms.invite(
                         incoming.read(),
                         wish.user(),
-                        request.getPeople(),
-                        request.getGuestsList(),
+                        new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
                         party ->
                                 draws.enter(incoming.call(""), new DrawCommand.EnterDraw(wish.with(party), weekdays))));
     }
@@ -119,6 +118,7 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
                 .setDrawTime(Convert.timestamp(entered.drawTime()))
                 .setPeople(entry.wish().party().people())
                 .addAllGuests(entered.guests())
+                .setRoomAnswer(entry.wish().party().roomAnswer())
                 .setStopped(!entry.isActive());
         entry.wish().preferences().forEach(each -> message.addPreferences(WishMessages.of(each)));
         entry.weekdays().forEach(day -> message.addWeekdays(day.getValue()));

@@ -106,8 +106,9 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             CallContext incoming, UserId user, Slot slot, CreateReservationRequest request) {
         Function<PartyWish, SeatCommand.Reserve> command =
                 party -> new SeatCommand.Reserve(user, new SeatId(request.getSeatId()), slot, false, party);
+        var form = new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer());
         if (request.getValidateOnly()) {
-            return rooms.trial(incoming.read(), user, request.getPeople(), request.getGuestsList())
+            return rooms.trial(incoming.read(), user, form)
                     .thenCompose(result -> result.then(trial -> reservations
                             .tryToReserve(incoming.read(), command.apply(trial.party()))
                             .thenCompose(tried -> reservations.detailed(incoming.read(), tried))
@@ -117,8 +118,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         return rooms.invite(
                         incoming.read(),
                         user,
-                        request.getPeople(),
-                        request.getGuestsList(),
+                        form,
                         party -> reservations.reserve(
                                 incoming.call("").because(request.getReason()), command.apply(party)))
                 .thenCompose(written -> reservations.detailed(incoming.read(), written))
@@ -147,8 +147,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         return rooms.invite(
                 incoming.read(),
                 wish.user(),
-                request.getPeople(),
-                request.getGuestsList(),
+                new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
                 party -> several.reserveAny(
                         incoming.call("").because(request.getReason()),
                         new SeatCommand.ReserveAny(wish.with(party), together, request.getJoinWaitlist())));
@@ -180,8 +179,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         return rooms.invite(
                 incoming.read(),
                 user,
-                request.getPeople(),
-                request.getGuestsList(),
+                new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
                 party -> several.reserve(incoming.call(""), user, wanted, weeks, party));
     }
 

@@ -57,6 +57,7 @@ public final class ReservationMessages {
                         .setCreateTime(Convert.timestamp(problem.time())));
         message.setExtensions(reservation.details().extensions())
                 .setNoCheckIn(reservation.details().noCheckIn())
+                .setRoomAnswer(reservation.details().roomAnswer())
                 .setAway(reservation.isAway())
                 .setUncounted(reservation.details().uncounted())
                 .setContinued(reservation.isContinued())
@@ -83,9 +84,10 @@ public final class ReservationMessages {
         return message.build();
     }
 
-    /** Converts a reservation for a guest, who sees the host's name but not the student ID or the other guests. */
+    /** Converts a reservation for a guest, who sees the host's name, but no student ID, answer or other guests. */
     public static Reservation forGuest(Reservations.Detail detail, UserId guest) {
-        Reservation.Builder message = of(detail).toBuilder().clearStudentId().clearProof();
+        Reservation.Builder message =
+                of(detail).toBuilder().clearStudentId().clearProof().clearRoomAnswer();
         message.getPartyBuilder().clearGuests();
         detail.reservation()
                 .party()

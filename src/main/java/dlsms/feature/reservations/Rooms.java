@@ -59,40 +59,46 @@ public final class Rooms {
     /** A guest, and the student ID or address that the host entered. */
     private record Named(String typed, Guest guest) {}
 
+    /**
+     * What the host has entered for a new reservation.
+     *
+     * @param people the size of the party; 0 to count the host and the guests
+     * @param guests the guests' student IDs or email addresses
+     */
+    record Form(int people, List<String> guests, String roomAnswer) {
+
+        Form {
+            roomAnswer = roomAnswer.strip();
+        }
+
+        PartyWish with(List<Guest> found) {
+            return new PartyWish(people, found, roomAnswer);
+        }
+    }
+
     /** The party for a dry run, and its guests as the host entered them. */
     record Trial(PartyWish party, List<String> entered) {}
 
-    /**
-     * Finds the accounts of guests and runs a write that invites them, unless the host has invited one too often.
-     *
-     * @param people the size of the party; 0 to count the host and the guests
-     * @param named the guests' student IDs or email addresses
-     */
+    /** Finds the accounts of guests and runs a write that invites them, unless the host has invited one too often. */
     <T> CompletableFuture<Result<T>> invite(
-            Call call,
-            UserId host,
-            int people,
-            List<String> named,
-            Function<PartyWish, CompletableFuture<Result<T>>> write) {
-        return guests(call, host, people, named, Party.NONE)
+            Call call, UserId host, Form form, Function<PartyWish, CompletableFuture<Result<T>>> write) {
+        return guests(call, host, form)
                 .thenCompose(result -> result.map(found -> entries(found, Party.NONE))
-                        .then(guests -> invitations.limit(
-                                call, host, guests, () -> write.apply(new PartyWish(people, guests)))));
+                        .then(guests -> invitations.limit(call, host, guests, () -> write.apply(form.with(guests)))));
     }
 
     /**
      * Finds the party for a dry run. Its result must not reveal at any level that an ID and an address belong to one
      * person, so other accounts stand in for all guests.
      */
-    CompletableFuture<Result<Trial>> trial(Call call, UserId host, int people, List<String> named) {
-        return guests(call, host, people, named, Party.NONE)
+    CompletableFuture<Result<Trial>> trial(Call call, UserId host, Form form) {
+        return guests(call, host, form)
                 .thenCompose(result -> result.then(all -> all.isEmpty()
-                        ? CompletableFuture.completedFuture(
-                                Result.ok(new Trial(new PartyWish(people, List.of()), List.of())))
+                        ? CompletableFuture.completedFuture(Result.ok(new Trial(form.with(List.of()), List.of())))
                         : gateway.read(
                                 call.here(result.index()),
                                 state -> new Trial(
-                                        new PartyWish(people, standIns(state, host, all.size())),
+                                        form.with(standIns(state, host, all.size())),
                                         all.stream().map(Named::typed).toList()))));
     }
 
@@ -135,6 +141,13 @@ public final class Rooms {
         return typed.stream()
                 .flatMap(each -> Inputs.text(TextRule.GUEST, each).stream())
                 .findFirst();
+    }
+
+    private CompletableFuture<Result<List<Named>>> guests(Call call, UserId host, Form form) {
+        return Inputs.check(
+                        Inputs.text(TextRule.ROOM_ANSWER, form.roomAnswer()),
+                        form.roomAnswer().isEmpty() ? Optional.empty() : gateway.tooNew(Level.THREE))
+                .then(valid -> guests(call, host, form.people(), form.guests(), Party.NONE));
     }
 
     private CompletableFuture<Result<List<Named>>> guests(

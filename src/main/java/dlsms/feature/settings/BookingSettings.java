@@ -92,7 +92,7 @@ public final class BookingSettings {
 
     private static Result<String> clean(BookingRule rule, String typed) {
         RuleText form = rule.text().orElseThrow();
-        String most = form == RuleText.PRESENCE ? "" : ", with at most " + RuleText.ITEMS_MAX + " items";
+        String most = form.isList() ? ", with at most " + RuleText.ITEMS_MAX + " items" : "";
         return form.clean(typed)
                 .map(text -> Inputs.check(form == RuleText.NETWORKS ? wrongNetwork(text) : Optional.empty())
                         .map(valid -> text))

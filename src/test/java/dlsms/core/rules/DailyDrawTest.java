@@ -290,6 +290,17 @@ class DailyDrawTest {
     }
 
     @Test
+    void winnerKeepsTheRoomAnswer() {
+        campus.sets("{branch: 'Main', room_question: 'Purpose?'}");
+        var party = new PartyWish(2, List.of(Guest.invited(ben.id(), false)), "Seminar");
+        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")).with(party), List.of()));
+
+        drawAt("18:00");
+
+        assertThat(library.reservations().getFirst().details().roomAnswer()).isEqualTo("Seminar");
+    }
+
+    @Test
     void erasedUserIsNeitherDrawnNorInvited() {
         var party = new PartyWish(3, List.of(Guest.invited(ben.id(), false), Guest.invited(campus.cem.id(), false)));
         ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")).with(party), List.of()));

@@ -1,6 +1,7 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cause;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
@@ -155,6 +156,9 @@ public final class Library {
                 && changed.after().isEmpty()
                 && changed.record() instanceof Reservation gone) {
             past.remove(gone.id());
+        } else if (event instanceof SeatEvent.Changed changed && changed.cause() == Cause.USER_ERASED) {
+            int erased = changed.record().number();
+            past.replaceAll((id, each) -> each.user().value() == erased ? each.withoutRoomAnswer() : each);
         }
     }
 

@@ -108,6 +108,7 @@ final class NaiveAccountEnds {
 
     private void remove(User user) {
         library.waitlist.leaveAll(user.id(), now);
+        library.parties.eraseRoomAnswers(user.id());
         library.users.remove(user);
         library.removedUsers += 1;
     }

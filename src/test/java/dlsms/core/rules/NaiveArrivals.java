@@ -248,7 +248,8 @@ final class NaiveArrivals {
                 false,
                 missed.details().extensions(),
                 library.book.of(missed.seat(), missed.user(), rest.start()).isOn(BookingRule.NO_CHECK_IN),
-                Optional.empty());
+                Optional.empty(),
+                missed.details().roomAnswer());
         Reservation made = library.made(new SeatCommand.Reserve(missed.user(), missed.seat(), rest), now);
         if (library.isAtLevelThree()) {
             library.replace(library.continued(missed.with(Status.CANCELLED)));

@@ -252,7 +252,8 @@ final class NaiveChanges {
                     false,
                     old.details().extensions(),
                     library.book.of(wanted).isOn(BookingRule.NO_CHECK_IN),
-                    Optional.empty());
+                    Optional.empty(),
+                    old.details().roomAnswer());
             Reservation made = library.continuing(old, library.made(wanted, now).with(details), now);
             Optional<Proof> proof = library.proofs.proof(actor, now, made, command.proof());
             return library.reserving
@@ -380,7 +381,8 @@ final class NaiveChanges {
                 NaiveClosing.staysInterrupted(old, slot, now),
                 old.details().extensions(),
                 made.details().noCheckIn(),
-                Optional.empty());
+                Optional.empty(),
+                old.details().roomAnswer());
         if (old.status() == Status.CHECKED_IN) {
             return made.with(details).checkedInAt(now);
         }

@@ -169,6 +169,7 @@ final class NaiveClosing {
                 .limit(library.policy.duePerTickMax())
                 .forEach(room -> library.replace(
                         room.with(room.details().with(room.party().without(id)))));
+        library.parties.eraseRoomAnswers(id);
         User user = library.user(id).orElseThrow();
         return new Outcome.Changed(
                 library.replace(new User(id, "erased-" + id, "", "", Role.STUDENT, user.created(), nobodys(now))));

@@ -4,6 +4,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
@@ -108,10 +109,7 @@ final class NaiveLibrary {
             case SeatCommand.AddSeat addSeat -> addSeat(actor, addSeat);
             case SeatCommand.Reserve reserve ->
                 offers.asMove(actor, now, reserve)
-                        .map(move -> changes.move(actor, now, move))
-                        .map(moved -> moved instanceof Outcome.Changed(Reservation there)
-                                ? new Outcome.Reserved(there)
-                                : moved)
+                        .map(move -> takeOffer(actor, now, move, reserve.party()))
                         .orElseGet(() -> reserving.reserve(actor, now, reserve));
             case SeatCommand.CheckIn checkIn -> reserving.checkIn(actor, now, checkIn);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
@@ -265,6 +263,15 @@ final class NaiveLibrary {
                 Optional.empty(),
                 rules.checkInDeadline(command, now),
                 ReservationDetails.USUAL.withNoCheckIn(book.of(command).isOn(BookingRule.NO_CHECK_IN)));
+    }
+
+    private Outcome takeOffer(Actor actor, Instant now, SeatCommand.Move move, PartyWish wish) {
+        Outcome moved = changes.move(actor, now, move);
+        if (!(moved instanceof Outcome.Changed(Reservation there))) {
+            return moved;
+        }
+        return new Outcome.Reserved(
+                there.id().equals(move.reservation()) ? there : replace(parties.withRoomAnswer(there, wish)));
     }
 
     /** Returns the reservation with its part in a stay, which only level 3 records. */

@@ -82,6 +82,17 @@ final class NaiveParties {
         return wish.people() < peopleMin ? Optional.of(Refusal.TOO_FEW_PEOPLE.rejected(peopleMin)) : Optional.empty();
     }
 
+    Reservation withRoomAnswer(Reservation made, PartyWish wish) {
+        return wish.roomAnswer().isEmpty()
+                        || library.book.of(made).text(BookingRule.ROOM_QUESTION).isEmpty()
+                ? made
+                : made.with(made.details().withRoomAnswer(wish.roomAnswer()));
+    }
+
+    void eraseRoomAnswers(UserId user) {
+        library.reservations.replaceAll(each -> each.user().equals(user) ? each.withoutRoomAnswer() : each);
+    }
+
     private static long answered(PartyWish wish, boolean answer) {
         return wish.guests().stream()
                 .filter(each -> each.accepted().equals(Optional.of(answer)))

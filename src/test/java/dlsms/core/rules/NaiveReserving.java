@@ -44,7 +44,7 @@ final class NaiveReserving {
                 .or(() -> library.rules.lost(command, now))
                 .orElseGet(() -> {
                     Party party = library.parties.party(actor, now, command, Optional.empty());
-                    Reservation made = library.made(command, now);
+                    Reservation made = library.parties.withRoomAnswer(library.made(command, now), command.party());
                     return new Outcome.Reserved(
                             library.add(made.with(made.details().with(party))));
                 });

@@ -53,8 +53,8 @@ final class NewerCommands {
             case SET_LATEST_RULES -> RuleSteps.latest(step, now);
             case MAKE_ROOM -> new SeatCommand.ChangeSeat(seat, room(step), SeatCommand.WhenReserved.REFUSE);
             case RESERVE_HOURS -> new SeatCommand.Reserve(user, seat, hours(step, now));
-            case RESERVE_ROOM -> new SeatCommand.Reserve(user, seat, step.slot(now), false, party(step));
-            case RESERVE_ROOMS -> new SeatCommand.ReserveSeveral(user, step.several(now), party(step));
+            case RESERVE_ROOM -> new SeatCommand.Reserve(user, seat, step.slot(now), false, answeringParty(step));
+            case RESERVE_ROOMS -> new SeatCommand.ReserveSeveral(user, step.several(now), answeringParty(step));
             case CHECK_IN_WITH_PROOF -> new SeatCommand.CheckIn(newest, proof(step));
             case SIT_DOWN_WITH_PROOF ->
                 new SeatCommand.SitDown(user, seat, now.plus(Step.minutes(step.length())), proof(step));
@@ -156,6 +156,11 @@ final class NewerCommands {
         Instant hour = now.truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(Math.floorMod(step.from(), 4)));
         Instant end = hour.plus(Duration.ofHours(1 + Math.floorMod(step.length(), 2)));
         return new Slot(hour.isBefore(now) ? now : hour, end);
+    }
+
+    private static PartyWish answeringParty(Step step) {
+        PartyWish party = party(step);
+        return new PartyWish(party.people(), party.guests(), step.length() % 3 == 1 ? "Seminar " + step.from() : "");
     }
 
     /** Returns a random party. Its guests are usually one or two of users 1 to 3, other than the host. */

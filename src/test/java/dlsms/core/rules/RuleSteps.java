@@ -105,7 +105,11 @@ final class RuleSteps {
     static SeatCommand.SetBookingRules latest(Step step, Instant now) {
         SeatCommand.SetBookingRules older = newer(step, now);
         var random = new SplittableRandom(step.length() * 31L + step.user());
-        var drawn = new Drawn(random, LocalDate.EPOCH, new TreeMap<>(older.values()), new TreeMap<>());
+        var drawn = new Drawn(
+                random,
+                LocalDate.EPOCH,
+                new TreeMap<>(older.values()),
+                new TreeMap<>(older.terms().texts()));
         drawn.set(BookingRule.GAP_MINUTES, 0, 0, 10, 120);
         drawn.set(BookingRule.RESERVE_BEFORE_DAYS, 0, 0, 0, 0, 0, 0, 0, 1);
         drawn.set(BookingRule.WEEK_START, 1, 2, 3, 7);
@@ -120,7 +124,11 @@ final class RuleSteps {
                 random.nextBoolean() ? BookingRule.DAY_RESERVATIONS_MAX : BookingRule.WEEK_MINUTES_MAX,
                 random.nextBoolean() ? 3 : 300);
         drawn.values.putIfAbsent(BookingRule.NO_SHOWS_MAX, 4);
-        return new SeatCommand.SetBookingRules(older.scope(), drawn.values, older.terms());
+        drawn.set(BookingRule.ROOM_QUESTION, "", "Purpose?", "Course?");
+        return new SeatCommand.SetBookingRules(
+                older.scope(),
+                drawn.values,
+                new RuleTerms(drawn.texts, older.terms().days(), older.terms().explanation()));
     }
 
     /** The random rules chosen so far. All times are multiples of five minutes, as {@link NaiveLibrary} requires. */

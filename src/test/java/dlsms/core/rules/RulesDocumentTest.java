@@ -67,7 +67,12 @@ class RulesDocumentTest {
                                 case NUMBER -> inWords(rule.min()) + " to " + inWords(rule.max());
                                 case TIME_OF_DAY -> "time of day";
                                 case FLAG -> "Whether";
-                                case TEXT -> rule == BookingRule.PRESENCE ? "`desk`" : "A list of";
+                                case TEXT ->
+                                    switch (rule) {
+                                        case PRESENCE -> "`desk`";
+                                        case ROOM_QUESTION -> TextRule.ROOM_QUESTION.max() + " characters";
+                                        default -> "A list of";
+                                    };
                             });
         }
     }
@@ -132,17 +137,17 @@ class RulesDocumentTest {
                     case PEOPLE_MIN, CONFIRMATIONS_MIN -> Requirement.PEOPLE;
                     case CHECK_IN_EARLY_MINUTES, CHECK_IN_LATE_MINUTES, CANCEL_BEFORE_MINUTES, CONFIRM_MINUTES -> null;
                     case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> null;
-                    case NO_CHECK_IN, OFFER_MINUTES, PRESENCE, NETWORKS, PRESENCE_ON_RETURN -> null;
+                    case NO_CHECK_IN, OFFER_MINUTES, PRESENCE, NETWORKS, PRESENCE_ON_RETURN, ROOM_QUESTION -> null;
                 });
     }
 
-    /** Students don't see the library's network addresses. */
+    /** Students don't see the library's network addresses, and see the question in the form for rooms. */
     @Test
     void myRulesMentionsEveryRule() throws IOException {
         String page = Files.readString(Path.of("src/main/resources/dlsms/pages/student/account/rules.js"));
         assertThat(Stream.of(BookingRule.values())
                         .filter(rule -> !page.contains("rules." + rule.field()) && !page.contains(rule.field() + ": ")))
-                .containsExactly(BookingRule.NETWORKS);
+                .containsExactly(BookingRule.NETWORKS, BookingRule.ROOM_QUESTION);
     }
 
     @Test

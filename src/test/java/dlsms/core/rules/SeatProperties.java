@@ -91,6 +91,26 @@ class SeatProperties {
         assertFound(steps -> SeatChecks.offeredSeatCanBeTaken(steps, Level.TWO));
     }
 
+    @Example
+    void generatedStaysCarryRoomAnswersAsInTheModel() {
+        Stream<List<Step>> found = NewerSteps.lists(STEPS_MAX)
+                .sampleStream()
+                .limit(RARE_SAMPLES_MAX)
+                .filter(SeatProperties::continuesAnAnsweredStay)
+                .limit(5);
+
+        assertThat(found).hasSize(5).allSatisfy(this::answersMatchTheNaiveModel);
+    }
+
+    private static boolean continuesAnAnsweredStay(List<Step> steps) {
+        Library library = SeatChecks.library();
+        steps.forEach(step -> SeatChecks.run(library, step));
+        return library.events.stream()
+                .flatMap(event -> event.changed().stream())
+                .anyMatch(changed ->
+                        changed.record() instanceof Reservation room && room.hasRoomAnswer() && room.isContinued());
+    }
+
     /** The freed slot is further ahead than the waiting user may reserve, so a notice would be useless. */
     @Example
     void seatIsNotOfferedBeforeTheUserMayReserveIt() {

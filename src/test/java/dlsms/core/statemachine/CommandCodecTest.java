@@ -12,6 +12,7 @@ import dlsms.core.codec.Request;
 import dlsms.core.rules.SeatCommands;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cluster;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -46,6 +47,8 @@ class CommandCodecTest {
                             new SeatCommand.AddSeat("", "", false, true, false),
                             new SeatCommand.Reserve(
                                     new UserId(-1), new SeatId(Integer.MIN_VALUE), new Slot(NOON, Instant.EPOCH)),
+                            new SeatCommand.Reserve(
+                                    USER, SEAT, new Slot(NOON, NOON), false, new PartyWish(1, List.of(), "研讨")),
                             new SeatCommand.Cancel(new ReservationId(0)),
                             new SeatCommand.JoinWaitlist(USER, Optional.of(SEAT), "", Optional.of(Instant.EPOCH)),
                             new SeatCommand.JoinWaitlist(USER, Optional.empty(), "Main", Optional.empty()),

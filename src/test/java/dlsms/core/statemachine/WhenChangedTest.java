@@ -123,6 +123,11 @@ class WhenChangedTest {
         }
 
         @Override
+        public List<Reservation> pastWithRoomAnswer(UserId user) {
+            return held.pastWithRoomAnswer(user);
+        }
+
+        @Override
         public List<Reservation> pastUpTo(ReservationId last, int max) {
             return held.pastUpTo(last, max);
         }

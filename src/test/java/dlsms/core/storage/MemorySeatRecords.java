@@ -148,6 +148,13 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
     }
 
     @Override
+    public List<Reservation> pastWithRoomAnswer(UserId user) {
+        return past.values().stream()
+                .filter(each -> each.user().equals(user) && each.hasRoomAnswer())
+                .toList();
+    }
+
+    @Override
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return past.headMap(last, true).descendingMap().values().stream()
                 .limit(max)

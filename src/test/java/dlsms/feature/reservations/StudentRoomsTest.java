@@ -9,6 +9,7 @@ import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLink;
+import dlsms.pages.StaffPagesTest;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Path;
@@ -75,6 +76,46 @@ class StudentRoomsTest {
         browser.pressText("Check in");
         browser.await(".mine", "Checked in");
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void staffAskAQuestionAndSeeTheAnswer(@TempDir Path profile) {
+        String question = "What is the room for?";
+        String answer = "Rehearsing our <b> talk for the seminar on medieval history";
+        Path pictures = Path.of("target/pictures/staff");
+        setRules("{\"approval_hours\":24}");
+        try (var desk = new Browser(profile, 1_280, 800)) {
+            StaffPagesTest.signIn(alice.node, desk);
+            desk.press("nav a[href='#rules']");
+            desk.fill("#rule-search", "question");
+            desk.fill("[name=room_question]", question);
+            desk.pressText("Save");
+            desk.await(".effect", "No unsaved changes");
+            desk.picture(pictures.resolve("question-rule.png"));
+
+            alice.signIn("/");
+            browser.press(".size option[value='8']");
+            browser.press(".suggested .main");
+            browser.await(".room-question", question);
+            browser.fill("[name=guests]", "S2021002");
+            browser.fill("[name=room_answer]", answer);
+            alice.check("question-form");
+            browser.press(".sheet .main");
+            browser.await(".mine", answer);
+            alice.check("question-answered");
+            alice.staff("/v1/reservations/1:answer", "{\"user\":\"student:S2021002\",\"accept\":true}");
+
+            desk.open(alice.node.uri("/staff"));
+            desk.await(".approvals", answer);
+            desk.picture(pictures.resolve("question-approval.png"));
+            desk.fill("#find", "S2021002");
+            desk.press(".finder li");
+            desk.await("dialog .seats-of", "Guest of Alice");
+            desk.press("dialog .seats-of .quiet");
+            desk.await("dialog .particulars", answer);
+            desk.picture(pictures.resolve("question-reservation.png"));
+            assertThat(desk.barriers()).isEmpty();
+        }
     }
 
     @Test

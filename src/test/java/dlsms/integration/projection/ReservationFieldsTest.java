@@ -63,6 +63,7 @@ class ReservationFieldsTest {
                             Optional.of(NOW),
                             Optional.of(NOW.plusSeconds(60)),
                             false))),
+            Map.entry("room_answer", ReservationDetails.USUAL.withRoomAnswer("Seminar")),
             Map.entry("extensions", ReservationDetails.USUAL.withExtensions(2)),
             Map.entry("no_check_in", ReservationDetails.USUAL.withNoCheckIn(true)),
             Map.entry("seat_problem", ReservationDetails.USUAL.with(new SeatProblem(SeatProblem.Kind.BROKEN, NOW))));
@@ -82,9 +83,15 @@ class ReservationFieldsTest {
             assertThat(ReservationCodec.decode(ReservationCodec.encode(example)))
                     .as("%s in ReservationCodec", field)
                     .isEqualTo(example);
-            assertThat(RecordTable.json(example).get(field))
-                    .as("%s in RecordTable", field)
-                    .isNotEqualTo(RecordTable.json(USUAL).get(field));
+            if (example.hasRoomAnswer()) {
+                assertThat(RecordTable.json(example))
+                        .as("answers stay out of PostgreSQL")
+                        .isEqualTo(RecordTable.json(USUAL));
+            } else {
+                assertThat(RecordTable.json(example).get(field))
+                        .as("%s in RecordTable", field)
+                        .isNotEqualTo(RecordTable.json(USUAL).get(field));
+            }
             assertThat(dlsms.wire.v1.Reservation.getDescriptor()
                             .findFieldByName(OTHER_NAMES_IN_API.getOrDefault(field, field)))
                     .as("%s in reservations.proto", field)

@@ -126,7 +126,7 @@ public sealed interface SeatCommand {
 
         @Override
         public Level since() {
-            return late || !party.isAlone() ? Level.TWO : Level.ZERO;
+            return party.since().orElse(late ? Level.TWO : Level.ZERO);
         }
     }
 
@@ -146,7 +146,7 @@ public sealed interface SeatCommand {
 
         @Override
         public Level since() {
-            return party.isAlone() ? Level.ONE : Level.TWO;
+            return party.since().orElse(Level.ONE);
         }
     }
 
@@ -368,7 +368,7 @@ public sealed interface SeatCommand {
 
         @Override
         public Level since() {
-            if (BookingRule.needLevelThree(values)) {
+            if (BookingRule.needLevelThree(values) || BookingRule.needLevelThree(terms.texts())) {
                 return Level.THREE;
             }
             return terms.equals(RuleTerms.NONE) && BookingRule.areOfLevelOne(values) ? Level.ONE : Level.TWO;

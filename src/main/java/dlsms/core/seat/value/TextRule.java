@@ -20,6 +20,8 @@ public enum TextRule {
     CONTACT("contact", 200),
     NOTE("note", 200),
     EXPLANATION("explanation", 200),
+    ROOM_QUESTION("room_question", 100),
+    ROOM_ANSWER("room_answer", 200),
     CARD("card", 64),
     /** The title of an allocation, or the name of its public number. */
     TITLE("title", 120),

@@ -11,7 +11,7 @@ import { attempt, close, desk, glance, look, open, seatKind, seatNameOf } from '
 import { box, field, form, reason, select } from '../parts.js';
 import { mayChange, roleFields } from './roles.js';
 import { lentLists, loadLent } from '../loans/person-loans.js';
-import { checkIn, isFarAhead, isOpen, openReservation, span, standing } from '../reservations/reservation.js';
+import { checkIn, isFarAhead, isOpen, openReservation, roomAnswer, span, standing } from '../reservations/reservation.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -39,7 +39,8 @@ export function openPerson(user) {
       : reservations.length ? html`<ul class="seats-of">${reservations.map((each) => html`<li>
         <b id="seat-${each.id}"><span class="unseen">${seatKind(each.seat_id)} </span>${seatNameOf(each.seat_id)}</b>
         <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}
-          ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}</small></span>
+          ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}
+        ${roomAnswer(each)}</small></span>
         ${isOpen(each) ? html`${(each.status === 'CONFIRMED' && !isFarAhead(each)) || each.away ? html`
           <button type="button" data-check-in aria-describedby="seat-${each.id} when-${each.id}"
             @click=${async () => { await checkIn(each); if (!desk.problem) { close(); } }}>

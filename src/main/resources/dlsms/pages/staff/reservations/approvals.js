@@ -5,7 +5,7 @@ import { say } from '../../words.js';
 import { attention } from '../attention.js';
 import { areaName, close, open, sayOfSeat } from '../desk.js';
 import { field, form } from '../parts.js';
-import { dayAndDeadline, decide, openReservation, people, span } from './reservation.js';
+import { dayAndDeadline, decide, openReservation, people, roomAnswer, span } from './reservation.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
@@ -36,7 +36,7 @@ const request = ([each, ...more]) => html`
     <p>${seatOf(each)}<br>${span(each)}</p>
     ${more.map((next) => html`
       <button class="name" @click=${() => openReservation(next)}>${dateOf(next, each)}</button>`)}
-    ${people(each)}
+    ${roomAnswer(each)}${people(each)}
     <p class="small">${say('staff.decide-until', { time: dayAndDeadline(each.party?.approval_deadline) })}</p>
     <div class="row">${button(each, more, true)}${button(each, more, false)}</div></article>`;
 

@@ -73,14 +73,18 @@ export function people(each) {
       ${count('staff.confirm', needed, { time: dayAndDeadline(by) })}</p>` : nothing}`;
 }
 
+/** @param {Reservation} each */
+export const roomAnswer = ({ room_answer: answer }) =>
+  (answer ? html`<span class="room-answer">${say('staff.room-answer', { answer })}</span>` : nothing);
+
 /** The API names of the proof-of-presence methods. */
 export const proofs = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
 
 /** @param {Reservation} each */
 function particulars(each) {
   const proof = proofs.find((kind) => kind === each.proof);
-  return each.party || proof ? html`<div class="particulars">
-    ${people(each)}
+  return each.party || each.room_answer || proof ? html`<div class="particulars">
+    ${roomAnswer(each)}${people(each)}
     ${each.party?.approved ? html`<p>${say('staff.is-approved')}</p>` : nothing}
     ${proof ? html`<p>${say('staff.proven-by', { proof: say(`staff.proof-${proof}`) })}</p>` : nothing}</div>`
     : nothing;

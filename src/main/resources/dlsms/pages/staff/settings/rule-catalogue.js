@@ -9,7 +9,7 @@ import { locale, plain, say, texts } from '../../words.js';
 
 /**
  * @typedef {object} Rule
- * @property {'number' | 'time' | 'list' | 'choice'} kind
+ * @property {'number' | 'time' | 'list' | 'text' | 'choice'} kind
  * @property {number} [min]
  * @property {number} [max]
  * @property {Unit[]} [units] the units of a duration, beginning with the one that the API uses
@@ -118,6 +118,7 @@ export const topics = {
     confirm_minutes: { ...notice(1, 10_080), needs: 'confirmations_min' },
     approval_hours: hours(0, 720),
     limits_for_guests: flag,
+    room_question: { kind: 'text', max: 100 },
   },
 };
 
@@ -125,6 +126,9 @@ export const topics = {
 export const catalogue = Object.assign({}, ...Object.values(topics));
 
 export const ruleNames = Object.keys(catalogue);
+
+/** Whether the rule's value is a text or a list. An empty one turns the rule off. @param {string} name */
+export const isText = (name) => ['list', 'text'].includes(catalogue[name].kind);
 
 /** @param {string} topic */
 export const topicTitle = (topic) => say(/** @type {Text} */ (`rules.topic-${topic}`));

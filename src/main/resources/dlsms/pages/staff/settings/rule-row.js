@@ -6,7 +6,7 @@ import { say } from '../../words.js';
 import { show } from '../desk.js';
 import { value } from '../parts.js';
 import {
-  bestUnit, catalogue, ruleHint, ruleLabel, unitName, unitSize, valueError, valueText,
+  bestUnit, catalogue, isText, ruleHint, ruleLabel, unitName, unitSize, valueError, valueText,
 } from './rule-catalogue.js';
 import { changedFields, draft, edit, editsOf, layersOn, saved, scopeName, setTime, sourceOf } from './rule-draft.js';
 
@@ -31,12 +31,12 @@ export function ruleRow(name, layers) {
     <li data-rule=${name} class=${isChanged ? 'is-changed' : own === undefined ? 'is-inherited' : ''}>
       <div><label id="label-${name}" for="rule-${name}">${ruleLabel(name)}</label>
         <p class="small" id="hint-${name}">${ruleHint(name)} ${example && say('rules.example', { example })}</p></div>
-      <div class="rule-value ${example ? 'is-list' : ''}">
+      <div class="rule-value ${isText(name) ? 'is-list' : ''}">
         ${choices ? choice(name, own, inherited) : input(name, own, inherited)}</div>
       <p class="small rule-origin"><span id="origin-${name}">${origin(name, own, parent)}</span>
         ${isChanged ? action(name, say('staff.undo'), saved()?.[name])
           : own !== undefined ? action(name, say('staff.remove'), undefined) : nothing}
-        ${example && inherited && own === undefined ? action(name, say('rules.turn-off'), '') : nothing}</p>
+        ${isText(name) && inherited && own === undefined ? action(name, say('rules.turn-off'), '') : nothing}</p>
       <p class="small rule-warning ${error ? 'is-error' : ''}" id="warning-${name}" ?hidden=${!warning}>${warning}</p>
     </li>`;
 }
@@ -101,7 +101,7 @@ function choice(name, own, inherited) {
 
 /** @param {string} name @param {Value} own @param {Value} inherited */
 function input(name, own, inherited) {
-  const { kind, units = [] } = catalogue[name];
+  const { kind, max, units = [] } = catalogue[name];
   const typed = editsOf()?.typed[name];
   const unit = typed?.unit ?? bestUnit(name, own ?? inherited);
   const inField = (/** @type {Value} */ each) =>
@@ -111,8 +111,8 @@ function input(name, own, inherited) {
   const enter = (/** @type {Typed} */ next) => change(name, parse(name, next), next);
   return html`
     <input id="rule-${name}" name=${name} inputmode=${kind === 'number' ? 'decimal' : nothing} autocomplete="off"
-      dir=${kind === 'list' ? 'auto' : nothing} aria-describedby=${descriptions(name)}
-      aria-invalid=${Boolean(valueError(name, own))} .value=${text}
+      dir=${isText(name) ? 'auto' : nothing} maxlength=${kind === 'text' ? max : nothing}
+      aria-describedby=${descriptions(name)} aria-invalid=${Boolean(valueError(name, own))} .value=${text}
       placeholder=${(own ?? inherited) === '' ? say('rules.off') : inField(inherited)}
       @input=${(/** @type {Event} */ event) => enter({ text: value(event), unit })}>
     ${units.length > 1 ? html`
@@ -129,6 +129,9 @@ function input(name, own, inherited) {
  */
 function parse(name, typed) {
   const { kind } = catalogue[name];
+  if (kind === 'text') {
+    return typed.text.trim() || undefined;
+  }
   const text = (kind === 'list' ? typed.text.replace(/[，、；،]/g, ',') : typed.text.normalize('NFKC')).trim();
   // Three decimals are not accepted, because "1,000" and "1.000" are ambiguous.
   if (kind === 'number' && /^\d+([.,]\d{0,2})?$/.test(text)) {

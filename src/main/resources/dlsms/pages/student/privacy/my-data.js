@@ -164,7 +164,7 @@ const listOf = (title, all, row) => [title, (all ?? []).map(row)];
 /** @param {PersonalData} data */
 const seatLists = (data) => [
   listOf('reservations', data.reservations, (each) =>
-    reserved(each, tell(`status-${/** @type {'CONFIRMED'} */ (each.status)}`))),
+    reserved(each, joined(tell(`status-${/** @type {'CONFIRMED'} */ (each.status)}`), each.room_answer))),
   listOf('invitations', data.invitations, (each) => reserved(each, joined(tell('host', { name: each.user_name ?? '' }),
     tell(`answer-${/** @type {'INVITED'} */ (each.party?.guests?.[0]?.answer ?? 'INVITED')}`),
     each.status === 'CANCELLED' && tell('status-CANCELLED')))),
@@ -172,7 +172,7 @@ const seatLists = (data) => [
     joined(branchName(each.branch), each.seat_id ? tell('seat', called(each.seat_id)) : each.area),
     tell('since', { time: at(each.create_time) })]),
   listOf('draw-entries', data.draw_entries, (each) =>
-    [periodOf(each), branchName(each.branch)]),
+    [periodOf(each), joined(branchName(each.branch), each.room_answer)]),
   listOf('draw-losses', data.draw_losses ? [data.draw_losses] : [], (count) => [String(count), '']),
   listOf('charges', data.charges, (each) => [
     periodOf(each),

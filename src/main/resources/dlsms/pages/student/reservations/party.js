@@ -13,9 +13,10 @@ import { page, show } from '../page.js';
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Guest']} Guest */
-/** @typedef {{people: number, guests: string[]}} People the host counts as one of the people */
+/** @typedef {{people: number, guests: string[], room_answer?: string}} People the host counts as one of the people */
 
 const peopleMax = 1_000;
+const answerCharsMax = 200;
 
 const answers = /** @type {const} */ ({
   INVITED: 'party.invited', CONFIRMED: 'party.confirmed', DECLINED: 'party.declined',
@@ -47,7 +48,8 @@ function typedIn(form) {
   const data = new FormData(form);
   const guests = [...new Set(String(data.get('guests')).split(/[\n,;，；、]/).map((each) => each.trim()))]
     .filter(Boolean);
-  return { people: Math.max(Number(data.get('people')), guests.length + 1), guests };
+  const people = Math.max(Number(data.get('people')), guests.length + 1);
+  return { people, guests, room_answer: form.room_answer?.value || undefined };
 }
 
 /**
@@ -60,7 +62,7 @@ function countGuests(event) {
 }
 
 /**
- * Renders the form for the number of people and the guests. Its fields keep their input across renders.
+ * Renders the form for the people, the guests and the library's question. Its fields keep their input across renders.
  * @param {{seat: Seat | undefined, rules: BookingRules, known?: People}} room
  * @param {string} button
  * @param {(people: People) => void} send
@@ -82,6 +84,11 @@ export function peopleForm({ seat, rules, known }, button, send) {
           @input=${countGuests} .defaultValue=${known?.guests.join('\n') ?? ''}></textarea></label>
       <p class="small">${needed ? count('rule.confirm', needed)
     : say('party.guests-optional')}</p>
+      ${rules.room_question ? html`
+        <label class="room-question"><bdi>${rules.room_question}</bdi>
+          <input name="room_answer" dir="auto" maxlength=${answerCharsMax} autocomplete="off"
+            value=${known?.room_answer ?? ''} aria-description=${say('party.answer-optional')}></label>
+        <p class="small">${say('party.answer-optional')}</p>` : nothing}
       <button class="main wide">${button}</button>
     </form>`;
 }
@@ -129,19 +136,21 @@ export function partyOf(reservation) {
   const seat = page.live?.seats.get(reservation.seat_id ?? 0);
   const { people = 1, guests = [] } = reservation.party ?? {};
   const isShared = isRoom(seat) || reservation.group_room || people > 1;
-  if (!isShared && !reservation.party) {
+  if (!isShared && !reservation.party && !reservation.room_answer) {
     return nothing;
   }
   const isOpen = changing === reservation.id && !page.asOf;
   const known = { people, guests: guests.map((each) => each.invited_as ?? '') };
   return html`
     <div class="party detail">
+      ${reservation.room_answer ? html`
+        <small class="room-answer">${say('party.answer', { answer: reservation.room_answer })}</small>` : nothing}
       ${guests.length ? html`<ul>${guests.map(guestLine)}</ul>` : nothing}
       ${isShared ? html`<div class="row">
         <small class="grow">${say('party.count', { count: people })}</small>
         ${page.asOf ? nothing : html`<button class="quiet" aria-expanded=${isOpen} @click=${() => toggle(reservation)}>
           ${say('party.change')}</button>`}</div>` : nothing}
-      ${isOpen ? peopleForm({ seat, rules: rulesAt(reservation), known }, say('party.save'),
+      ${isOpen ? peopleForm({ seat, rules: { ...rulesAt(reservation), room_question: '' }, known }, say('party.save'),
     (typed) => save(reservation, typed)) : nothing}
     </div>`;
 }

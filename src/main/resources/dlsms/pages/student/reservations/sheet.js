@@ -78,13 +78,15 @@ const weeksNote = () =>
   (weeksWanted() > 1 ? html`<p class="weeks">${say('several.weeks', { count: weeksWanted() })}</p>` : nothing);
 
 /**
- * Renders the button that reserves the suggested room, where the rules require no guests.
+ * Renders the button that reserves the suggested room, where the rules require no guests. If the library asks a
+ * question, the button opens the form first.
  * @param {Seat} seat @param {Date} from @param {Date} until
  */
 const roomBar = (seat, from, until) => html`
   <section class="sheet suggested" aria-label=${titleOf(seat)}>
     ${approvalHint(rulesThen())}${weeksNote()}
-    <button class="main wide" @click=${() => reserveAll(weekly([seat], from, until))}>
+    <button class="main wide"
+      @click=${() => (rulesThen().room_question ? openSheet(seat) : reserveAll(weekly([seat], from, until)))}>
       ${say('room.reserve', { seat: nameOf(seat), when: period(from, until) })}</button>
     <button class="quiet more" @click=${() => openSheet(seat)}>${say('party.begin')}</button>
   </section>`;

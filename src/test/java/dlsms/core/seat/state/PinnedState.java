@@ -194,7 +194,8 @@ public final class PinnedState {
                 false,
                 0,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                "");
         return new Reservation(
                 new ReservationId(3),
                 ANN,
