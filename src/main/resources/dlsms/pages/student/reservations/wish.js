@@ -75,8 +75,9 @@ function offeredEnds(from) {
   const { slots, length_step_minutes: step = 1 } = rulesThen();
   const isByClock = !slots && (step === 1 || from <= libraryNow());
   const days = isByClock ? [date(from), daysAfter(date(from), 1)] : [];
+  const [first, last] = [from.getTime() + least(), from.getTime() + most(from)];
   const round = days.flatMap((day) => ofDay(day, stepOf(step))).map((end) => end.getTime())
-    .filter((end) => end >= from.getTime() + least() && end <= from.getTime() + most(from));
+    .filter((end) => end >= first && end <= last);
   return round.length ? round : ends(from) ?? [];
 }
 
@@ -234,7 +235,8 @@ export function someLengths({ from, closing }, count) {
   const hours = Array.from({ length: count }, (_, at) => from.getTime() + (at + 1) * 60 * minute);
   const all = rulesThen().slots ? (ends(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
     : hours.map((end) => nearestEnd(from, end, closing).getTime());
-  return [...new Set(all)].filter((end) => end - from.getTime() <= most(from)).map((end) => lengthUntil(from, end));
+  const last = from.getTime() + most(from);
+  return [...new Set(all)].filter((end) => end <= last).map((end) => lengthUntil(from, end));
 }
 
 /**
