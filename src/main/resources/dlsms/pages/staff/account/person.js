@@ -11,7 +11,9 @@ import { attempt, close, desk, glance, look, open, seatKind, seatNameOf } from '
 import { box, field, form, reason, select } from '../parts.js';
 import { mayChange, roleFields } from './roles.js';
 import { lentLists, loadLent } from '../loans/person-loans.js';
-import { checkIn, isFarAhead, isOpen, openReservation, roomAnswer, span, standing } from '../reservations/reservation.js';
+import {
+  checkIn, isFarAhead, isOpen, openReservation, roomAnswer, span, standing,
+} from '../reservations/reservation.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -46,7 +48,8 @@ export function openPerson(user) {
             @click=${async () => { await checkIn(each); if (!desk.problem) { close(); } }}>
             ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>` : nothing}
           <button type="button" class="quiet" aria-describedby="seat-${each.id} when-${each.id}"
-            @click=${() => openReservation(each)}>${say('staff.change')}</button>`
+            @click=${() => (each.user_id === user.id ? openReservation(each) : openMeeting(each))}>
+            ${say('staff.change')}</button>`
           : nothing}</li>`)}</ul>` : html`<p class="small">${say('staff.no-seats-of')}</p>`}
     ${lentLists(lent)}`,
   undefined, html`
@@ -74,11 +77,14 @@ async function reservationsOf({ id }) {
   const [own, invited] = await Promise.all(
     [ask(`/v1/users/${id}/reservations?page_size=${shownMax}`), ask(`/v1/users/${id}/invitations`)]);
   const isConfirmed = (/** @type {Reservation} */ each) => each.party?.guests[0]?.answer === 'CONFIRMED';
-  // An invitation omits the other guests.
-  const complete = (/** @type {Reservation} */ each) => ask(`/v1/reservations/${each.id}`).catch(() => each);
-  const meetings = invited.reservations.filter(isConfirmed).slice(0, shownMax).map(complete);
-  return [...own.reservations, ...await Promise.all(meetings)];
+  return [...own.reservations, ...invited.reservations.filter(isConfirmed).slice(0, shownMax)];
 }
+
+/**
+ * Loads the whole reservation and opens it, because an invitation has only what the guest may see.
+ * @param {Reservation} invitation
+ */
+const openMeeting = ({ id }) => attempt(async () => openReservation(await ask(`/v1/reservations/${id}`)));
 
 /** @param {User} user */
 const localSuspensions = (user) => user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()) ?? [];
