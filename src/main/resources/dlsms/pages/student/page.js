@@ -164,7 +164,7 @@ export function called(id = 0, seat = seatName(id)) {
 /** @param {Reservation[]} group */
 export const allCalled = (group) => called(group[0].seat_id, seatNames(group));
 
-/** Remembers what a reservation's seat is called. @param {Reservation} reservation */
+/** Remembers what a seat is called. @param {Pick<Reservation, 'seat_id' | 'seat_label' | 'group_room'>} seat */
 export function learnSeat({ seat_id: id, seat_label: label, group_room: isGroupRoom }) {
   names.set(id, nameOf({ id, label }));
   roomIds[isGroupRoom ? 'add' : 'delete'](id);

@@ -160,7 +160,8 @@ class StudentRoomsTest {
         browser.press(".sheet .main");
         browser.find(".mine");
         alice.open("/s/" + FIRST_SEAT);
-        browser.await(".desk .main", "Move to this seat");
+        browser.await(".desk .main", "Move to this");
+        assertThat(browser.texts(".desk .main")).containsExactly("Move to this room");
         browser.press(".desk .main");
         browser.await(".desk .mine", "G2");
     }

@@ -3,7 +3,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { widthOf, words } from '../../room.js';
-import { nameOf, overlaps, standing } from '../../standing.js';
+import { isRoom, nameOf, overlaps, standing } from '../../standing.js';
 import { ending, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserve, sitDown, wait } from '../act.js';
@@ -13,7 +13,7 @@ import { approvalWarning } from '../reservations/party.js';
 import { nearestTo } from '../seats/choice.js';
 import { watch } from '../data.js';
 import { reportButton } from './empty.js';
-import { areaName, attempt, called, go, page, whereIs } from '../page.js';
+import { areaName, attempt, called, go, learnSeat, page, whereIs } from '../page.js';
 import { ticket } from './proof.js';
 import { lengthChips } from '../reservations/when.js';
 import { canHave, endAt, wanted } from '../reservations/wish.js';
@@ -38,6 +38,7 @@ function loadSeat(id) {
   attempt(async () => {
     const [seat, { actions }] = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)]);
     desk.seat = seat;
+    learnSeat({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) }); // the plan may load later
     desk.actions = actions;
     if (page.branch !== seat.branch) {
       watch(seat.branch, seat.area);
