@@ -51,8 +51,8 @@ final class SeatSearch {
     }
 
     /**
-     * Returns the best free seats of the next area that has enough together, or an empty list if there is none. The
-     * rules treat an area's seats alike, so an area is searched again only for seats that are free for another period.
+     * Returns the best free seats of the next area that has enough adjacent seats, or an empty list. The rules treat an
+     * area's seats alike, so an area is revisited only for seats with a different available period.
      */
     List<Seat> inNextArea(int together) {
         if (wish.slot().start().isBefore(context.now())) {

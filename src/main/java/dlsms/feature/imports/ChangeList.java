@@ -48,9 +48,11 @@ final class ChangeList {
     }
 
     private void add(ImportReport.Change change) {
-        counts.merge(change.kind(), 1, Integer::sum);
-        if (shown.size() < ImportReport.SHOWN_MAX) {
-            shown.add(change);
+        int ofKind = counts.merge(change.kind(), 1, Integer::sum);
+        boolean isMissing = change.kind() == ImportReport.Kind.MISSING; // listed first, because it may be deleted
+        shown.add(isMissing ? Math.min(ofKind - 1, shown.size()) : shown.size(), change);
+        if (shown.size() > ImportReport.SHOWN_MAX) {
+            shown.removeLast();
         }
     }
 

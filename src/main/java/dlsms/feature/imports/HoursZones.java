@@ -19,7 +19,7 @@ import java.util.TreeMap;
 /** The time zones in a table of opening hours. A row may name a zone beside its hours, or only a zone. */
 final class HoursZones {
 
-    static final Column ZONE = Column.of("time_zone", "Zeitzone", "时区").dispensable();
+    static final Column ZONE = Column.of("time_zone", "Zeitzone", "时区").ignoredIfAmbiguous();
 
     private static final Set<String> OWN_COLUMNS = Set.of(SeatTable.BRANCH.name(), SeatTable.AREA.name(), ZONE.name());
 

@@ -37,18 +37,18 @@ final class ReservationColumns {
     static final Column SOURCE_ID =
             column("source_id", "Booking ID, Booking number, Reservation ID, Reference number, Buchungsnummer, 预约编号");
 
-    static final Column PARTY_SIZE = Column.of("party_size").dispensable();
-    static final Column CONTINUED = Column.of("continued_by_move").dispensable();
-    static final Column RELEASED = Column.of("seat_released").dispensable();
-    static final Column PROOF = Column.of("check_in_proof").dispensable();
+    static final Column PARTY_SIZE = Column.of("party_size").ignoredIfAmbiguous();
+    static final Column CONTINUED = Column.of("continued_by_move").ignoredIfAmbiguous();
+    static final Column RELEASED = Column.of("seat_released").ignoredIfAmbiguous();
+    static final Column PROOF = Column.of("check_in_proof").ignoredIfAmbiguous();
 
     static final SheetReader READER = new SheetReader(
             List.of(
                     PeopleColumns.ID,
-                    PeopleColumns.EMAIL.dispensable(),
-                    PeopleColumns.CARD.dispensable(),
-                    PeopleColumns.NAME.dispensable(),
-                    SOURCE_ID.dispensable(),
+                    PeopleColumns.EMAIL.ignoredIfAmbiguous(),
+                    PeopleColumns.CARD.ignoredIfAmbiguous(),
+                    PeopleColumns.NAME.ignoredIfAmbiguous(),
+                    SOURCE_ID.ignoredIfAmbiguous(),
                     SeatTable.BRANCH,
                     SeatTable.AREA,
                     SeatTable.LABEL,

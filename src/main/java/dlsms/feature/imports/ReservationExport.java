@@ -151,7 +151,7 @@ final class ReservationExport {
     private static ImportJob.Stopped tooLarge(String why) {
         return new ImportJob.Stopped(Failure.Invalid.of(
                 Failure.Flaw.BAD_VALUE,
-                "first_day",
+                "period",
                 "the file could not be imported again, because " + why + ": export a shorter period"));
     }
 

@@ -55,14 +55,14 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     /** The opposite of {@link #CLOSED}, as other systems list it. */
     static final Column ACTIVE = Column.of("active", "Active/Inactive", "Enabled", "Aktiv", "启用")
             .orElse("Status", "状态")
-            .dispensable();
+            .ignoredIfAmbiguous();
 
     private static final Map<String, String> ACTIVE_WORDS =
             Map.of("active", "yes", "aktiv", "yes", "启用", "yes", "inactive", "no", "inaktiv", "no", "停用", "no");
 
     /** The number of people, as other systems list it: more than one implies a group room, and 0 means unknown. */
     private static final Column CAPACITY =
-            Column.of("capacity", "Kapazität", "容量", "容纳人数").dispensable();
+            Column.of("capacity", "Kapazität", "容量", "容纳人数").ignoredIfAmbiguous();
 
     private static final Column CLOSED_FROM =
             Column.of("closed_from", "Closed from", "Gesperrt ab", "Gesperrt von", "关闭开始");

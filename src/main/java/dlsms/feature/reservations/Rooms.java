@@ -29,9 +29,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Manages the guests of reservations and the approval of reservations by staff. Thread-safe. */
 public final class Rooms {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Rooms.class);
 
     /** The name of the limit that is reported to a user who has named too many guests without an account. */
     static final String UNKNOWN_GUESTS_MAX = "unknownGuestsMax";
@@ -84,7 +88,12 @@ public final class Rooms {
             Call call, UserId host, Form form, Function<PartyWish, CompletableFuture<Result<T>>> write) {
         return guests(call, host, form)
                 .thenCompose(result -> result.map(found -> entries(found, Party.NONE))
-                        .then(guests -> invitations.limit(call, host, guests, () -> write.apply(form.with(guests)))));
+                        .then(guests -> invitations.limit(call, host, guests, () -> write.apply(form.with(guests)))))
+                .whenComplete((result, error) -> {
+                    if (!form.roomAnswer().isEmpty() && result instanceof Result.Ok<T>) {
+                        LOG.info("event=room-question-answered");
+                    }
+                });
     }
 
     /**

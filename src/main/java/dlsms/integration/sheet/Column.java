@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * @param name the column's name in import reports
  * @param titles the accepted titles, ignoring case, whitespace and punctuation
  * @param vague fallback titles that apply only if none of {@code titles} is present
- * @param isDispensable whether the column is ignored if several titles match it, instead of refusing the table
+ * @param isIgnoredIfAmbiguous whether the column is ignored if several titles match it, instead of refusing the table
  */
-public record Column(String name, Set<String> titles, Set<String> vague, boolean isDispensable) {
+public record Column(String name, Set<String> titles, Set<String> vague, boolean isIgnoredIfAmbiguous) {
 
     private static final Pattern MARKS = Pattern.compile("[^\\p{L}\\p{N}]");
 
@@ -31,11 +31,11 @@ public record Column(String name, Set<String> titles, Set<String> vague, boolean
 
     /** Returns a copy with fallback titles, which apply only if none of the regular titles is present. */
     public Column orElse(String... others) {
-        return new Column(name, titles, keys(Stream.of(others)), isDispensable);
+        return new Column(name, titles, keys(Stream.of(others)), isIgnoredIfAmbiguous);
     }
 
     /** Returns a copy for a table in which released versions ignore this column, so that their files stay valid. */
-    public Column dispensable() {
+    public Column ignoredIfAmbiguous() {
         return new Column(name, titles, vague, true);
     }
 

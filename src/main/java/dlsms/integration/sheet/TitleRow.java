@@ -53,7 +53,7 @@ final class TitleRow {
         if (known.containsAll(WeekdayColumns.ALL)) {
             recognizeWeekdays();
         }
-        known.stream().filter(Column::isDispensable).map(Column::name).forEach(this::ignoreIfAmbiguous);
+        known.stream().filter(Column::isIgnoredIfAmbiguous).map(Column::name).forEach(this::ignoreIfAmbiguous);
         for (int place = 0; place < titles.size(); place++) {
             String name = columns.get(place);
             if (name == null ? mapped.contains(place) : mapping.fixed().containsKey(name)) {

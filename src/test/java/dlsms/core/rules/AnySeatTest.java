@@ -88,7 +88,7 @@ class AnySeatTest {
     }
 
     @Test
-    void seatThatWasFreedLateIsFoundIfOnlyItsShorterPeriodIsAllowed() {
+    void findsRecentlyFreedSeatWhenFullPeriodIsRefused() {
         Reservation before = Campus.accepted(ben.reserves(OTHER_DESK, campus.from("09:00", "10:00")));
         campus.waitsUntil("09:00");
         ben.checksIn(before);

@@ -102,6 +102,13 @@ class RuleImportsTest {
     }
 
     @Test
+    void roomQuestionKeepsItsPunctuation() {
+        assertThat(tables.take(KIND, TITLES + ",,,,,room_question,\"Course,club; or other?\","))
+                .contains(DONE);
+        assertThat(tables.rows(KIND).toString()).contains("Course,club; or other?");
+    }
+
+    @Test
     void managerImportsOnlyTheRulesOfTheirBranches() {
         var manager = new TableCalls(
                 JsonCalls.account(node, "manager", "{'staff_of':{'role':'MANAGER','branches':['Main Library']}}"));

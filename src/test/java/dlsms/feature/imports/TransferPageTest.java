@@ -1,6 +1,7 @@
 package dlsms.feature.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
 import dlsms.http.WebNode;
@@ -12,6 +13,9 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,10 +86,57 @@ class TransferPageTest {
         assertThat(reservationsOfAda()).isEqualTo(1);
 
         assertThat((List<?>) browser.ask("return [...document.querySelectorAll('.transfer a')].map((a) => a.pathname)"))
-                .hasSize(6)
+                .hasSize(5)
                 .allSatisfy(path -> assertThat(
                                 node.send(node.byStaff(path.toString())).body())
                         .startsWith("PK"));
+        exportsReservationsFromToday();
+    }
+
+    private void exportsReservationsFromToday() {
+        browser.tell("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
+        String today = LocalDate.now(ZoneOffset.UTC).toString();
+        browser.press("[data-kind=reservations] button + button");
+        browser.set("[name=first_day]", today);
+        browser.set("[name=last_day]", "2020-01-01");
+        browser.press("dialog footer .main");
+        browser.await("dialog .alert", "Please check");
+        look("staff-transfer-export.png");
+        browser.set("[name=last_day]", "");
+        browser.press("dialog footer .main");
+        browser.awaitNo("dialog");
+        Path saved = folder.resolve("reservations-" + today + ".xlsx");
+        await().until(() -> saved.toFile().length() > 0);
+
+        browser.press("[data-kind=reservations] button");
+        browser.find("#table").sendKeys(saved.toString());
+        browser.await("dialog", "1 unchanged");
+    }
+
+    @Test
+    void newHolderOfALockerReplacesTheLoanFromTheRehearsal() throws IOException {
+        choose(".next", "branch,area,label\nOak,Hall,A1\n");
+        confirm("seats", "1 new");
+        choose("[data-kind=users]", "student_id,name\nS1,Ada Lind\nS2,Ben Okafor\n");
+        browser.press("dialog footer .main");
+        browser.pressText("Done");
+        String table = "branch,area,label,last_day,student_id\nOak,Basement,L1,"
+                + LocalDate.now(ZoneOffset.UTC).plusDays(30);
+        choose("[data-kind=loans]", table + ",S1\n");
+        confirm("loans", "1 new");
+
+        String moreThanAreListed = IntStream.range(0, ImportReport.SHOWN_MAX)
+                .mapToObj("Oak,Basement,M%d,,\n"::formatted)
+                .collect(Collectors.joining());
+        choose("[data-kind=loans]", table + ",S2\n" + moreThanAreListed);
+        browser.await("[data-list=missing]", "S1");
+        browser.awaitNo("dialog footer .main");
+        look("staff-transfer-loans.png");
+        browser.press("[name=remove_missing]");
+        confirm("loans", "new");
+        assertThat(node.send(node.byStaff("/v1/loans:export?format=CSV")).body())
+                .contains(",S2,")
+                .doesNotContain(",S1,");
     }
 
     private static String booking(String person, int day, String rest) {

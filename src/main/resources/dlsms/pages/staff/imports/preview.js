@@ -31,7 +31,7 @@ export const missingList = ({ rows = [], missing = 0 }) => reviewList('missing',
 
 /** @param {string} name @param {string} title @param {Line[]} lines */
 function reviewList(name, title, lines) {
-  const saveList = () => save(`${name}.xlsx`, [['row', 'reservation', 'effect', 'details'],
+  const saveList = () => save(`${name}.xlsx`, [['row', 'entry', 'effect', 'details'],
     ...lines.map((each) => [String(each.row || ''), each.title ?? '', each.effect, each.details ?? ''])]);
   return html`
     <div class="row review"><h3 class="grow">${title}</h3>

@@ -85,8 +85,9 @@ export function importTable(kind, done) {
     ${file ? progressBar() : recent()}
     ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
     ${report ? overview(report) : nothing}
-    ${report?.conflict_count ? [conflictList(report), option('skip_conflicts', 'transfer.skip-conflicts')] : nothing}
-    ${kind === 'reservations' && report?.missing
+    ${report?.conflict_count ? conflictList(report) : nothing}
+    ${report?.conflict_count && kind === 'reservations' ? option('skip_conflicts', 'transfer.skip-conflicts') : nothing}
+    ${report?.missing && ['reservations', 'loans'].includes(kind)
       ? [missingList(report), option('remove_missing', 'transfer.remove-missing')] : nothing}
     ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}
     ${kind === 'openingHours' && report ? option('cancel_reservations', 'staff.cancel-those') : nothing}`,

@@ -4,6 +4,7 @@ import { html } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { codes, hasCodes, showCodes } from '../account/codes.js';
 import { desk, show } from '../desk.js';
+import { exportReservations } from './export.js';
 import { lastFinished, summary } from './recent.js';
 import { importTable } from './tables.js';
 
@@ -47,6 +48,11 @@ function item(step, at) {
       ${step.needsSeats && !desk.branch ? html`<small>${say('steps.seats-first')}</small>` : html`
         <button class=${isNext ? 'main' : ''} aria-describedby="transfer-${kind}"
           @click=${() => importTable(kind, kind === 'users' ? showCodes : show)}>${say('staff.import')}</button>
-        <a class="button" aria-describedby="transfer-${kind}" href="/v1/${kind}:export?format=XLSX" download>${
-          say('staff.export')}</a>`}</li>`;
+        ${exportButton(kind)}`}</li>`;
 }
+
+/** @param {Step['kind']} kind */
+const exportButton = (kind) => (kind === 'reservations'
+  ? html`<button aria-describedby="transfer-${kind}" @click=${exportReservations}>${say('staff.export')}</button>`
+  : html`<a class="button" aria-describedby="transfer-${kind}" href="/v1/${kind}:export?format=XLSX" download>${
+    say('staff.export')}</a>`);
