@@ -311,7 +311,7 @@ final class TableFiles {
     int exportTable(BiFunction<LibraryClient, ExportRequest, HttpBody> method) {
         var request = ExportRequest.newBuilder()
                 .setFormat(isCsv(file) ? ExportRequest.Format.CSV : ExportRequest.Format.XLSX);
-        try (LibraryClient client = cluster.openForLong()) {
+        try (LibraryClient client = cluster.openForImport()) {
             write(output, file, method.apply(client, request.build()).getData().toByteArray());
             return ExitCode.OK.number();
         }

@@ -52,9 +52,11 @@ final class DayRangeCells {
     /** Reads a required date, or reports a problem. A time of day after it is ignored. */
     Optional<LocalDate> day(SheetFile.Line line, Column column) {
         String cell = line.cell(column);
-        Optional<LocalDate> day = moments.moment(cell).flatMap(MomentCells.Moment::date);
+        Optional<LocalDate> day = moments.moment(cell)
+                .filter(moment -> moment.offset().isEmpty()) // the library's date may be a different one
+                .flatMap(MomentCells.Moment::date);
         if (day.isEmpty()) {
-            String why = DateCells.isAmbiguous(cell) ? "' can be two dates" : "' is not a date";
+            String why = DateCells.isAmbiguous(cell) ? "' can be two dates" : "' is not a local date";
             cells.problem(
                     line,
                     column,

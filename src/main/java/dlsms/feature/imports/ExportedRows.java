@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Describes reservations as an export does. An import uses the same description to recognize them again. */
@@ -19,6 +20,8 @@ final class ExportedRows {
 
     /** A prime number that limits the suffix of an id to four characters. */
     private static final int SUFFIXES = 1_000_003;
+
+    private static final Pattern OWN_ID = Pattern.compile("r[0-9]+-[0-9a-z]{1,4}");
 
     private final Map<UserId, String> studentIds;
 
@@ -48,6 +51,11 @@ final class ExportedRows {
                 row.sourceId().filter(id -> !id.isEmpty()).or(() -> Optional.of(id(reservation))),
                 new Extras(
                         extras.people(), extras.continued(), extras.released().map(capped), extras.proof()));
+    }
+
+    /** Returns whether an export generated the id, which then belongs to a single reservation. */
+    static boolean isOwnId(String id) {
+        return OWN_ID.matcher(id).matches();
     }
 
     /** Returns the reservation's number with a suffix that distinguishes it from the same number in other clusters. */

@@ -25,7 +25,7 @@ final class HoursGrid {
 
     private HoursGrid() {}
 
-    static boolean isOne(SheetFile.Table table) {
+    static boolean isGrid(SheetFile.Table table) {
         return !dayColumns(table.columns()).isEmpty();
     }
 
@@ -41,7 +41,7 @@ final class HoursGrid {
         return !days.isEmpty() && days.stream().map(line::cell).allMatch(String::isEmpty);
     }
 
-    /** Reads the column below an empty corner as the branch, and ignores reasons, which weekly hours don't have. */
+    /** Reads an untitled first column as the branch, and ignores reasons, which weekly hours don't have. */
     static SheetFile.Table prepared(SheetFile.Table file) {
         SheetFile.Table table = file.withUntitledFirst(BRANCH).renamed(HoursColumns.REASON, "");
         return new SheetFile.Table(

@@ -51,7 +51,7 @@ public final class HoursImports {
     /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */
     private ImportReport take(ImportJob job, SheetFile.Table file, How how) {
         var cells = new TableRows(Calendars.NONE);
-        boolean isGrid = HoursGrid.isOne(file);
+        boolean isGrid = HoursGrid.isGrid(file);
         SheetFile.Table table = isGrid ? HoursGrid.prepared(file) : file;
         List<PlaceHours> hours = isGrid ? HoursGrid.places(table, cells) : HoursTable.places(table, cells);
         List<PlaceHours> places =

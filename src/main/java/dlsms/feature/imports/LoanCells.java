@@ -48,7 +48,10 @@ final class LoanCells {
     /** Returns the row's loan, or empty if it has none or a problem was reported. Empty cells keep stored values. */
     Optional<Found> read(SheetFile.Line line, LoanPlace place) {
         String person = ReservationPeople.described(line);
+        boolean isKeyOut = LoanColumns.keyStatus(line.cell(LoanColumns.KEY_STATUS))
+                .equals(Optional.of(LoanColumns.KeyStatus.ISSUED));
         if (person.isEmpty()
+                && !isKeyOut
                 && line.cell(DayRangeCells.FIRST).isEmpty()
                 && line.cell(DayRangeCells.LAST).isEmpty()) {
             return Optional.empty();
@@ -73,7 +76,7 @@ final class LoanCells {
     private Found loan(SheetFile.Line line, LoanPlace place, UserId user, Optional<LocalDate> first, LocalDate last) {
         LocalDate today = snapshot.day(place, snapshot.now());
         var typed = new RuleTerms.Days(first.orElse(Collections.min(List.of(today, last))), last);
-        Optional<Loan> before = match(place, user, typed);
+        Optional<Loan> before = match(place, user, typed, first.isPresent());
         before.ifPresent(matched::add);
         Optional<ImportLoans.Row> old = before.map(loan -> stored.row(place, loan));
         var days = new RuleTerms.Days(
@@ -91,14 +94,20 @@ final class LoanCells {
         return new Found(before, new ImportLoans.Row(before.map(Loan::number).orElse(0), user, days, extension, key));
     }
 
-    /** Finds the person's loan that is open and overlaps these days, or that has the same first or last day. */
-    private Optional<Loan> match(LoanPlace place, UserId user, RuleTerms.Days days) {
+    /**
+     * Finds the person's loan that is open and overlaps these days, or that has the same first or last day. A row
+     * without a first day also matches a loan that was ended early.
+     */
+    private Optional<Loan> match(LoanPlace place, UserId user, RuleTerms.Days days, boolean hasFirstDay) {
         return stored.at(place).stream()
                 .filter(loan -> loan.user().equals(user) && !isMatched(loan))
                 .filter(loan -> {
                     RuleTerms.Days own = stored.row(place, loan).days();
                     return own.first().equals(days.first())
                             || loan.term().days().last().equals(days.last())
+                            || loan.term().ended().isPresent()
+                                    && !hasFirstDay
+                                    && loan.term().days().has(days.first())
                             || loan.isOpen(snapshot.now()) && (own.has(days.first()) || days.has(own.first()));
                 })
                 .max(Comparator.comparing(loan -> loan.isOpen(snapshot.now())));
@@ -118,7 +127,9 @@ final class LoanCells {
             cells.problem(line, LoanColumns.KEY_STATUS, "'" + cell + "' must be issued, code or none");
         }
         return switch (given.orElse(
-                name.isPresent() && isRunning ? LoanColumns.KeyStatus.ISSUED : LoanColumns.keyStatus(old))) {
+                name.isPresent() && isRunning && old.isEmpty()
+                        ? LoanColumns.KeyStatus.ISSUED
+                        : LoanColumns.keyStatus(old))) {
             case NONE -> Optional.empty();
             case CODE -> Optional.of(new ImportLoans.Key("", true)); // the code itself is never stored
             case ISSUED ->

@@ -57,7 +57,7 @@ final class LoanColumns {
                     LABEL),
             line -> RemarkLines.isOne(line, LABEL));
 
-    /** What the holder has received. */
+    /** Whether the holder has a key or a lock code. */
     enum KeyStatus {
         NONE,
         ISSUED,

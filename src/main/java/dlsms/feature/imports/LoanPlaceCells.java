@@ -65,6 +65,8 @@ final class LoanPlaceCells {
         List<LoanPlace> fitting = known.stream()
                 .filter(place -> isIn(line, place.branch(), stored.area(place)))
                 .filter(place -> kind.isEmpty() || place.seat().isPresent() == (kind.get() == LoanPlace.Kind.SEAT))
+                .filter(place -> kind.orElse(place.kind()) == place.kind()
+                        || !line.cell(SeatTable.AREA).isEmpty())
                 .toList();
         if (fitting.size() > 1) {
             cells.problem(

@@ -26,7 +26,7 @@ final class LoanTable {
     private final LoanCells loanCells;
     private final ChangeList changes = new ChangeList();
     private final Map<LoanPlace, PlaceChange> places = new LinkedHashMap<>();
-    private final List<ImportReport.Conflict> leftOut = new ArrayList<>();
+    private final List<ImportReport.Conflict> conflicts = new ArrayList<>();
 
     /**
      * What the table changes at one place.
@@ -88,12 +88,21 @@ final class LoanTable {
             cells.problem(line.row(), "", "a file has at most " + PLACE_LOANS_MAX + " loans of one place");
         }
         Optional<String> skipped = read.flatMap(each -> whyLeftOut(place, each));
-        skipped.ifPresent(why -> leftOut.add(new ImportReport.Conflict(line.row(), stored.title(place), why, true)));
-        Optional<LoanCells.Found> loan = read.filter(any -> skipped.isEmpty());
+        skipped.ifPresent(why -> conflicts.add(new ImportReport.Conflict(line.row(), stored.title(place), why, true)));
+        recordChange(line, change, read.filter(any -> skipped.isEmpty()));
+    }
+
+    private void recordChange(SheetFile.Line line, PlaceChange change, Optional<LoanCells.Found> loan) {
+        LoanPlace place = change.before();
         Optional<ImportLoans.Row> before = loan.flatMap(LoanCells.Found::before).map(old -> stored.row(place, old));
         Optional<ImportLoans.Row> after = loan.map(LoanCells.Found::after);
+        if (before.flatMap(ImportLoans.Row::key).isPresent()
+                && after.flatMap(ImportLoans.Row::key).isEmpty()) {
+            conflicts.add(new ImportReport.Conflict(
+                    line.row(), stored.title(place), "the key will no longer count as issued", false));
+        }
         boolean isNewPlace = place.number() == 0 && change.row() == line.row();
-        boolean isNew = isNewPlace || before.isEmpty() && after.isPresent();
+        boolean isNew = isNewPlace || before.isEmpty() && after.isPresent() && place.equals(change.after());
         changes.compare(
                 line.row(),
                 stored.title(place) + (isNewPlace ? " (new place)" : ""),
@@ -138,7 +147,9 @@ final class LoanTable {
 
     ImportReport report() {
         List<ImportReport.Conflict> shown =
-                leftOut.stream().limit(ImportReport.SHOWN_MAX).toList();
-        return changes.report(table, cells).with(new ImportReport.Review(shown, leftOut.size(), leftOut.size(), 0));
+                conflicts.stream().limit(ImportReport.SHOWN_MAX).toList();
+        int leftOut = (int)
+                conflicts.stream().filter(ImportReport.Conflict::isLeftOut).count();
+        return changes.report(table, cells).with(new ImportReport.Review(shown, conflicts.size(), leftOut, 0));
     }
 }

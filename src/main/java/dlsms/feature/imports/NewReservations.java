@@ -180,9 +180,10 @@ final class NewReservations {
         pair(stored -> atSeatAndStart(stored)
                 .filter(entry -> !entry.id().isEmpty() && entry.id().equals(stored.id())));
         // The systems of two branches may use the same ids, so an id alone is not enough.
-        // Our own export may cover a part of a series, whose other reservations have the same id.
+        // Our own export may cover a part of an imported series, whose other reservations have the same id.
         pair(stored -> Stream.ofNullable(byId.get(stored.id()))
-                .filter(entry -> exported.isEmpty() && !sharedIds.contains(entry.id()))
+                .filter(entry -> exported.isEmpty() || ExportedRows.isOwnId(entry.id()))
+                .filter(entry -> !sharedIds.contains(entry.id()))
                 .filter(entry -> stored.hasNamedUserOf(entry)
                         || branchOf.apply(stored).equals(entry.seat().branch())));
         pair(stored -> atSeatAndStart(stored).filter(entry -> stored.hasNamedUserOf(entry)));

@@ -46,7 +46,7 @@ final class ReservationTable {
     private static final int NOON_MINUTES = 720;
     private static final int SAMPLED_ROWS = 1_000;
     private static final Optional<String> NO_ID = Optional.of("");
-    private static final Pattern POSITIVE = Pattern.compile("[1-9][0-9]{0,8}");
+    private static final Pattern PARTY_SIZES = Pattern.compile("[1-9][0-9]{0,2}|1000");
     private static final Duration LONGEST = Policy.DEFAULT.reservationMax();
 
     /** Placeholders that database exports use for a missing value. */
@@ -177,11 +177,11 @@ final class ReservationTable {
 
     private int partySize(SheetFile.Line line) {
         String cell = Digits.repairedNumber(line.cell(PARTY_SIZE));
-        if (POSITIVE.matcher(cell).matches()) {
+        if (PARTY_SIZES.matcher(cell).matches()) {
             return Integer.parseInt(cell);
         }
-        if (!isNothing(cell)) {
-            cells.problem(line, PARTY_SIZE, "'" + cell + "' is not a number of people");
+        if (!isNothing(cell) && !cell.equals("0")) {
+            cells.problem(line, PARTY_SIZE, "'" + cell + "' is not a number of people from 1 to 1000");
         }
         return 1;
     }

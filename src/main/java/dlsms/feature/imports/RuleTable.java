@@ -53,6 +53,7 @@ final class RuleTable {
     private final Map<Scope, Scope> storedNames = new HashMap<>();
     private final Map<Target, RuleSet> sets = new LinkedHashMap<>();
     private boolean hasSeenBranch;
+    private Optional<SheetFile.Line> previous = Optional.empty();
 
     /** The place, group and days to which a set of rules applies. */
     record Target(Scope scope, Optional<RuleTerms.Days> days) {
@@ -167,12 +168,27 @@ final class RuleTable {
         String branch = line.cell(SeatTable.BRANCH);
         if (branch.isEmpty() && hasSeenBranch) { // as with merged cells
             cells.problem(line, SeatTable.BRANCH, "repeat the branch in each row, and put rules for all seats first");
+        } else {
+            previous.flatMap(above -> emptiedCell(above, line))
+                    .ifPresent(column -> cells.problem(
+                            line, column, "repeat this cell in each row, or put the more general rules first"));
         }
         hasSeenBranch |= !branch.isEmpty();
+        previous = Optional.of(line);
         return new Scope(
                 branch,
                 line.cell(SeatTable.AREA),
                 cells.text(line, PeopleColumns.GROUP, TextRule.GROUP).orElse(""));
+    }
+
+    /** Finds a cell that may be merged with the one above. Reading it as empty would apply the rule too widely. */
+    private static Optional<Column> emptiedCell(SheetFile.Line above, SheetFile.Line line) {
+        List<Column> changed = TARGET.stream()
+                .filter(column -> !line.cell(column).equals(above.cell(column)))
+                .toList();
+        return changed.stream().map(line::cell).allMatch(String::isEmpty)
+                ? changed.stream().findFirst()
+                : Optional.empty();
     }
 
     /** Adds a row's rule to the earlier rows of the same target. */
@@ -224,8 +240,9 @@ final class RuleTable {
     /** Returns the titles and rows of an export. */
     static List<List<String>> rows(List<BookingRules> all) {
         List<List<String>> rows = new ArrayList<>(List.of(SOURCE.reader().names()));
-        for (BookingRules set :
-                all.stream().sorted(Comparator.comparing(BookingRules::scope)).toList()) {
+        var generalFirst = Comparator.comparing(BookingRules::scope)
+                .thenComparing(set -> set.terms().days().isPresent());
+        for (BookingRules set : all.stream().sorted(generalFirst).toList()) {
             Scope scope = set.scope();
             RuleTerms terms = set.terms();
             String first = terms.days().map(days -> days.first().toString()).orElse("");

@@ -70,7 +70,7 @@ final class StoredLoans {
         return byPlace.getOrDefault(place.number(), List.of());
     }
 
-    /** Returns the place's label. That of a seat may have changed since it became a loan place. */
+    /** Returns the place's label. A seat's label may have changed since it became a loan place. */
     String label(LoanPlace place) {
         return place.seat().map(seats::get).map(Seat::shown).orElse(place.label());
     }
@@ -84,7 +84,7 @@ final class StoredLoans {
         return place.branch() + ", " + area(place) + ", " + label(place);
     }
 
-    /** Returns a loan's values. One that ended early lasts until its last full day. */
+    /** Returns a loan's values. For a loan that ended early, the last day is its last full day. */
     ImportLoans.Row row(LoanPlace place, Loan loan) {
         Loan.Term term = loan.term();
         LocalDate last = term.ended()

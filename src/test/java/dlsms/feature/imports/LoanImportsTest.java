@@ -147,6 +147,8 @@ class LoanImportsTest {
                         "L1,,,,,,box",
                         "must be locker")
                 .forEach((rows, problem) -> assertThat(take("L9\n" + rows)).contains(problem));
+        assertThat(take("L1,,,,K1,issued")).contains("the borrower is missing");
+        assertThat(take("L1,S2021001,,{5}T22:00:00Z")).contains("is not a local date");
         assertThat(take("L1,S2021001,,{5},no")).contains("is not a key number");
         assertThat(tables.rows("loans")).hasSize(1);
     }
@@ -167,6 +169,28 @@ class LoanImportsTest {
         assertThat(tables.rows("loans")).containsExactly("Main Library,Attic,Z9,seat,no,,,,,,");
         assertThat(tables.take("loans", tables.export("loans", "CSV")).toString())
                 .contains(DONE, SAME);
+    }
+
+    @Test
+    void endedLoanIsNotRevivedByARowWithAnotherLastDay() {
+        take("L1,S2021001,{-3},{60}");
+        staff.ok("POST /v1/loans/1:end", "{'reason':'Moved away'}");
+        assertThat(take("L1,S2021001,,{70}")).contains(DONE, SAME, "ended here");
+    }
+
+    @Test
+    void keysDoNotChangeSilently() {
+        take("L1,S2021001,,{9},,code\nL2,S2021002,,{9},K2");
+        assertThat(take("L1,S2021001,,{9},4711\nL2,S2021002,,{9},,none"))
+                .contains(DONE, "no longer count as issued", "\"left_out\":0")
+                .doesNotContain("4711");
+    }
+
+    @Test
+    void changeOfKindNeedsTheAreaAndIsShown() {
+        take("1");
+        assertThat(tables.take("loans", "label,kind\n1,carrel")).contains("is a new place");
+        assertThat(take("1,S2021001,,{9},,,carrel")).contains("locker → carrel");
     }
 
     @Test

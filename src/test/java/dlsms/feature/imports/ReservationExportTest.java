@@ -127,6 +127,20 @@ class ReservationExportTest extends ReservationImportFixture {
     }
 
     @Test
+    void correctedRowOfAnExportReplacesItsReservation(@TempDir Path folder) {
+        take("number,start,end\n5,2023-10-02 9:00,10:00", false);
+        String table = csv("", "");
+        stop();
+        start(folder);
+        take(table, false);
+        assertThat(take(table.replace("2023-10-02", "2023-10-03"), false)
+                        .counts()
+                        .changed())
+                .isOne();
+        assertThat(stored()).hasSize(1);
+    }
+
+    @Test
     void oldExportDoesNotUndoACancellation() {
         ReservationId id = reserve(1, 600, PartyWish.ALONE);
         String old = csv("", "");
@@ -138,8 +152,8 @@ class ReservationExportTest extends ReservationImportFixture {
 
     @Test
     void invalidOptionalCellsAreReported() {
-        String table =
-                "number,start,end,party_size,check_in_proof,continued_by_move\n1" + hours(-3, -2) + ",0,eye,maybe";
+        String table = "number,start,end,party_size,check_in_proof,continued_by_move\n1" + hours(-3, -2)
+                + ",2021001,eye,maybe";
         assertThat(take(table, true).problems())
                 .extracting(ImportReport.Problem::column)
                 .containsExactlyInAnyOrder("party_size", "check_in_proof", "continued_by_move");

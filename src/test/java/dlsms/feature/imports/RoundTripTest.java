@@ -171,7 +171,9 @@ class RoundTripTest {
     void onlyACompleteExportAddsSeatsByNumber() throws IOException {
         try (var node = WebNode.empty(folder)) {
             var tables = new TableCalls(JsonCalls.staff(node));
-            String titles = "number,branch,area,label\n";
+            String titles = "number,branch,area,label,retired\n";
+            assertThat(tables.take("seats", "number,branch,area,label\n1,Main,Hall,A"))
+                    .contains("Seat not found");
             assertThat(tables.take("seats", titles + "2,Main,Hall,A")).contains("Seat not found");
             assertThat(tables.take("seats", titles + "1,Main,Hall,")).contains(DONE);
             String all = IntStream.rangeClosed(1, 600)
@@ -179,6 +181,8 @@ class RoundTripTest {
                     .collect(Collectors.joining());
             assertThat(tables.take("seats", titles + all)).contains(DONE, "\"added\":599");
             assertThat(tables.rows("seats").getLast()).startsWith("600,Main,Hall,600,");
+            assertThat(tables.take("seats", titles + all + "601,Main,Hall,602,no\n602,Main,Hall,,yes"))
+                    .contains(DONE, "\"added\":2", "602a");
         }
     }
 

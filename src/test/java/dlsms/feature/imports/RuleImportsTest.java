@@ -109,6 +109,19 @@ class RuleImportsTest {
     }
 
     @Test
+    void mergedCellsDoNotWidenARule() {
+        String exams = "Main Library,,,2031-01-18,2031-02-12,minutes_max,60\n";
+        String always = "Main Library,,,,,away_minutes,5\n";
+        assertThat(tables.take(KIND, TITLES + exams + always))
+                .contains("repeat this cell")
+                .doesNotContain(DONE);
+
+        tables.take(KIND, TITLES + exams);
+        tables.take(KIND, TITLES + always);
+        assertThat(tables.take(KIND, tables.export(KIND, "CSV")).toString()).contains(DONE, "\"unchanged\":2");
+    }
+
+    @Test
     void managerImportsOnlyTheRulesOfTheirBranches() {
         var manager = new TableCalls(
                 JsonCalls.account(node, "manager", "{'staff_of':{'role':'MANAGER','branches':['Main Library']}}"));

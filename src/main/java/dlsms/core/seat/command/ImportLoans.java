@@ -8,7 +8,7 @@ import dlsms.core.seat.value.UserId;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds or corrects loan places and their loans, without notifying anybody. A refused item refuses the command. */
+/** Adds or corrects loan places and their loans, without notifying anybody. It applies all items or none. */
 public record ImportLoans(List<Item> items) implements LoanCommand, SeatCommand.ForStaff {
 
     public ImportLoans {

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
+import { labelCharsMax } from '../../standing.js';
 import { clock, date, day, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { count, plain, say } from '../../words.js';
 import { areaName, attempt, desk, look, may, path, seatName, seats } from '../desk.js';
@@ -148,7 +149,7 @@ const searchForm = () => html`
     return attempt(() => searchFor(typed));
   }}>
     ${field(say('log.person'), 'who', '', { max: 100, hint: say('staff.who-hint') })}
-    ${field(say('staff.seat'), 'seat', '', { max: 20, hint: 'A5' })}
+    ${field(say('staff.seat'), 'seat', '', { max: labelCharsMax, hint: 'A5' })}
     ${field(say('staff.day'), 'first', '', { type: 'date' })}
     ${field(say('log.last-day'), 'last', '', { type: 'date' })}
     ${field(say('log.words'), 'query')}
