@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Allows importing another cluster's export of seats, whose numbers are unknown here. Seats are numbered in the order in
- * which they are added, so they keep their numbers.
+ * Allows importing another cluster's export of seats, whose numbers are unknown here. Seats are numbered in the order
+ * in which they are added, so they keep their numbers.
  */
 final class ExportedSeats {
 
