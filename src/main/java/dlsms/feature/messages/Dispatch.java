@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the messages that are queued in the state, and stores the results. If the leader fails between sending and
  * storing, the next leader sends the message again with the same id. Methods must be called on the courier's thread;
- * senders run on virtual threads.
+ * senders run on their own threads.
  */
 public final class Dispatch implements AutoCloseable {
 
@@ -57,7 +57,7 @@ public final class Dispatch implements AutoCloseable {
     private final Optional<URI> site;
     private final BiFunction<User, PersonalNotice, List<Letter.Link>> links;
     private final MessageCounts counts;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads = Executors.newCachedThreadPool(Sender.THREADS);
     private final BlockingQueue<Attempt> attempts = new LinkedBlockingQueue<>();
     private final Map<MessageChannel, Set<String>> inFlight = new EnumMap<>(MessageChannel.class);
     private final Map<String, Instant> acceptedAt = new HashMap<>(); // last success, by webhook name

@@ -183,7 +183,7 @@ public final class MailSender implements Sender, AutoCloseable {
     private Delivery start(String id, String target, Draft draft) {
         var hasConnected = new AtomicBoolean();
         var task = new FutureTask<>(() -> attempt(draft, target, () -> hasConnected.set(true)));
-        Thread.ofVirtual().name("mail-" + id).start(task);
+        THREADS.newThread(task).start();
         return await(id, new Attempt(target, hasConnected, task));
     }
 

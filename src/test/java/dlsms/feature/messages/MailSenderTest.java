@@ -2,6 +2,7 @@ package dlsms.feature.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import dlsms.feature.messages.Delivery.Later;
 import dlsms.feature.messages.Delivery.Never;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +98,28 @@ class MailSenderTest {
                 .hasSize(1);
         // STARTTLS comes first, so the credentials are never sent unencrypted.
         assertThat(server.commands().subList(0, 2)).element(1).isEqualTo("STARTTLS");
+    }
+
+    @Test
+    void emailIsSentWhileAllCarrierThreadsAreOccupied() {
+        var isDone = new AtomicBoolean();
+        var occupied = new AtomicLong();
+        int carriers = Runtime.getRuntime().availableProcessors();
+        try (MailSender sender = sender()) {
+            sender.send(SampleLetters.offer(1), "ann@uni.example"); // loads the classes while the CPU is free
+            for (int i = 0; i < carriers; i++) {
+                Thread.startVirtualThread(() -> {
+                    occupied.incrementAndGet();
+                    while (!isDone.get()) {
+                        Thread.onSpinWait();
+                    }
+                });
+            }
+            await().until(() -> occupied.get() == carriers);
+            assertThat(sender.send(SampleLetters.offer(2), "ann@uni.example")).isEqualTo(new Sent());
+        } finally {
+            isDone.set(true);
+        }
     }
 
     @Test

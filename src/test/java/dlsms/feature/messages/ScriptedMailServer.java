@@ -51,7 +51,7 @@ public final class ScriptedMailServer implements AutoCloseable {
     private ScriptedMailServer(Optional<SSLContext> tls) throws IOException {
         this.tls = tls;
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        Thread.ofVirtual().start(this::accept);
+        Thread.ofPlatform().daemon().start(this::accept);
     }
 
     public int port() {
@@ -81,7 +81,7 @@ public final class ScriptedMailServer implements AutoCloseable {
                 Socket socket = listener.accept();
                 open.add(socket);
                 connections.incrementAndGet();
-                Thread.ofVirtual().start(() -> serve(socket));
+                Thread.ofPlatform().daemon().start(() -> serve(socket));
             } catch (IOException e) {
                 return; // the listener is closed
             }
