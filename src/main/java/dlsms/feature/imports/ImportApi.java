@@ -3,8 +3,10 @@ package dlsms.feature.imports;
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
 import dlsms.integration.sheet.Mapping;
+import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Problem;
+import dlsms.service.Result;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.ExportRequest;
 import dlsms.wire.v1.GetImportRequest;
@@ -23,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /** Implements the gRPC service dlsms.v1.ImportService. */
 public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
@@ -66,8 +69,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     @Override
     public void exportBookingRules(ExportRequest request, StreamObserver<HttpBody> to) {
-        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
-        Replies.send(to, incoming -> rules.export(incoming.read(), excel), file -> file(file, excel));
+        sendFile(request, to, rules::export);
     }
 
     @Override
@@ -81,8 +83,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     @Override
     public void exportLoans(ExportRequest request, StreamObserver<HttpBody> to) {
-        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
-        Replies.send(to, incoming -> loans.export(incoming.read(), excel), file -> file(file, excel));
+        sendFile(request, to, loans::export);
     }
 
     @Override
@@ -108,18 +109,16 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     @Override
     public void exportOpeningHours(ExportRequest request, StreamObserver<HttpBody> to) {
-        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
-        Replies.send(to, incoming -> hours.export(incoming.read(), excel), file -> file(file, excel));
+        sendFile(request, to, hours::export);
     }
 
     @Override
     public void exportReservations(ExportRequest request, StreamObserver<HttpBody> to) {
-        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
-        Replies.send(
+        sendFile(
+                request,
                 to,
-                incoming -> ReservationExport.Days.of(request.getFirstDay(), request.getLastDay())
-                        .then(days -> reservations.export(incoming.read(), days, excel)),
-                file -> file(file, excel));
+                (call, excel) -> ReservationExport.Days.of(request.getFirstDay(), request.getLastDay())
+                        .then(days -> reservations.export(call, days, excel)));
     }
 
     @Override
@@ -168,9 +167,16 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 ImportApi::message);
     }
 
-    private void export(Imports.Kind kind, ExportRequest request, StreamObserver<HttpBody> to) {
+    private static void sendFile(
+            ExportRequest request,
+            StreamObserver<HttpBody> to,
+            BiFunction<Call, Boolean, CompletableFuture<Result<byte[]>>> export) {
         boolean excel = request.getFormat() != ExportRequest.Format.CSV;
-        Replies.send(to, incoming -> imports.export(incoming.read(), kind, excel), file -> file(file, excel));
+        Replies.send(to, incoming -> export.apply(incoming.read(), excel), file -> file(file, excel));
+    }
+
+    private void export(Imports.Kind kind, ExportRequest request, StreamObserver<HttpBody> to) {
+        sendFile(request, to, (call, excel) -> imports.export(call, kind, excel));
     }
 
     /** Wraps a spreadsheet file in an HTTP body with the matching content type. */

@@ -39,9 +39,6 @@ final class ReservationExport {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReservationExport.class);
 
-    /** The largest file that an import accepts. */
-    private static final int FILE_BYTES_MAX = 32 << 20;
-
     private static final DateTimeFormatter OFFSET = DateTimeFormatter.ofPattern("x", Locale.ROOT);
 
     private static final List<String> HEADER = Stream.of(
@@ -123,8 +120,8 @@ final class ReservationExport {
         rows.sort(ORDER);
         byte[] file =
                 SheetWriter.file(Stream.concat(Stream.of(HEADER), rows.stream().map(this::cells))::iterator, excel);
-        if (file.length > FILE_BYTES_MAX) {
-            throw tooLarge("it has more than " + (FILE_BYTES_MAX >> 20) + " MiB");
+        if (file.length > Upload.FILE_BYTES_MAX) {
+            throw tooLarge("it has more than " + (Upload.FILE_BYTES_MAX >> 20) + " MiB");
         }
         LOG.info("event=reservations-exported rows={} bytes={}", rows.size(), file.length);
         return file;

@@ -33,7 +33,7 @@ record MessageWords(Language language, boolean isAboutRoom) {
     Optional<String> say(String key, Map<String, String> values) {
         boolean hasVariant = isAboutRoom && language.section("email").containsKey(key + "_room");
         return language.say("email", hasVariant ? key + "_room" : key, values)
-                .map(text -> withoutRepeatedNoun(text, values.getOrDefault("seat", "")));
+                .map(text -> values.containsKey("seat") ? withoutRepeatedNoun(text, values.get("seat")) : text);
     }
 
     /** Drops the noun before a label that has one itself, to avoid "Room Study Room 2". */
