@@ -86,8 +86,15 @@ public final class ImportQueue {
         });
     }
 
-    /** Runs an export that may need as much memory as a large import. It stops when its caller has gone. */
+    /**
+     * Runs an export that may need as much memory as a large import. It stops when its caller has gone. It is refused
+     * rather than queued behind a large job, because an idle HTTP download would time out.
+     */
     synchronized CompletableFuture<Result<byte[]>> export(Call call, Function<ImportJob, byte[]> work) {
+        if (!active.stream().allMatch(ImportJob::isSmall)) {
+            return CompletableFuture.completedFuture(
+                    Result.failed(new Failure.Busy("largeTablesMax", Failure.Busy.RETRY_MILLIS_UPLOAD)));
+        }
         return admit(Optional.empty()).then(admitted -> start(new ImportJob(gateway, call), work, call.gone()));
     }
 

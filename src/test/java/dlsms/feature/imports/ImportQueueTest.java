@@ -140,6 +140,18 @@ class ImportQueueTest {
     }
 
     @Test
+    void exportIsRefusedUntilALargeImportHasEnded() {
+        var large = occupy(() -> false);
+        assertThat(queue.export(call(""), job -> new byte[1]).getNow(null))
+                .asString()
+                .contains("Busy", "largeTablesMax");
+
+        release.countDown();
+        large.join();
+        assertThat(value(queue.export(call(""), job -> new byte[1]).join())).hasSize(1);
+    }
+
+    @Test
     void importThatFailedPartwayKeepsItsCodesAndIsCompletedOnAnotherNode() {
         queue.submit(call("term"), "PEOPLE", PEOPLE, false, job -> {
                     var table = new PeopleTable();
