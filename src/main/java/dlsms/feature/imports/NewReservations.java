@@ -254,7 +254,17 @@ final class NewReservations {
 
     /** Returns the rows that have yet to be imported, ordered by start. */
     Stream<ReservationRow> pending() {
-        return entries.stream().filter(entry -> isUndecided(entry) && !sent.get(entry.row()));
+        return entries.stream()
+                .filter(entry -> isUndecided(entry) && !sent.get(entry.row()))
+                .map(this::withKnownPartySize);
+    }
+
+    /** Gives a row without {@link Extras} the party size of the reservation that it replaces. */
+    private ReservationRow withKnownPartySize(ReservationRow entry) {
+        return earlier(entry)
+                .filter(stored -> stored.people() > 1 && entry.extras().equals(Extras.NONE) && stored.hasUserOf(entry))
+                .map(stored -> entry.withPeople(stored.people()))
+                .orElse(entry);
     }
 
     /** Returns the next rows to import, which are then no longer pending. */

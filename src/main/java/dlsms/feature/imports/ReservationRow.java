@@ -73,6 +73,12 @@ record ReservationRow(
         return new Row(user, seat.id(), slot(), status, Micros.toInstant(created), came, sourceId, extras);
     }
 
+    ReservationRow withPeople(int people) {
+        var changed = new Extras(people, extras.continued(), extras.released(), extras.proof());
+        return new ReservationRow(
+                row, user, person, sourceId, seat, zone, status, start, end, created, hasCreated, checkedIn, changed);
+    }
+
     String title() {
         return (person.isEmpty() ? "no name" : person) + " at " + new SeatTable().title(seat);
     }

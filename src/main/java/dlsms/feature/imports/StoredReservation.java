@@ -20,6 +20,7 @@ record StoredReservation(
         long start,
         long end,
         Status status,
+        int people,
         String id,
         boolean wasOpen,
         boolean isReplaceable) {
@@ -33,6 +34,7 @@ record StoredReservation(
                 Micros.of(row.slot().start()),
                 Micros.of(row.slot().end()),
                 row.status(),
+                row.extras().people(),
                 row.sourceId().orElse(""),
                 known.details().source().flatMap(ImportSource::openUntil).isPresent(),
                 ImportSource.isReplaceable(known));

@@ -3,7 +3,9 @@ package dlsms.feature.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Level;
@@ -100,6 +102,17 @@ class RepeatedImportsTest extends ReservationImportFixture {
         choices = new ReservationImports.Choices(false, true);
         assertThat(take(table, false).review().leftOut()).isEqualTo(3);
         assertThat(stored()).isEqualTo(before);
+    }
+
+    @Test
+    void correctionKeepsThePartySizeThatWasSetHere() {
+        take(TITLES + row(1, -180, -120, "confirmed"), false);
+        ok(propose(STAFF, new PartyCommand.ChangeParty(new ReservationId(1), new PartyWish(3, List.of()))));
+        String corrected = TITLES + row(1, -210, -120, "confirmed");
+
+        assertThat(take(corrected, false).counts().changed()).isOne();
+        assertThat(stored()).extracting(each -> each.party().people()).containsExactly(3);
+        assertThat(take(corrected, false).counts().unchanged()).isOne();
     }
 
     @Test
