@@ -21,7 +21,7 @@ public final class MailedCodes implements EmailCodeSender {
     private static final Logger LOG = LoggerFactory.getLogger(MailedCodes.class);
 
     private static final Executor THREADS =
-            task -> Thread.ofVirtual().name("mail-code").start(task);
+            task -> Sender.THREADS.newThread(task).start();
 
     private final MailSender mails;
     private final Supplier<Translations> translations;

@@ -74,7 +74,8 @@ public final class LibraryTexts {
                 .then(tag -> gateway.read(call, state -> tag))
                 .thenApplyAsync(
                         result -> result.map(tag -> new Current(tag, gateway.translations())),
-                        Thread::startVirtualThread);
+                        // Initializing ICU on virtual threads can pin all of their carriers.
+                        task -> Thread.ofPlatform().name("texts").daemon().start(task));
     }
 
     private static Result<String> tag(String typed) {
