@@ -58,8 +58,9 @@ final class GreekLibrary {
                     "{'area':'%s','label':'A%d','features':['power','window'],'position':{'x':%d,'y':500}}"
                             .formatted(HALL, seat, seat * 500));
         }
-        librarian.ok(seats, "{'area':'%s','label':'G1'}".formatted(ROOMS));
+        librarian.ok(seats, "{'area':'%s','label':'Αίθουσα ομαδικής μελέτης 102'}".formatted(ROOMS));
         librarian.ok("PATCH /v1/seats/7", "{'group_room':true,'people':6}");
+        librarian.ok("PATCH /v1/seats/1", "{'label':'Θέση μεταπτυχιακών 101'}");
         librarian.ok("PATCH /v1/seats/6", "{'closed':true}");
         librarian.ok("POST /v1/openingHours:set", """
                 {'time_zone':'Europe/Athens','week':[{'days':['MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY'],
@@ -67,13 +68,17 @@ final class GreekLibrary {
         librarian.ok("POST /v1/bookingRules:set", "{'day_minutes_max':480,'away_minutes':30,'no_shows_max':3}");
         librarian.ok(
                 "POST /v1/bookingRules:set",
-                "{'branch':'%s','area':'%s','approval_hours':24}".formatted(BRANCH, ROOMS));
+                "{'branch':'%s','area':'%s','approval_hours':24,'room_question':'Ποιος είναι ο σκοπός;'}"
+                        .formatted(BRANCH, ROOMS));
     }
 
     private void addReservations() {
         host.ok("POST /v1/reservations", "{'seat_id':1,%s}".formatted(twoHoursFrom(0)));
         guest.ok("POST /v1/seats/2:sitDown", "{'end_time':'%s'}".formatted(hours(3)));
-        host.ok("POST /v1/reservations", "{'seat_id':7,'people':3,'guests':['S2'],%s}".formatted(twoHoursFrom(24)));
+        host.ok(
+                "POST /v1/reservations",
+                "{'seat_id':7,'people':3,'guests':['S2'],'room_answer':'Πρόβα παρουσίασης',%s}"
+                        .formatted(twoHoursFrom(24)));
         host.ok(
                 "POST /v1/reservations:batchCreate",
                 "{'weeks':3,'reservations':[{'seat_id':3,%s}]}".formatted(twoHoursFrom(48)));
