@@ -92,7 +92,7 @@ final class PartyRules {
                 .map(guest -> Refusal.GUEST_UNKNOWN.rejected("guest", guest.toString()));
     }
 
-    /** Returns a new reservation with everything that the wish adds to it. */
+    /** Adds the party and the answer to the room's question to a new reservation. */
     static Reservation with(RuleContext context, Reservation made, PartyWish wish) {
         return withParty(context, withRoomAnswer(context, made, wish), wish);
     }

@@ -93,7 +93,7 @@ final class PackedLines {
         return place < titles.size() ? titles.get(place) : "";
     }
 
-    /** Returns what stands for the title of a column that has none. */
+    /** Returns the placeholder title of an untitled column. */
     static String untitled(int place) {
         return "column " + (place + 1);
     }

@@ -68,7 +68,7 @@ public sealed interface SheetFile {
                     });
         }
 
-        /** Returns the table with a first column that has no title read as this column, unless it has that already. */
+        /** Reads an untitled first column as the given column, unless the table already has that column. */
         public Table withUntitledFirst(Column column) {
             String first = PackedLines.untitled(0);
             if (columns.contains(column.name())
