@@ -146,7 +146,7 @@ final class NewReservations {
         Row row = entry.wanted();
         return !entry.id().isEmpty() && !row.sourceId().equals(stored.sourceId())
                 || entry.hasCreated() && !row.created().equals(stored.created())
-                || row.extras().people() > 1
+                || entry.hasPartySize()
                         && row.extras().people() != stored.extras().people()
                 || !row.status().isOpen() && addsToOutcome(row, stored);
     }
@@ -259,10 +259,11 @@ final class NewReservations {
                 .map(this::withKnownPartySize);
     }
 
-    /** Gives a row without {@link Extras} the party size of the reservation that it replaces. */
+    /** Copies the party size from the replaced reservation if the row sets none of the {@link Extras}. */
     private ReservationRow withKnownPartySize(ReservationRow entry) {
         return earlier(entry)
-                .filter(stored -> stored.people() > 1 && entry.extras().equals(Extras.NONE) && stored.hasUserOf(entry))
+                .filter(any -> !entry.hasPartySize() && entry.extras().equals(Extras.NONE))
+                .filter(stored -> stored.people() > 1 && stored.hasUserOf(entry))
                 .map(stored -> entry.withPeople(stored.people()))
                 .orElse(entry);
     }

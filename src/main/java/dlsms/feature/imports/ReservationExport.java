@@ -137,6 +137,7 @@ final class ReservationExport {
                     exported.studentId(reservation.user()),
                     place.seat(),
                     place.zone(),
+                    true,
                     true);
             size.add(cells(row)).ifPresent(why -> {
                 throw tooLarge(why);

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param person names the user; empty for nameless history
  * @param sourceId see {@link Row#sourceId}
  * @param hasCreated false if the file doesn't say when the reservation was made
+ * @param hasPartySize false if the file doesn't give the number of people
  */
 record ReservationRow(
         int row,
@@ -34,11 +35,13 @@ record ReservationRow(
         long created,
         boolean hasCreated,
         long checkedIn,
-        Extras extras) {
+        Extras extras,
+        boolean hasPartySize) {
 
     private static final long NEVER = Long.MIN_VALUE;
 
-    static ReservationRow of(int row, Row wanted, String person, Seat seat, ZoneId zone, boolean hasCreated) {
+    static ReservationRow of(
+            int row, Row wanted, String person, Seat seat, ZoneId zone, boolean hasCreated, boolean hasPartySize) {
         Extras shared = wanted.extras().equals(Extras.NONE) ? Extras.NONE : wanted.extras();
         return new ReservationRow(
                 row,
@@ -53,7 +56,8 @@ record ReservationRow(
                 Micros.of(wanted.created()),
                 hasCreated,
                 wanted.checkedIn().map(Micros::of).orElse(NEVER),
-                shared);
+                shared,
+                hasPartySize);
     }
 
     String id() {
@@ -76,7 +80,20 @@ record ReservationRow(
     ReservationRow withPeople(int people) {
         var changed = new Extras(people, extras.continued(), extras.released(), extras.proof());
         return new ReservationRow(
-                row, user, person, sourceId, seat, zone, status, start, end, created, hasCreated, checkedIn, changed);
+                row,
+                user,
+                person,
+                sourceId,
+                seat,
+                zone,
+                status,
+                start,
+                end,
+                created,
+                hasCreated,
+                checkedIn,
+                changed,
+                hasPartySize);
     }
 
     String title() {

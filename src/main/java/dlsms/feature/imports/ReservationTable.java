@@ -154,6 +154,7 @@ final class ReservationTable {
         }
         Status held = slot.end().isAfter(now) ? Status.CONFIRMED : Status.COMPLETED;
         Status status = given.blocks() ? held : given;
+        Optional<Integer> partySize = people.flatMap(any -> partySize(line));
         var wanted = new Row(
                 user.map(User::id).orElse(Reservation.NAMELESS),
                 seat.id(),
@@ -162,28 +163,29 @@ final class ReservationTable {
                 created.orElse(isAhead ? now : slot.start()),
                 came,
                 people.flatMap(any -> sourceId(line)),
-                people.map(any -> extras(line, slot, zone, status)).orElse(Extras.NONE));
+                people.map(any -> extras(line, slot, zone, status, partySize.orElse(1)))
+                        .orElse(Extras.NONE));
         String person =
                 user.map(User::studentId).orElseGet(() -> status.isOpen() ? ReservationPeople.described(line) : "");
-        return ReservationRow.of(line.row(), wanted, person, seat, zone, created.isPresent());
+        return ReservationRow.of(line.row(), wanted, person, seat, zone, created.isPresent(), partySize.isPresent());
     }
 
-    private Extras extras(SheetFile.Line line, Slot slot, ZoneId zone, Status status) {
+    private Extras extras(SheetFile.Line line, Slot slot, ZoneId zone, Status status, int partySize) {
         boolean continued = cells.answer(line, CONTINUED).orElse(false);
         Optional<Instant> released = during(line, RELEASED, slot, zone);
         return new Extras(
-                partySize(line), continued && !status.isOpen(), released.filter(any -> !status.blocks()), proof(line));
+                partySize, continued && !status.isOpen(), released.filter(any -> !status.blocks()), proof(line));
     }
 
-    private int partySize(SheetFile.Line line) {
+    private Optional<Integer> partySize(SheetFile.Line line) {
         String cell = Digits.repairedNumber(line.cell(PARTY_SIZE));
         if (PARTY_SIZES.matcher(cell).matches()) {
-            return Integer.parseInt(cell);
+            return Optional.of(Integer.parseInt(cell));
         }
         if (!isNothing(cell) && !cell.equals("0")) {
             cells.problem(line, PARTY_SIZE, "'" + cell + "' is not a number of people from 1 to 1000");
         }
-        return 1;
+        return Optional.empty();
     }
 
     private Optional<Proof> proof(SheetFile.Line line) {

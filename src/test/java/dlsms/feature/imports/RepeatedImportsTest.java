@@ -116,6 +116,16 @@ class RepeatedImportsTest extends ReservationImportFixture {
     }
 
     @Test
+    void partySizeCanBeCorrectedToOne() {
+        String table = "student_id,number,start,end,party_size\nS2021001,1" + hours(2, 3);
+        take(table + ",3", false);
+
+        assertThat(take(table + ",1", false).counts().changed()).isOne();
+        assertThat(stored()).extracting(each -> each.party().people()).containsExactly(1);
+        assertThat(take(table + ",1", false).counts().unchanged()).isOne();
+    }
+
+    @Test
     void bookingThatANewerExportLacksIsDeletedOnlyOnRequest() {
         take(TITLES + row(1, -180, -120, "confirmed"), false);
         String newer = TITLES + "S2021002,1" + hours(1, 4) + ",confirmed";
