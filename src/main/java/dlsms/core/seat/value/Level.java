@@ -16,8 +16,10 @@ public enum Level {
     ONE,
     /** Released as commit b6fc068, so new features must require a higher level. */
     TWO,
+    /** Released as commit f5eb84e, so new features must require a higher level. */
+    THREE,
     /** The level under development. New commands, fields and rules must require it. */
-    THREE;
+    FOUR;
 
     /** The highest level that this release supports. */
     public static final Level NEWEST = values()[values().length - 1];
