@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(
         value = OS.LINUX,
         architectures = {"amd64", "aarch64"})
-@Tier.Packaging
+@Tier.Release
 class PackageIT {
 
     /** Selects the fastest compression for gzip and dpkg-deb, because these packages are never distributed. */

@@ -30,7 +30,7 @@ class UpgradeIT {
     private static final List<ReleasedVersion> RELEASES = List.of(ReleasedVersion.values());
 
     @Test
-    @Tier.Upgrade
+    @Tier.Release
     void newestReleaseSupportsRollingUpgradeAndRollbackUntilTheLevelRises() {
         upgradeFrom(RELEASES.getLast());
     }

@@ -249,7 +249,7 @@ class RestoredKeysTest {
         assertThat(accepted("new")).containsExactly("door calendar", "door gate", "door screen");
     }
 
-    @Tier.Upgrade
+    @Tier.Release
     @Test
     void keysAndCalendarIdsOfTheNewestReleaseSurvive() throws IOException {
         Path home = ReleasedVersion.THIRD.home().orElseGet(() -> Assumptions.abort("this clone lacks the release"));
