@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Runs each PostgreSQL and Redis measurement for a second, and checks correctness only. */
-@Tier.All
+@Tier.Release
 class BackingIT {
     private static final Duration WINDOW = Duration.ofSeconds(1);
     private static final Duration WARMUP = Duration.ofMillis(500);

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Plays a small morning against real nodes behind nginx. */
-@Tier.All
+@Tier.Release
 class MorningIT {
     @Test
     void everyStudentGetsOneSeatOrOneWaitlistEntryWhenTheLeaderIsKilled() throws Exception {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Checks that the data of a tiny university stops growing once its first students have left. */
-@Tier.All
+@Tier.Release
 class TenYearsIT {
 
     private final TenYears bench = new TenYears();

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the report about a real node that fails the final read of a chaos run. */
-@Tier.All
+@Tier.Release
 class FinalReadIT {
 
     @Test

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Draws 5,000 seats among 10,000 entries on real nodes, while a script asks for any seat of that day. Prints the
  * duration of each draw and the script's longest wait, for docs/contributing/benchmarks.md.
  */
-@Tier.All
+@Tier.Release
 class DailyDrawIT {
 
     private static final int ENTRIES = 10_000;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A large allocation is drawn while people reserve and two leaders die. */
-@Tier.All
+@Tier.Release
 class LargeDrawIT {
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Checks that a node starts quickly with one year of a large university's data. */
-@Tier.All
+@Tier.Release
 class LargeStateIT {
     private static final int RESERVATIONS = Integer.getInteger("dlsms.large.reservations", 200_000);
     private static final int IN_FLIGHT_MAX = 128;

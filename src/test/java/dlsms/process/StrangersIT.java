@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a node keeps serving other clients while one address sends 20,000 malformed calls and 20,000 watches. */
-@Tier.All
+@Tier.Release
 class StrangersIT {
 
     private static final int EACH = 20_000;

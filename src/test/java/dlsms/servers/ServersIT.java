@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests the test fixtures for PostgreSQL, Redis and the TCP relay. */
-@Tier.All
+@Tier.Release
 class ServersIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 
