@@ -16,9 +16,10 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that records are encoded exactly as in release b6fc068, even if classes and fields are renamed. */
+/** Checks that records are encoded exactly as in the released versions, even if classes and fields are renamed. */
 class PinnedRecordsTest {
 
     /** Nodes compare a hash of the encoded events, and a node whose hash differs stops. */
@@ -42,7 +43,8 @@ class PinnedRecordsTest {
     }
 
     private static void assertPinned(String file, Function<StateRecord, String> line) throws IOException {
-        assertThat(PinnedState.records().stream().map(line))
+        assertThat(Stream.concat(PinnedState.records().stream(), PinnedState.levelThreeRecords().stream())
+                        .map(line))
                 .containsExactlyElementsOf(Files.readAllLines(Path.of("src/test/resources/pinned", file)));
     }
 }

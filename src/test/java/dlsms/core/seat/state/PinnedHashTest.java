@@ -25,11 +25,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PinnedHashTest {
 
     /**
-     * The expected hash at each level; release b6fc068 computed the first three. A released level's hash must never
+     * The expected hash at each level; release f5eb84e computes the first four. A released level's hash must never
      * change.
      */
     private static final List<String> HASHES =
-            List.of("5cbee4f8f4e7b42f", "ea293e1271a861c4", "2aa4e746ecd54530", "f13f37c2a8bdab8e");
+            List.of("5cbee4f8f4e7b42f", "ea293e1271a861c4", "2aa4e746ecd54530", "f13f37c2a8bdab8e", "c83d333562f02e8a");
 
     @ParameterizedTest
     @EnumSource

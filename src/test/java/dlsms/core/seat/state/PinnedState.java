@@ -85,7 +85,7 @@ import java.util.stream.Stream;
 
 /**
  * A fixed state with every kind of record, for tests that pin hashes and encodings. Each kind has one record in which
- * all optional fields are set. The values must not change, because the pinned results come from release b6fc068.
+ * all optional fields are set. The values must not change, because released versions computed the pinned results.
  */
 public final class PinnedState {
 
