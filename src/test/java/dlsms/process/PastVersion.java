@@ -59,8 +59,10 @@ public record PastVersion(String commit) {
     public Path home() {
         Tier.requireSlowTier("the build of another version");
         Path home = cacheFolder().resolve("dlsms/versions").resolve(commit).toAbsolutePath();
-        unpack(home);
-        run("/usr/bin/env", "bash", "-euc", BUILD, home.toString());
+        synchronized (PastVersion.class) { // a file lock can't exclude threads of the same JVM
+            unpack(home);
+        }
+        run("/usr/bin/env", "bash", "-euc", BUILD, home.toString()); // holds the version's own build lock
         return home;
     }
 

@@ -2,13 +2,22 @@ package dlsms.process;
 
 import dlsms.server.ExitCode;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Assumptions;
 
 /** A released version. */
 public enum ReleasedVersion {
     FIRST("9b81a0e41cae72602d5953082d47153a04f16495", 0, ExitCode.DATA_UNREADABLE),
     SECOND("882d21ad7d0b072ec7f89047c45b1d992e79a502", 1, ExitCode.NODE_TOO_OLD),
-    THIRD("b6fc068741045ef572587f1284ef1fe815e7f968", 2, ExitCode.NODE_TOO_OLD);
+    THIRD("b6fc068741045ef572587f1284ef1fe815e7f968", 2, ExitCode.NODE_TOO_OLD),
+    FOURTH("f5eb84ee56aebae2c39c8b97fddfcb1954c04eb5", 3, ExitCode.NODE_TOO_OLD);
+
+    /** The only version that {@code bin/check --all} builds. Tests that need another belong to the release tier. */
+    public static final ReleasedVersion NEWEST = values()[values().length - 1];
+
+    private static final Map<ReleasedVersion, Optional<Path>> HOMES = new ConcurrentHashMap<>();
 
     private final String commit;
 
@@ -24,8 +33,16 @@ public enum ReleasedVersion {
         this.tooOld = tooOld;
     }
 
-    /** Returns the checkout of this version, or empty if this clone lacks the commit. */
-    public Optional<Path> home() {
-        return PastVersion.find(commit).map(PastVersion::home);
+    /** Returns the built checkout of this version. Skips the calling test if this clone lacks the commit. */
+    public Path home() {
+        return HOMES.computeIfAbsent(this, ReleasedVersion::build).orElseGet(() -> Assumptions.abort("no history"));
+    }
+
+    private Optional<Path> build() {
+        Optional<Path> home = PastVersion.find(commit).map(PastVersion::home);
+        if (home.isEmpty()) {
+            System.err.println("NOT CHECKED: the release " + commit + ": this clone does not have its commit");
+        }
+        return home;
     }
 }

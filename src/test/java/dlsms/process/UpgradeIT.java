@@ -3,6 +3,8 @@ package dlsms.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.cli.EmbeddedTool;
+import dlsms.core.seat.value.Level;
 import dlsms.server.ExitCode;
 import dlsms.servers.RealPostgres;
 import dlsms.tier.Tier;
@@ -13,10 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs each released version, built from the git history, in one cluster with current nodes. */
 class UpgradeIT {
@@ -27,48 +28,77 @@ class UpgradeIT {
     private static final int LOG_ENTRIES_MAX = 300;
     private static final List<String> OPTIONS = List.of("--sample-data", "--log-entries-max", "" + LOG_ENTRIES_MAX);
 
-    private static final List<ReleasedVersion> RELEASES = List.of(ReleasedVersion.values());
-
     @Test
-    @Tier.Release
-    void newestReleaseSupportsRollingUpgradeAndRollbackUntilTheLevelRises() {
-        upgradeFrom(RELEASES.getLast());
+    @Tier.All
+    void rollingUpgradeFromTheNewestReleaseKeepsEveryAcknowledgedWrite() {
+        Path released = ReleasedVersion.NEWEST.home();
+        try (var cluster = RealCluster.prepare("UpgradeIT", 3, OPTIONS)) {
+            start(cluster, released, ReleasedVersion.NEWEST);
+            try {
+                LevelThreeData data = LevelThreeData.addTo(cluster);
+                upgradeUnderLoad(cluster);
+                data.assertKept();
+            } catch (RuntimeException | AssertionError e) {
+                System.err.println(cluster.tailOfLogs());
+                throw e;
+            }
+        }
     }
 
     @ParameterizedTest
-    @MethodSource("olderReleases")
+    @EnumSource
     @Tier.Release
-    void olderReleasesSupportRollingUpgradeAndRollbackUntilTheLevelRises(ReleasedVersion version) {
-        upgradeFrom(version);
-    }
-
-    static List<ReleasedVersion> olderReleases() {
-        return RELEASES.subList(0, RELEASES.size() - 1);
-    }
-
-    private static void upgradeFrom(ReleasedVersion version) {
-        Path released = version.home().orElseGet(() -> {
-            System.err.println("NOT CHECKED: the upgrade from " + version + ": this clone does not have its commit");
-            return Assumptions.abort("no history");
-        });
+    void eachReleaseSupportsRollingUpgradeAndRollbackUntilTheLevelRises(ReleasedVersion version) {
+        Path released = version.home();
         try (var postgres = RealPostgres.start("UpgradeIT");
                 var cluster = RealCluster.prepare("UpgradeIT", 5, options(postgres))) {
-            cluster.nodes().forEach(node -> cluster.exchange(node, released));
-            cluster.started();
+            start(cluster, released, version);
             FilledCluster.fill(cluster);
             try {
                 lend(cluster, version.level, "released");
                 Optional<StaysInProgress> stays =
-                        Optional.of(cluster).filter(any -> version.level >= 2).map(StaysInProgress::begin);
+                        version.level >= 2 ? Optional.of(StaysInProgress.begin(cluster)) : Optional.empty();
+                Optional<LevelThreeData> data =
+                        version.level >= 3 ? Optional.of(LevelThreeData.addTo(cluster)) : Optional.empty();
                 upgradeAndGoBack(cluster, released, version.level);
+                data.ifPresent(LevelThreeData::assertKept);
                 upgradePermanently(cluster, released, version);
                 stays.ifPresent(StaysInProgress::assertContinued);
+                data.ifPresent(LevelThreeData::assertKept);
                 assertProjectionContinued(cluster, postgres);
             } catch (RuntimeException | AssertionError e) {
                 System.err.println(cluster.tailOfLogs());
                 throw e;
             }
         }
+    }
+
+    private static void start(RealCluster cluster, Path released, ReleasedVersion version) {
+        cluster.nodes().forEach(node -> cluster.exchange(node, released));
+        cluster.started();
+        awaitLevel(cluster, version.level);
+    }
+
+    private static void upgradeUnderLoad(RealCluster cluster) {
+        try (var load = ReservationLoad.start(cluster, 2)) {
+            load.awaitAcknowledged(50);
+            for (int node = 0; node < cluster.nodes().size(); node++) {
+                move(cluster, node, TODAY, load);
+            }
+            awaitLevel(cluster, Level.NEWEST.number());
+            load.awaitAcknowledged(load.acknowledged() + 20);
+            load.stop();
+            assertSameStates(cluster);
+            load.assertEachIsThereOnce();
+        }
+    }
+
+    private static void awaitLevel(RealCluster cluster, int level) {
+        await("all nodes are at level " + level)
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(cluster.operators())
+                        .extracting(operator -> operator.status().getLevel())
+                        .containsOnly(level));
     }
 
     private static void lend(RealCluster cluster, int level, String name) {
@@ -105,7 +135,7 @@ class UpgradeIT {
             for (int node = 2; node < 5; node++) {
                 move(cluster, node, TODAY, load);
             }
-            await("the word of the operator has come to all")
+            await("all nodes know that the level is held")
                     .atMost(SOON)
                     .untilAsserted(() -> assertThat(cluster.operators())
                             .extracting(NodeClient::status)
@@ -158,11 +188,7 @@ class UpgradeIT {
         if (version != ReleasedVersion.FIRST) { // nodes of the first version have forgotten the operator's hold
             assertThat(dlsms(cluster, "upgrade", "release").exitCode()).isZero();
         }
-        await("the level rises")
-                .atMost(SOON)
-                .untilAsserted(() -> assertThat(cluster.operators())
-                        .extracting(NodeClient::status)
-                        .allSatisfy(status -> assertThat(status.getLevel()).isEqualTo(status.getLevelKnown())));
+        awaitLevel(cluster, Level.NEWEST.number());
         assertThat(dlsms(cluster, "upgrade", "hold").exitCode()).isEqualTo(ExitCode.CLUSTER_REFUSED.number());
         assertThat(dlsms(cluster, "accounts", "unused", "12").output()).contains("after 12 months", "about to end: 0");
         // A rollback is no longer possible: the released version refuses the data and leaves it unchanged.
@@ -191,7 +217,7 @@ class UpgradeIT {
     private static void assertSameStates(RealCluster cluster) {
         List<GetStatusResponse> states = cluster.awaitSameState();
         assertThat(states)
-                .hasSize(5)
+                .hasSameSizeAs(cluster.nodes())
                 .extracting(GetStatusResponse::getStateHash)
                 .containsOnly(states.getFirst().getStateHash());
     }
@@ -204,7 +230,7 @@ class UpgradeIT {
                 .collect(Collectors.joining(",")));
         all.add("--token-file");
         all.add(cluster.nodes().getFirst().operatorTokenFile().toString());
-        var result = Tool.run("bin/dlsms", all);
+        var result = EmbeddedTool.run(all);
         System.out.println(result.output());
         return result;
     }

@@ -32,11 +32,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which keys a node accepts after a restore. */
@@ -250,9 +250,10 @@ class RestoredKeysTest {
     }
 
     @Tier.Release
-    @Test
-    void keysAndCalendarIdsOfTheNewestReleaseSurvive() throws IOException {
-        Path home = ReleasedVersion.THIRD.home().orElseGet(() -> Assumptions.abort("this clone lacks the release"));
+    @ParameterizedTest
+    @EnumSource(from = "THIRD")
+    void keysAndCalendarIdsOfAReleaseSurvive(ReleasedVersion version) throws IOException {
+        Path home = version.home();
         Path backup = folder.resolve("released.backup");
         String event;
         try (var node = ServedFolder.startReleased(home, folder.resolve("released"))) {

@@ -17,18 +17,20 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.process.ReleasedVersion;
 import dlsms.tier.Tier;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Assume;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -37,12 +39,15 @@ import net.jqwik.api.Provide;
 /**
  * Checks that each released version and the current code make the same decisions at that release's level. Otherwise
  * their nodes would disagree during an upgrade. A failure means that a rule was changed without a new {@link Level}.
+ *
+ * <p>The newest release is compared at every released level, so that {@code bin/check --all} needs only its build.
  */
 @Tier.All
 class ReleasedRulesIT {
 
     private static final int STEPS_MAX = 300;
-    private static final Map<ReleasedVersion, Optional<ClassLoader>> RELEASED = new EnumMap<>(ReleasedVersion.class);
+    private static final Level NEWEST_RELEASED = levelOf(ReleasedVersion.NEWEST);
+    private static final Map<ReleasedVersion, ClassLoader> RELEASED = new EnumMap<>(ReleasedVersion.class);
 
     @Provide
     Arbitrary<List<Step>> steps() {
@@ -54,90 +59,121 @@ class ReleasedRulesIT {
         return Arbitraries.oneOf(steps(), NewerSteps.lists(STEPS_MAX));
     }
 
+    @Provide
+    Arbitrary<Level> levelsFromTwo() {
+        return Arbitraries.of(Stream.of(Level.values())
+                .limit(NEWEST_RELEASED.number() + 1)
+                .skip(Level.TWO.number())
+                .toList());
+    }
+
+    @Property(tries = 30)
+    void newestReleaseMakesTheSameDecisionsAtLevelsZeroAndOne(
+            @ForAll("steps") List<Step> steps, @ForAll boolean isRaised) {
+        decideTheSame(ReleasedVersion.NEWEST, isRaised ? Level.ONE : Level.ZERO, steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 120)
+    void newestReleaseMakesTheSameDecisionsAtLaterLevels(
+            @ForAll("newerSteps") List<Step> steps, @ForAll("levelsFromTwo") Level level) {
+        decideTheSame(ReleasedVersion.NEWEST, level, steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 12)
+    void newestReleaseMakesTheSameLoanDecisions(@ForAll long seed, @ForAll("levelsFromTwo") Level level) {
+        lendTheSame(ReleasedVersion.NEWEST, level, seed);
+    }
+
+    @Property(tries = 6)
+    void newestReleaseMakesTheSameDailyDraws(@ForAll long seed) {
+        RulesOfRelease then = RulesOfRelease.forLendingIn(load(ReleasedVersion.NEWEST));
+        walkTheSame(new Library(LendingWalk.POLICY), then, new DailyDrawGenerator(new Random(seed)));
+    }
+
+    /** The generator also imports reservations, and raises the level of a library that has records. */
+    @Property(tries = 10)
+    void newestReleaseMakesTheSameDecisionsWhileTheLevelRises(@ForAll long seed) {
+        RulesOfRelease then = RulesOfRelease.in(load(ReleasedVersion.NEWEST));
+        walkTheSame(new Library(StepGenerator.POLICY), then, new StepGenerator(seed));
+    }
+
+    @Tier.Release
     @Property(tries = 200)
     void firstReleaseMakesTheSameDecisions(@ForAll("steps") List<Step> steps) {
-        decideTheSame(ReleasedVersion.FIRST, steps, rules -> rules::decide);
+        decideTheSame(ReleasedVersion.FIRST, Level.ZERO, steps, rules -> rules::decide);
     }
 
+    @Tier.Release
     @Property(tries = 200)
     void secondReleaseMakesTheSameDecisions(@ForAll("steps") List<Step> steps) {
-        decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide);
+        decideTheSame(ReleasedVersion.SECOND, Level.ONE, steps, rules -> rules::decide);
     }
 
+    @Tier.Release
     @Property(tries = 200)
     void thirdReleaseMakesTheSameDecisions(@ForAll("newerSteps") List<Step> steps) {
-        decideTheSame(ReleasedVersion.THIRD, steps, rules -> rules::decide);
+        decideTheSame(ReleasedVersion.THIRD, Level.TWO, steps, rules -> rules::decide);
     }
 
+    @Tier.Release
     @Property(tries = 60)
     void thirdReleaseMakesTheSameLoanDecisions(@ForAll long seed) {
-        Optional<ClassLoader> released = RELEASED.computeIfAbsent(ReleasedVersion.THIRD, ReleasedRulesIT::load);
-        Assume.that(released.isPresent());
-        var walk = new LendingWalk(seed);
-        for (int step = 0; step < STEPS_MAX; step++) {
-            walk.step();
-        }
-        var library = new Library(LendingWalk.POLICY);
-        var today = new RulesOfRelease(library);
-        RulesOfRelease then = RulesOfRelease.forLendingIn(released.get());
-        for (Library.Asked asked : walk.term.library.asked) {
-            Duration pause = Duration.between(library.now(), asked.time());
-            knownAt(Level.TWO, asked.command())
-                    .ifPresent(command -> decideTheSame(today, then, pause, new Request("", asked.actor(), command)));
-        }
-        assertThat(library.state.level()).isEqualTo(Level.TWO);
-        assertThat(library.state.loans().places()).isNotEmpty();
-        assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
+        lendTheSame(ReleasedVersion.THIRD, Level.TWO, seed);
     }
 
     /** Erased accounts stop counting towards the user limit only from level 2. */
     @Example
-    void erasedAccountsCountTowardsTheUserLimitAsInTheSecondRelease() {
+    void erasedAccountsCountTowardsTheUserLimitAtLevelOne() {
         var steps = new ArrayList<>(List.of(new Step(Step.Kind.ERASE_USER, 0, 0, 1, 1, 0, 1)));
         for (int user = 4; user <= 8; user++) {
             steps.add(new Step(Step.Kind.REGISTER, 300, 0, user, 1, 0, 1));
             steps.add(new Step(Step.Kind.REVIEW_ACCOUNTS, 0, 0, 1, 1, 0, 1));
             steps.add(new Step(Step.Kind.TICK, 0, 0, 1, 1, 0, 1));
         }
-        RELEASED.computeIfAbsent(ReleasedVersion.SECOND, ReleasedRulesIT::load)
-                .ifPresent(any -> decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide));
+        decideTheSame(ReleasedVersion.NEWEST, Level.ONE, steps, rules -> rules::decide);
     }
 
     /** The command was admitted before the promotion, so the log still has its actor as a student. */
     @Example
-    void promotedBranchStaffKeepTheirBranchAsInTheThirdRelease() {
-        RELEASED.computeIfAbsent(ReleasedVersion.THIRD, ReleasedRulesIT::load).ifPresent(released -> {
-            var library = new Library(Limits.forProperties());
-            var today = new RulesOfRelease(library);
-            RulesOfRelease then = RulesOfRelease.in(released);
-            var commands = new ArrayList<>(opening(Level.TWO));
-            commands.add(new SeatCommand.ChangeUser(
-                    new UserId(2), UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of("Main"))))));
-            commands.add(new SeatCommand.ChangeUser(new UserId(2), UserChange.NONE.role(Optional.of(Role.STAFF))));
-            commands.forEach(each -> decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, each)));
+    void promotedBranchStaffKeepTheirBranchAtLevelTwo() {
+        var library = new Library(Limits.forProperties());
+        var today = new RulesOfRelease(library);
+        RulesOfRelease then = RulesOfRelease.in(load(ReleasedVersion.NEWEST));
+        var commands = new ArrayList<>(opening(Level.TWO));
+        commands.add(new SeatCommand.ChangeUser(
+                new UserId(2), UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of("Main"))))));
+        commands.add(new SeatCommand.ChangeUser(new UserId(2), UserChange.NONE.role(Optional.of(Role.STAFF))));
+        commands.forEach(each -> decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, each)));
 
-            var hour = new Slot(library.now(), library.now().plus(Duration.ofHours(1)));
-            var forAnother = new SeatCommand.Reserve(new UserId(1), new SeatId(1), hour, false);
-            decideTheSame(today, then, Duration.ZERO, new Request("", Library.student(2), forAnother));
-            assertThat(library.state.liveReservations()).isEqualTo(1);
-        });
+        var hour = new Slot(library.now(), library.now().plus(Duration.ofHours(1)));
+        var forAnother = new SeatCommand.Reserve(new UserId(1), new SeatId(1), hour, false);
+        decideTheSame(today, then, Duration.ZERO, new Request("", Library.student(2), forAnother));
+        assertThat(library.state.liveReservations()).isEqualTo(1);
     }
 
     /** Injected fault: waiting users are never notified. */
     @Example
-    void comparisonDetectsARuleChangeWithoutANewLevel() {
-        assertThat(ReleasedVersion.values())
-                .allSatisfy(version -> assertThat(steps().sampleStream()
-                                .limit(200)
-                                .anyMatch(steps -> {
-                                    try {
-                                        decideTheSame(version, steps, ReleasedRulesIT::withoutNotices);
-                                        return false;
-                                    } catch (AssertionError found) {
-                                        return true;
-                                    }
-                                }))
-                        .isTrue());
+    void comparisonWithTheNewestReleaseDetectsARuleChangeWithoutANewLevel() {
+        assertDetectsRuleChange(ReleasedVersion.NEWEST);
+    }
+
+    @Tier.Release
+    @Example
+    void comparisonWithEachReleaseDetectsARuleChangeWithoutANewLevel() {
+        Stream.of(ReleasedVersion.values()).forEach(this::assertDetectsRuleChange);
+    }
+
+    private void assertDetectsRuleChange(ReleasedVersion version) {
+        assertThat(steps().sampleStream().limit(200).anyMatch(steps -> {
+                    try {
+                        decideTheSame(version, levelOf(version), steps, ReleasedRulesIT::withoutNotices);
+                        return false;
+                    } catch (AssertionError found) {
+                        return true;
+                    }
+                }))
+                .as("%s", version)
+                .isTrue();
     }
 
     private static Library.Rules withoutNotices(SeatRules rules) {
@@ -152,24 +188,71 @@ class ReleasedRulesIT {
     }
 
     private static void decideTheSame(
-            ReleasedVersion version, List<Step> steps, Function<SeatRules, Library.Rules> defect) {
-        Optional<ClassLoader> released = RELEASED.computeIfAbsent(version, ReleasedRulesIT::load);
-        Assume.that(released.isPresent());
-        Level level = Level.of(version.level).orElseThrow();
+            ReleasedVersion version, Level level, List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         var library = new Library(Limits.forProperties(), defect);
         var today = new RulesOfRelease(library);
-        RulesOfRelease then = RulesOfRelease.in(released.get());
+        RulesOfRelease then = RulesOfRelease.in(load(version));
         for (SeatCommand command : opening(level)) {
             decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, command));
         }
         for (Step step : steps) {
             SeatCommand command = step.command(library.now().plus(step.pauses()), library.state.lastIds());
+            boolean isOutage = step.kind() == Step.Kind.OUTAGE && version.level >= 3;
+            if (isOutage) {
+                today.outage(step.pauses());
+                then.outage(step.pauses());
+            }
+            Duration pause = isOutage ? Duration.ZERO : step.pauses();
             knownAt(level, command)
-                    .ifPresent(known -> decideTheSame(today, then, step.pauses(), new Request("", step.asks(), known)));
+                    .ifPresent(known -> decideTheSame(today, then, pause, new Request("", step.asks(), known)));
         }
-        if (level.compareTo(Level.TWO) >= 0) {
+        if (version.level >= 2) {
             assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
         }
+    }
+
+    private static void lendTheSame(ReleasedVersion version, Level level, long seed) {
+        var walk = new LendingWalk(seed);
+        for (int step = 0; step < STEPS_MAX; step++) {
+            walk.step();
+        }
+        var library = new Library(LendingWalk.POLICY);
+        var today = new RulesOfRelease(library);
+        RulesOfRelease then = RulesOfRelease.forLendingIn(load(version));
+        for (Library.Asked asked : walk.term.library.asked) {
+            Duration pause = Duration.between(library.now(), asked.time());
+            knownAt(level, asked.command())
+                    .ifPresent(command -> decideTheSame(today, then, pause, new Request("", asked.actor(), command)));
+        }
+        assertThat(library.state.level()).isEqualTo(level);
+        assertThat(library.state.loans().places()).isNotEmpty();
+        assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
+    }
+
+    /** Gives a generator's commands to the library and to the newest release. */
+    private static void walkTheSame(Library library, RulesOfRelease then, CommandGenerator generator) {
+        var today = new RulesOfRelease(library);
+        for (SeatCommand command : generator.setup()) {
+            knownAtReleasedLevel(library, command)
+                    .ifPresent(
+                            known -> decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, known)));
+        }
+        for (int step = 0; step < STEPS_MAX; step++) {
+            CommandGenerator.Drawn next = generator.next(library.state, library.now());
+            knownAtReleasedLevel(library, next.command())
+                    .ifPresent(known -> decideTheSame(today, then, next.pause(), new Request("", next.actor(), known)));
+        }
+        assertThat(library.state.seats()).isNotEmpty();
+        assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
+    }
+
+    /** Returns the command if it can appear in the library's log. The level rises only as far as it is released. */
+    private static Optional<SeatCommand> knownAtReleasedLevel(Library library, SeatCommand command) {
+        return knownAt(
+                command instanceof SeatCommand.RaiseLevel raise
+                        ? Collections.min(List.of(raise.level(), NEWEST_RELEASED))
+                        : library.state.level(),
+                command);
     }
 
     /** Returns the command if it can appear in the log of a cluster at the given level. */
@@ -184,16 +267,18 @@ class ReleasedRulesIT {
         byte[] command = CommandCodec.encode(request);
         RulesOfRelease.Answer here = today.does(pause, command);
         RulesOfRelease.Answer there = then.does(pause, command);
-        assertThat(then.read(here.outcome())).as("%s", request).isEqualTo(then.read(there.outcome()));
+        if (!Arrays.equals(here.outcome(), there.outcome())) { // they may differ in fields that the release ignores
+            assertThat(then.read(here.outcome())).as("%s", request).isEqualTo(then.read(there.outcome()));
+        }
         assertThat(here.state()).as("state after %s", request).isEqualTo(there.state());
     }
 
-    private static Optional<ClassLoader> load(ReleasedVersion version) {
-        Optional<Path> home = version.home();
-        if (home.isEmpty()) {
-            System.err.println("NOT CHECKED: the rules of " + version + ": this clone does not have its commit");
-        }
-        return home.map(RulesOfRelease::load);
+    private static ClassLoader load(ReleasedVersion version) {
+        return RELEASED.computeIfAbsent(version, missing -> RulesOfRelease.load(missing.home()));
+    }
+
+    private static Level levelOf(ReleasedVersion version) {
+        return Level.of(version.level).orElseThrow();
     }
 
     private static List<SeatCommand> opening(Level level) {

@@ -93,10 +93,13 @@ final class RulesOfRelease {
         try (Stream<Path> libraries = Files.list(home.resolve("target/lib"))) {
             var entries = new ArrayList<>(List.of(home.resolve("target/classes")));
             libraries.forEach(entries::add);
-            // The version's Library is a test class, which its build does not compile.
-            Path compiled = Files.createDirectories(home.resolve("target/library"));
-            Path rules = home.resolve("src/test/java/dlsms/rules");
-            Path tests = Files.exists(rules.resolve("Library.java")) ? rules : rules.resolveSibling("seat");
+            // The version's Library is a test class, which its build does not compile. Other JVMs share the checkout.
+            Path compiled = Files.createTempDirectory(Path.of("target"), "released-rules-");
+            Path tests = Stream.of("core/rules", "rules", "seat")
+                    .map(home.resolve("src/test/java/dlsms")::resolve)
+                    .filter(folder -> Files.exists(folder.resolve("Library.java")))
+                    .findFirst()
+                    .orElseThrow();
             int failed = ToolProvider.getSystemJavaCompiler()
                     .run(
                             null,
@@ -142,6 +145,15 @@ final class RulesOfRelease {
                     .getDeclaredConstructor(policy.getClass());
             constructor.setAccessible(true);
             return new RulesOfRelease(constructor.newInstance(policy));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Lets time pass while the cluster is down. Requires a version of level 3 or later. */
+    void outage(Duration duration) {
+        try {
+            method(library.getClass(), "outage", Duration.class).invoke(library, duration);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
