@@ -38,4 +38,5 @@ export default [
       'no-restricted-syntax': ['error', 'StaticBlock', 'Literal[regex.pattern=/\\(\\?<[=!]/]'],
     },
   },
+  { files: ['unit/**'], languageOptions: { globals: globals.node } },
 ];

@@ -1,0 +1,59 @@
+/**
+ * Provides the browser globals that the scripts need in order to load. There is no DOM: what a page shows is tested in
+ * a real browser. Load this file with `node --import`.
+ */
+
+import { register } from 'node:module';
+import { mock } from 'node:test';
+
+register('./hooks.js', import.meta.url);
+
+class Storage extends Map {
+  getItem = (key) => this.get(key) ?? null;
+  setItem = (key, value) => this.set(key, String(value));
+  removeItem = (key) => this.delete(key);
+}
+
+const ignore = () => {};
+
+Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-GB'], language: 'en-GB', onLine: true } });
+Object.assign(globalThis, {
+  window: globalThis,
+  document: Object.assign(new EventTarget(), { documentElement: { dataset: { texts: 'hall staff' } },
+    cookie: '', createTreeWalker: ignore }),
+  location: new URL('https://seats.example.org/'),
+  localStorage: new Storage(),
+  sessionStorage: new Storage(),
+  addEventListener: ignore,
+  requestAnimationFrame: ignore,
+  MutationObserver: class {
+    observe = ignore;
+    disconnect = ignore;
+  },
+});
+
+/** Imports a copy of a script as a browser with the given locale would. The user may have chosen another language. */
+export async function importIn(locale, path, chosen = '') {
+  Object.assign(navigator, { languages: [locale], language: locale });
+  localStorage.setItem('dlsms.language', chosen);
+  return import(`${path}?${locale},${chosen}`);
+}
+
+const now = mock.method(Date, 'now');
+
+/** Stops the clock at the given time. */
+export const setNow = (time) => now.mock.mockImplementation(() => Date.parse(time));
+
+/** Replaces the special spaces of formatted times, and the commas that differ between versions of ICU. */
+export const simplified = (text) => text.replace(/\s+/g, ' ').replace(/,/g, '').trim();
+
+/** Returns the markup of a lit-html template, with its values filled in and without event handlers. */
+export function markupOf(value) {
+  if (Array.isArray(value)) {
+    return value.map(markupOf).join('');
+  }
+  if (value?.strings) {
+    return value.strings.map((text, at) => text + markupOf(value.values[at])).join('');
+  }
+  return ['string', 'number', 'boolean'].includes(typeof value) ? String(value) : '';
+}

@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { addressField, printedAddress } from '/hall/address.js';
+import { Hours, periods } from '/hall/hours.js';
+import { say } from '/words.js';
+import { markupOf } from './environment.js';
+
+const at = (time) => new Date(`2026-03-${time}Z`);
+const day = (from, until) => ({ open_periods: [{ start_time: at(from).toJSON(), end_time: at(until).toJSON() }] });
+
+test('a screen joins opening periods across midnight, and an area inherits those of its branch', () => {
+  const hours = new Hours('Main');
+  hours.periods.set('', periods([day('04T08:00', '05T00:00'), day('05T00:00', '05T02:00'), {},
+    day('07T08:00', '07T20:00')]));
+  hours.periods.set('Attic', []);
+  assert.deepEqual(hours.closes('Hall', at('04T08:00')), at('05T02:00'));
+  assert.equal(hours.closes('Hall', at('05T02:00')), undefined);
+  assert.deepEqual(hours.opens('Hall', at('05T02:00')), at('07T08:00'));
+  assert.equal(hours.closes('Attic', at('04T08:00')), undefined);
+});
+
+function warningFor(address) {
+  localStorage.setItem('dlsms.codes-address', address);
+  const markup = markupOf(addressField(() => {}));
+  return ['codes-bad-address', 'codes-local', 'codes-network'].find((key) => markup.includes(say(key)));
+}
+
+for (const [warning, addresses] of [
+  [undefined, ['https://seats.example.org', 'http://172.32.0.1']],
+  ['codes-local', ['http://localhost:8080', 'http://127.0.0.2', 'http://[::1]']],
+  ['codes-network', ['http://192.168.1.4', 'http://172.31.0.1', 'http://library', 'http://seats.local']],
+  ['codes-bad-address', ['seats.example.org', 'ftp://example.org', '', `https://${'a.'.repeat(80)}org`]],
+]) {
+  test(`the address for printed codes gets the warning: ${warning ?? 'none'}`, () => {
+    assert.deepEqual(addresses.map(warningFor), addresses.map(() => warning));
+  });
+}
+
+test('printed codes use only the origin of the address', () => {
+  localStorage.setItem('dlsms.codes-address', 'https://seats.example.org:8443/staff#today');
+  assert.equal(printedAddress().href, 'https://seats.example.org:8443/');
+});

@@ -1,0 +1,121 @@
+import assert from 'node:assert/strict';
+import { beforeEach, test } from 'node:test';
+import { page } from '/student/page.js';
+import { minutesMore, possibleEnds } from '/student/reservations/slots.js';
+import { starts } from '/student/reservations/starts.js';
+import { canHave, canStartNow, fitStart, lengths, rulesOn, wanted } from '/student/reservations/wish.js';
+import { timeOfDay, useZone } from '/times.js';
+import { setNow } from './environment.js';
+
+/** Returns a time in March 2026, given as "04T10:00". */
+const at = (time) => new Date(`2026-03-${time}Z`);
+const period = (from, until) => ({ start_time: at(from).toJSON(), end_time: at(until).toJSON() });
+
+beforeEach(() => {
+  setNow('2026-03-04T10:07:30Z');
+  useZone('UTC');
+  Object.assign(page, { rules: {}, laterRules: {}, start: undefined, minutes: 120,
+    open: [period('04T08:00', '04T20:00'), period('05T08:00', '05T20:00')] });
+});
+
+/** Returns one line for each day, with the start times in UTC. */
+const offered = (open, rules, now) => [...starts(open, rules, at(now))]
+  .map(([day, all]) => [day.slice(8), ...all.map((each) => each.toJSON().slice(11, 16))].join(' '));
+
+test('start times count from local midnight', () => {
+  useZone('Asia/Kolkata');
+  assert.deepEqual(offered([period('04T04:00', '04T07:00')], { start_step_minutes: 60 }, '03T12:00'),
+    ['04 04:30 05:30']);
+});
+
+test('start times skip the hour that daylight saving removes', () => {
+  useZone('Europe/Berlin');
+  assert.deepEqual(offered([period('29T00:00', '29T03:00')], { start_step_minutes: 40 }, '28T12:00'),
+    ['29 00:20 01:20 02:00']);
+});
+
+test('short steps are widened, and days that cannot be reserved yet are left out', () => {
+  assert.deepEqual(offered([period('04T22:00', '05T09:00')], { start_step_minutes: 10, ahead_days_max: 0 }, '04T22:30'),
+    ['04 22:40 23:00 23:20 23:40']);
+});
+
+test('start times respect the required notice', () => {
+  const open = [period('04T10:00', '04T14:00'), period('05T10:00', '05T12:00')];
+  const withRule = (rule) => offered(open, { start_step_minutes: 60, ...rule }, '04T10:00');
+  assert.deepEqual(withRule({ reserve_before_minutes: 90 }), ['04 12:00', '05 10:00']);
+  assert.deepEqual(withRule({ reserve_before_days: 1 }), ['05 10:00']);
+  assert.deepEqual(withRule({ only_for_now: true }), []);
+});
+
+test('a slot that has begun before the library opens starts at opening time', () => {
+  assert.deepEqual(offered([period('05T09:00', '05T18:00')], { slots: '08:00-13:00, 13:00-18:00' }, '04T12:00'),
+    ['05 09:00 13:00']);
+});
+
+test('a reservation ends with one of the back-to-back slots, also after midnight', () => {
+  const rules = { slots: '08:00-12:00, 12:00-16:00, 18:00-02:00' };
+  assert.deepEqual(possibleEnds(rules, at('04T09:00')), [+at('04T12:00'), +at('04T16:00')]);
+  assert.deepEqual(possibleEnds(rules, at('04T01:00')), [+at('04T02:00')]);
+  assert.deepEqual(possibleEnds(rules, at('04T16:00')), []);
+  assert.equal(possibleEnds({}, at('04T09:00')), undefined);
+});
+
+test('an extension is the next slot, or whole steps', () => {
+  const more = (rules) => minutesMore(rules, at('04T12:00'), 30);
+  assert.deepEqual([{}, { length_step_minutes: 20 }, { slots: '08:00-12:00, 12:00-16:00' }].map(more), [30, 40, 240]);
+});
+
+function wantedWith(settings) {
+  Object.assign(page, settings);
+  const { from, until } = wanted();
+  return `${timeOfDay(from)}-${timeOfDay(until)}`;
+}
+
+test('a stay starts in the current minute and ends at a round time', () => {
+  assert.equal(wantedWith({}), '10:07-12:00');
+  setNow('2026-03-04T10:08:02Z'); // the server's clock may still be in the previous minute
+  assert.equal(wantedWith({}), '10:07-12:00');
+});
+
+test('a stay is shortened to the longest duration and to closing time', () => {
+  assert.equal(wantedWith({ start: at('04T19:00') }), '19:00-20:00');
+  assert.equal(wantedWith({ start: at('04T12:00'), rules: { minutes_max: 90 } }), '12:00-13:30');
+});
+
+test('the daily limit shortens a stay only within one day', () => {
+  Object.assign(page, { open: [period('04T00:00', '06T00:00')], minutes: 240, rules: { day_minutes_max: 120 } });
+  assert.equal(wantedWith({ start: at('04T12:00') }), '12:00-14:00');
+  assert.equal(wantedWith({ start: at('04T23:00') }), '23:00-02:00');
+});
+
+test('a stay ends at midnight or closing time if the next day cannot be reserved yet', () => {
+  Object.assign(page, { minutes: 240, start: at('04T23:00') });
+  const always = [period('04T00:00', '05T00:00'), period('05T00:00', '06T00:00')];
+  assert.equal(wantedWith({ rules: { ahead_days_max: 0 }, open: always }), '23:00-00:00');
+  assert.equal(wantedWith({ open: [period('04T12:00', '05T02:00')] }), '23:00-02:00');
+  assert.equal(wantedWith({ rules: { ahead_days_max: 1 }, open: always }), '23:00-03:00');
+  assert.equal(wantedWith({ rules: {} }), '23:00-03:00');
+});
+
+test('a day has the rules of the latest change up to it', () => {
+  page.laterRules = { '2026-03-10': { minutes_max: 60 }, '2026-03-06': { minutes_max: 90 } };
+  assert.deepEqual(['05', '06', '09', '10'].map((day) => rulesOn(`2026-03-${day}`).minutes_max),
+    [undefined, 90, 90, 60]);
+});
+
+test('the first allowed start is proposed only while starting now is not allowed', () => {
+  page.rules = { reserve_before_days: 1 };
+  fitStart();
+  assert.deepEqual([canStartNow(), page.start], [false, at('05T08:00')]);
+  page.rules = {};
+  fitStart();
+  assert.deepEqual([canStartNow(), page.start], [true, undefined]);
+});
+
+test('a partly free seat offers durations up to its next reservation, and at least 15 minutes', () => {
+  page.start = at('04T12:00');
+  const freeUntil = (time) => ({ kind: 'short', until: at(time) });
+  assert.deepEqual(lengths(wanted(), freeUntil('04T14:30')).map(({ minutes, end }) => `${minutes} ${timeOfDay(end)}`),
+    ['60 13:00', '120 14:00', '0 14:30']);
+  assert.deepEqual(['04T12:14', '04T12:15'].map((time) => canHave({ now: freeUntil(time) }, wanted())), [false, true]);
+});

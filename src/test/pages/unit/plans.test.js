@@ -1,0 +1,117 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import * as hall from '/hall/layout.js';
+import { arrange, separate, shortNames } from '/room.js';
+import { Draft } from '/staff/seats/draft.js';
+import { labelAfter } from '/staff/seats/labels.js';
+
+const row = (...xs) => xs.map((x, at) => ({ id: at + 1, label: `A${at + 1}`, position: { x, y: 400 } }));
+
+const smallestDistance = (points) => Math.min(...points.map((one, at) => Math.min(...points.slice(at + 1)
+  .map((other) => Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y))))));
+
+for (const [labels, expected] of [
+  ['Room 101 Seat 1,Room 102 Seat 1', '101·1,102·1'],
+  ['Window Desk 1,Corner Desk 1,1', 'W1,C1,1'],
+  ['Study Room Oak,Study Room Elm', 'Oak,Elm'],
+  ['Study Room 2 A,Study Room 2 B', '2A,2B'],
+  ['研究生研讨室101,研究生研讨室102', '101,102'],
+  ['10000001,10000002', '…001,…002'],
+]) {
+  test(`abbreviations tell seats apart: ${labels}`, () => assert.equal(shortNames(labels.split(',')).join(), expected));
+}
+
+/** Returns the width of the student page's plan and the positions that it gives to the list's items. */
+function studentPlan(seats) {
+  const list = { children: seats.map(() => ({ style: {} })), style: {}, classList: { toggle() {} },
+    removeAttribute() {} };
+  const { width } = arrange({ querySelector: (css) => (css === '.room' ? list : null) }, seats);
+  return { width, places: list.children.map(({ style }) => ({ x: parseFloat(style.left), y: parseFloat(style.top) })) };
+}
+
+for (const moved of [800, 1000, 1199, 1200]) {
+  test(`a seat at ${moved} beside one at 1200 keeps the scale of every plan and stays reachable`, () => {
+    const seats = row(400, moved, 1200, 1600, 2000, 2400, 2800);
+    const phone = studentPlan(seats);
+    assert.ok(phone.width < 400);
+    assert.ok(smallestDistance(phone.places) >= 44);
+    const screen = hall.arrange(seats, [], { width: 1280, height: 720 }, false);
+    assert.equal(screen.width, 712);
+    assert.ok(smallestDistance(screen.places) >= 90);
+    assert.equal(new Draft(seats, []).cell, 400);
+  });
+}
+
+test('hundreds of seats at one position are moved apart', () => {
+  assert.equal(smallestDistance(separate(Array(500).fill({ x: 7, y: 7 }), 400)), 400);
+});
+
+test('the hall screen turns a wide plan for an upright display, if it may', () => {
+  const size = (mayTurn) => {
+    const { width, height } = hall.arrange(row(400, 800, 1200, 1600), [], { width: 720, height: 1280 }, mayTurn);
+    return [width, height];
+  };
+  assert.deepEqual([size(false), size(true)], [[412, 112], [112, 412]]);
+});
+
+test('labels continue their number and keep leading zeros', () => {
+  const next = ['A9', '007', '099', 'Desk', ''].map((label) => labelAfter(label, 1));
+  assert.deepEqual(next, ['A10', '008', '100', 'Desk2', '']);
+  assert.equal(labelAfter('Desk', 0), 'Desk');
+});
+
+const labels = (draft) => draft.items.map((each) => each.text).join(' ');
+
+function selectedRow(...xs) {
+  const draft = new Draft(row(...xs), []);
+  draft.choose(draft.items);
+  return draft;
+}
+
+test('the editor undoes and redoes changes, and a new change discards the redo steps', () => {
+  const draft = selectedRow(400, 800);
+  draft.move(200, 0);
+  draft.undo();
+  assert.equal(draft.items[0].x, 200);
+  draft.redo();
+  assert.equal(draft.items[0].x, 400);
+  draft.undo();
+  draft.move(0, 200);
+  draft.redo();
+  assert.deepEqual([draft.items[0].x, draft.items[0].y], [200, 400]);
+});
+
+test('the editor keeps seats inside the plan', () => {
+  const draft = selectedRow(400, 800);
+  draft.move(20_000, -20_000);
+  assert.deepEqual([draft.items[0].x, draft.items[0].y], [9600, 0]);
+});
+
+test('copies continue the numbering, and only new seats can be removed', () => {
+  const draft = selectedRow(400, 800);
+  draft.copy();
+  draft.addRows(1, 2, draft.nextLabel, []);
+  assert.equal(labels(draft), 'A1 A2 A3 A4 A5 A6');
+  assert.equal(draft.overlaps().size, 0);
+  draft.choose(draft.items);
+  draft.remove();
+  assert.equal(labels(draft), 'A1 A2');
+});
+
+test('seats are numbered in reading order and spread evenly', () => {
+  const draft = selectedRow(2400, 400, 800);
+  draft.number('B08');
+  draft.spread();
+  assert.deepEqual(draft.items.map(({ text, x }) => `${text} ${x}`), ['B10 2200', 'B08 200', 'B09 1200']);
+});
+
+test('edits during a save stay unsaved, and new seats get their ids', () => {
+  const draft = selectedRow(400, 800);
+  draft.addRows(1, 1, 'A3', []);
+  const sent = draft.items;
+  draft.move(200, 0);
+  draft.isSaved(sent, new Map([[sent[2].key, 7]]));
+  assert.deepEqual([draft.isChanged, draft.items[2].id], [true, 7]);
+  draft.isSaved(draft.items, new Map());
+  assert.equal(draft.isChanged, false);
+});

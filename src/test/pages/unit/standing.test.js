@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { closes, opensNext, standing, stillWaits } from '/standing.js';
+import { setNow } from './environment.js';
+
+const at = (time) => new Date(`2026-03-04T${time}Z`);
+const period = (from, until, more) => ({ start_time: at(from).toJSON(), end_time: at(until).toJSON(), ...more });
+const wish = { from: at('10:00'), until: at('12:00'), closing: at('20:00') };
+
+setNow('2026-03-04T10:00:30Z');
+
+function check(seat, kind, until, mine = []) {
+  assert.deepEqual(standing({ id: 1, ...seat }, wish, mine), { kind, until: until && at(until) });
+}
+
+test('a seat is free until its next reservation or closing time', () => {
+  check({}, 'free', '20:00');
+  check({ taken: [period('08:00', '10:00'), period('12:00', '13:00')] }, 'free', '12:00');
+  check({ more_taken_from: at('15:00').toJSON() }, 'free', '15:00');
+});
+
+test('a seat is partly free if a reservation starts within the period', () => {
+  check({ taken: [period('11:00', '13:00')] }, 'short', '11:00');
+});
+
+test('a seat is taken until the end of back-to-back reservations', () => {
+  check({ taken: [period('09:00', '11:00'), period('11:00', '13:00'), period('14:00', '15:00')] }, 'taken', '13:00');
+  check({ taken: [period('09:00', '11:00')], more_taken_from: at('11:00').toJSON() }, 'taken', undefined);
+});
+
+test('a newly taken seat is not partly free, although the search starts in the previous minute', () => {
+  const seat = { id: 1, taken: [period('10:00:29', '11:00')] };
+  assert.equal(standing(seat, { ...wish, from: at('09:59') }, []).kind, 'taken');
+});
+
+test('offers, closures and loans have kinds of their own', () => {
+  check({ taken: [period('10:00', '11:00', { offered: true })] }, 'offered', undefined);
+  check({ taken: [period('10:00', '11:00', { closed: true })] }, 'closed', '11:00');
+  check({ state: 'CLOSED', lent: true, taken: [period('10:00', '11:00', { lent: true })] }, 'lent', '11:00');
+  check({ state: 'CLOSED' }, 'closed', undefined);
+  assert.equal(standing({ id: 1 }, { ...wish, closing: at('11:59') }, []).kind, 'closed');
+});
+
+test('a seat is yours only if your reservation of it overlaps the period', () => {
+  check({}, 'yours', undefined, [period('11:00', '13:00', { seat_id: 1 })]);
+  check({}, 'free', '20:00', [period('12:00', '13:00', { seat_id: 1 }), period('10:00', '12:00', { seat_id: 2 })]);
+});
+
+test('back-to-back opening periods close once, and a closed area closes immediately', () => {
+  const open = [period('08:00', '12:00'), period('12:00', '14:00'), period('16:00', '20:00')];
+  assert.deepEqual(['09:00', '14:00', '16:00'].map((time) => closes(open, at(time))),
+    [at('14:00'), at('14:00'), at('20:00')]);
+  assert.deepEqual([opensNext(open, at('15:00')), opensNext(open, at('16:00'))], [at('16:00'), undefined]);
+});
+
+test('the end of the loaded opening hours is no closing time', () => {
+  const open = [{ start_time: '2026-03-04T00:00:00Z', end_time: '2026-03-18T00:00:00Z' }];
+  const closing = closes(open, wish.from);
+  assert.deepEqual(standing({ id: 1 }, { ...wish, closing }, []), { kind: 'free', until: undefined });
+});
+
+test('a waitlist entry waits until it is notified or its period is over', () => {
+  const entries = [{}, { desired_end_time: at('10:01') }, { desired_end_time: at('10:00') }, { notify_time: 'x' }];
+  assert.deepEqual(entries.map(stillWaits), [true, true, false, false]);
+});
