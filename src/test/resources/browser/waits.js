@@ -43,6 +43,10 @@ window.testWaits = (() => {
     }, true);
   }
 
+  // A spinner would be rendered 60 times a second, which slows down the response that it waits for.
+  addEventListener('animationstart', () => document.getAnimations()
+    .filter((each) => each.effect.getComputedTiming().endTime === Infinity).forEach((each) => each.pause()), true);
+
   const all = (css) => [...document.querySelectorAll(css)];
 
   const hasSize = (element) => {

@@ -1,61 +1,54 @@
 package dlsms.browser;
 
-import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.openqa.selenium.Keys;
-import org.openqa.selenium.OutputType;
-import org.openqa.selenium.WindowType;
-import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
-import org.openqa.selenium.interactions.Actions;
-import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
-import org.openqa.selenium.remote.CapabilityType;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
-/** A real headless Chromium. It connects only to this machine. */
+/**
+ * A window of a real headless Chromium. It connects only to this machine. Windows share one process, but each has its
+ * own cookies, storage and cache, like an incognito window.
+ */
 public final class Browser implements AutoCloseable {
 
-    private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
+    private final Chromium chromium;
 
-    /**
-     * Chromium's headless shell, which starts in a third of the full browser's CPU time. This is the binary itself,
-     * because the driver could not kill it through the wrapper script in /usr/bin.
-     */
-    private static final Path SHELL = Path.of("/usr/lib/chromium/chromium-headless-shell");
+    /** The id of the browser context. It is absent if this window has the process and its default context to itself. */
+    private final Optional<Object> context;
 
-    private static final Path WHOLE = Path.of("/usr/bin/chromium");
-
-    /** The minimum free space in /dev/shm, as in Debian's wrapper script. With less, a page can run out of memory. */
-    private static final long SHARED_MEMORY_BYTES_MIN = 4_080_218_931L;
-
-    private final ChromeDriver driver;
-    private final Map<String, ChromiumTab> tabs = new HashMap<>();
+    private final Window window;
+    private final List<ChromiumTab> tabs = new ArrayList<>();
+    private final Queue<String> complaints = new ConcurrentLinkedQueue<>();
     private final Page page = new Page();
     private final Presses presses = new Presses(page);
 
-    /** @param profile an empty folder for the browser's profile */
-    public Browser(Path profile, int width, int height) {
-        this(profile, width, height, 1);
+    private ChromiumTab tab;
+
+    private record Window(int width, int height, double pixelRatio) {}
+
+    public Browser(int width, int height) {
+        this(width, height, 1);
     }
 
     /** @param pixelRatio the device pixel ratio; 2 gives sharp screenshots, but rendering takes four times as long */
-    public Browser(Path profile, int width, int height, double pixelRatio) {
-        this(SHELL, profile, new Window(width, height, pixelRatio), Map.of());
+    public Browser(int width, int height, double pixelRatio) {
+        this(Chromium.shared(), true, new Window(width, height, pixelRatio));
     }
 
     /** Starts the full Chromium, because the headless shell shows no notifications. */
-    public static Browser withNotifications(Path profile, int width, int height) {
-        return new Browser(WHOLE, profile, new Window(width, height, 1), Map.of());
+    public static Browser withNotifications(int width, int height) {
+        return new Browser(new Chromium(Chromium.FULL, Map.of()), false, new Window(width, height, 1));
     }
 
     /**
@@ -63,87 +56,69 @@ public final class Browser implements AutoCloseable {
      *
      * @param ticket the environment variables that locate the ticket
      */
-    public static Browser withTicket(Path profile, int width, int height, Map<String, String> ticket) {
-        return new Browser(SHELL, profile, new Window(width, height, 1), ticket);
+    public static Browser withTicket(int width, int height, Map<String, String> ticket) {
+        return new Browser(new Chromium(Chromium.SHELL, ticket), false, new Window(width, height, 1));
     }
 
-    private record Window(int width, int height, double pixelRatio) {}
-
-    private Browser(Path program, Path profile, Window window, Map<String, String> environment) {
-        Tier.requireSlowTier("a browser");
-        var service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(DRIVER.toFile())
-                .withEnvironment(environment)
-                .build();
-        driver = new ChromeDriver(service, options(program, profile, window));
-        use(driver.getWindowHandle());
+    private Browser(Chromium chromium, boolean isShared, Window window) {
+        this.chromium = chromium;
+        this.window = window;
+        context = isShared
+                ? Optional.of(chromium.connection
+                        .call("Target.createBrowserContext", Map.of())
+                        .get("browserContextId"))
+                : Optional.empty();
+        openTab();
     }
 
-    private void use(String handle) {
-        var chromium = (Map<?, ?>) driver.getCapabilities().getCapability("goog:chromeOptions");
-        page.use(tabs.computeIfAbsent(handle, _ -> new ChromiumTab((String) chromium.get("debuggerAddress"), handle)));
+    private void openTab() {
+        Map<?, ?> target = callInContext("Target.createTarget", Map.of("url", "about:blank"));
+        tabs.add(new ChromiumTab(chromium.connection, (String) target.get("targetId"), complaints::add));
+        showTab(tabs.size() - 1);
+        emulate(window, true);
+        tab.call("Emulation.setTouchEmulationEnabled", Map.of("enabled", true));
     }
 
-    private static ChromeOptions options(Path program, Path profile, Window window) {
-        var options = new ChromeOptions();
-        options.setBinary(program.toFile());
-        options.setCapability(CapabilityType.BROWSER_NAME, program.equals(SHELL) ? "chrome-headless-shell" : "chrome");
-        if (Path.of("/dev/shm").toFile().getUsableSpace() < SHARED_MEMORY_BYTES_MIN) {
-            options.addArguments("--disable-dev-shm-usage"); // uses files in /tmp instead
-        }
-        options.addArguments(
-                "--headless=new",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--in-process-gpu", // fewer processes to start, and fewer messages between them
-                "--enable-features=NetworkServiceInProcess2",
-                "--force-prefers-reduced-motion", // avoids rendering transitions
-                "--disable-quic",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--disable-renderer-backgrounding", // keeps the page's priority constant
-                "--lang=en-GB",
-                "--auth-server-allowlist=127.0.0.1",
-                "--user-data-dir=" + profile,
-                "--window-size=" + window.width() + "," + window.height());
-        // Emulate a device, because a real window cannot be narrower than 500 pixels.
-        options.setExperimentalOption(
-                "mobileEmulation",
-                Map.of(
-                        "deviceMetrics",
-                        Map.of("width", window.width(), "height", window.height(), "pixelRatio", window.pixelRatio())));
-        var log = new LoggingPreferences();
-        log.enable(LogType.BROWSER, java.util.logging.Level.ALL);
-        options.setCapability("goog:loggingPrefs", log);
-        return options;
+    private Map<?, ?> callInContext(String command, Map<String, ?> parameters) {
+        var all = new HashMap<String, Object>(parameters);
+        context.ifPresent(id -> all.put("browserContextId", id));
+        return chromium.connection.call(command, all);
+    }
+
+    /** Emulates a device, because a real window cannot be narrower than 500 pixels. */
+    private void emulate(Window size, boolean isMobile) {
+        var metrics = new HashMap<String, Object>(Map.of("width", size.width(), "height", size.height()));
+        metrics.putAll(Map.of("deviceScaleFactor", size.pixelRatio(), "mobile", isMobile));
+        tab.call("Emulation.setDeviceMetricsOverride", metrics);
     }
 
     public static boolean isThere() {
-        return Files.isExecutable(SHELL) && Files.isExecutable(DRIVER);
+        return Files.isExecutable(Chromium.SHELL);
     }
 
     static boolean isWholeThere() {
-        return Files.isExecutable(WHOLE) && Files.isExecutable(DRIVER);
+        return Files.isExecutable(Chromium.FULL);
     }
 
-    /**
-     * Opens a page and waits until it has loaded. The driver sometimes returns while the previous document is still
-     * shown, so this method marks that document and waits for it to disappear.
-     */
+    /** Opens a page and waits until it has loaded. The previous document is marked, to tell it from the new one. */
     public void open(URI address) {
-        String here = (String) page.evaluate("window.isLeft = true; location.href.split('#')[0]");
-        driver.get(address.toString());
-        if (address.getFragment() == null || !address.toString().startsWith(here + "#")) {
+        page.evaluate("window.isLeft = true");
+        Map<?, ?> navigation = tab.call("Page.navigate", Map.of("url", address.toString()));
+        // A response with an error status and without a body also counts as a page.
+        if (navigation.get("errorText") instanceof String error && !error.endsWith("RESPONSE_CODE_FAILURE")) {
+            throw new IllegalStateException("Cannot open " + address + ": " + error);
+        }
+        if (navigation.containsKey("loaderId")) { // absent if only the fragment has changed
             awaitThat("return !window.isLeft && document.readyState === 'complete'");
+        } else {
+            run("await new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve)))");
         }
     }
 
     /** Waits until an element is visible. */
     public Element find(String css) {
         page.until("find(arguments[0])", css);
-        return new Element(driver, page, css);
+        return new Element(tab, page, css);
     }
 
     /** Waits until the visible text of an element that matches the selector contains the given text. */
@@ -204,11 +179,11 @@ public final class Browser implements AutoCloseable {
         return (String) page.until("return textOf(document.body)");
     }
 
-    /** Returns the console's errors and warnings, such as violations of the content security policy. */
+    /** Returns the console's new errors and warnings, such as violations of the content security policy. */
     public List<String> complaints() {
-        return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
-                .filter(entry -> entry.getLevel().intValue() >= java.util.logging.Level.WARNING.intValue())
-                .map(Object::toString)
+        page.evaluate("0"); // earlier events arrive before the answer
+        return Stream.generate(complaints::poll)
+                .takeWhile(Objects::nonNull)
                 // The page may ask for the progress of an import before it has begun or after a preview has ended.
                 .filter(text -> !text.matches(".*/v1/imports/[^/ ]+ .*status of 404.*"))
                 .toList();
@@ -221,18 +196,18 @@ public final class Browser implements AutoCloseable {
 
     /** Saves a screenshot for manual inspection. Maven builds skip screenshots, which saves a minute. */
     public void picture(Path file) {
-        Page.savePicture(file, () -> driver.getScreenshotAs(OutputType.BYTES));
+        Page.savePicture(file, () -> tab.capture("Page.captureScreenshot", Map.of()));
     }
 
     @Override
     public void close() {
-        tabs.values().forEach(ChromiumTab::close);
-        driver.quit();
+        tabs.forEach(ChromiumTab::close);
+        context.ifPresentOrElse(_ -> callInContext("Target.disposeBrowserContext", Map.of()), chromium::close);
     }
 
     /** Replaces the text of a field by typing. */
     public void fill(String css, String text) {
-        new Element(driver, page, css).fill(text);
+        new Element(tab, page, css).fill(text);
     }
 
     /** Sets the value of a field whose text cannot simply be typed, such as a date or a time. */
@@ -247,20 +222,24 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Sends keys to the focused element. */
-    public void keys(CharSequence... keys) {
-        new Actions(driver).sendKeys(keys).perform();
+    public void keys(String... keys) {
+        Keys.type(tab, String.join("", keys));
     }
 
     /** Drags an element, holding it briefly first as a finger would. */
     public void drag(String css, int right, int down) {
         // Centre the element, because the drop position must also be within the window.
-        page.until("find(arguments[0]).scrollIntoView({ block: 'center' })", css);
-        new Actions(driver)
-                .clickAndHold(new Element(driver, page, css).webElement())
-                .pause(Duration.ofMillis(600))
-                .moveByOffset(right, down)
-                .release()
-                .perform();
+        var middle = (List<?>) page.until("""
+                find(arguments[0]).scrollIntoView({ block: 'center' });
+                const box = find(arguments[0]).getBoundingClientRect();
+                return [box.x + box.width / 2, box.y + box.height / 2].map(Math.floor);
+                """, css);
+        long x = (Long) middle.getFirst();
+        long y = (Long) middle.getLast();
+        tab.mouse("mousePressed", x, y);
+        rest();
+        tab.mouse("mouseMoved", x + right, y + down);
+        tab.mouse("mouseReleased", x + right, y + down);
     }
 
     /** Runs a script in the page, and returns its result. */
@@ -277,9 +256,7 @@ public final class Browser implements AutoCloseable {
 
     /** Resizes the viewport without reloading the page. */
     public void resize(int width, int height) {
-        driver.executeCdpCommand(
-                "Emulation.setDeviceMetricsOverride",
-                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        emulate(new Window(width, height, 1), false);
     }
 
     /** Returns whether the page scrolls horizontally. */
@@ -290,44 +267,48 @@ public final class Browser implements AutoCloseable {
 
     /** Prints the page to a PDF file. */
     public void print(Path file) {
-        var pdf = driver.executeCdpCommand("Page.printToPDF", Map.of("preferCSSPageSize", true))
-                .get("data");
         try {
-            Files.write(file, Base64.getDecoder().decode(pdf.toString()));
+            Files.write(file, tab.capture("Page.printToPDF", Map.of("preferCSSPageSize", true)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Sends a DevTools protocol command, for example to simulate a slow network. */
-    public Map<String, Object> tell(String command, Map<String, Object> parameters) {
-        return driver.executeCdpCommand(command, parameters);
+    public Map<?, ?> tell(String command, Map<String, Object> parameters) {
+        return command.startsWith("Browser.") ? callInContext(command, parameters) : tab.call(command, parameters);
     }
 
     /**
      * Opens a new tab and switches to it.
      *
-     * @return the handle of the previous tab
+     * @return the number of the previous tab
      */
-    public String anotherTab() {
-        String before = driver.getWindowHandle();
-        driver.switchTo().newWindow(WindowType.TAB);
-        use(driver.getWindowHandle());
+    public int anotherTab() {
+        int before = tabs.indexOf(tab);
+        openTab();
         return before;
     }
 
-    public void showTab(String tab) {
-        driver.switchTo().window(tab);
-        use(tab);
+    public void showTab(int number) {
+        tab = tabs.get(number);
+        tab.call("Page.bringToFront", Map.of());
+        page.use(tab);
     }
 
+    /** Presses the browser's Back button, and waits until the current history entry has been left. */
     public void back() {
-        driver.navigate().back();
+        Map<?, ?> history = tab.call("Page.getNavigationHistory", Map.of());
+        int previous = ((Long) history.get("currentIndex")).intValue() - 1;
+        var entry = (Map<?, ?>) ((List<?>) history.get("entries")).get(previous);
+        run("window.isLeft = true; addEventListener('popstate', () => { window.isLeft = false; }, { once: true })");
+        tab.call("Page.navigateToHistoryEntry", Map.of("entryId", entry.get("id")));
+        awaitThat("return !window.isLeft");
     }
 
     /** Switches to the dark colour scheme. */
     public void goDark() {
         var dark = Map.of("name", "prefers-color-scheme", "value", "dark");
-        driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(dark)));
+        tab.call("Emulation.setEmulatedMedia", Map.of("features", List.of(dark)));
     }
 }

@@ -5,20 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that {@link Browser} fails wherever a real user would be blocked. The test page uses the real double-tap
  * guard.
  */
 @NeedsBrowser
+@PageFixture(width = 400, height = 400, sampleData = false)
+@Tier.Release
 class BrowserTest {
 
     private static final String PAGE = """
@@ -36,18 +35,6 @@ class BrowserTest {
 
     private static WebNode node;
     private static Browser browser;
-
-    @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.empty(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 400, 400);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
-    }
 
     @BeforeEach
     void showButton() {

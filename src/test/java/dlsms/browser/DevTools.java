@@ -3,33 +3,33 @@ package dlsms.browser;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.ToNumberPolicy;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
- * A connection for Chromium's DevTools protocol or for WebDriver BiDi, which has the same framing. Commands are much
- * cheaper than through Selenium and a driver. Only the test's thread may send commands.
+ * The commands, answers and events of Chromium's DevTools protocol or of WebDriver BiDi, which has the same framing.
+ * The owner of the connection passes incoming messages to {@link #receive}. Any thread may send commands.
  */
-final class DevTools implements WebSocket.Listener, AutoCloseable {
+final class DevTools {
 
     static final Gson JSON = new GsonBuilder()
             .setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE)
             .disableHtmlEscaping()
             .create();
 
-    private static final HttpClient CLIENT = HttpClient.newHttpClient();
-    private static final long ANSWER_SECONDS_MAX = 120;
+    static final long ANSWER_SECONDS_MAX = 120;
+
+    /** The session of commands that address the browser itself. */
+    private static final String NO_SESSION = "";
 
     private final Map<Long, CompletableFuture<Map<?, ?>>> waiting = new ConcurrentHashMap<>();
-    private final StringBuilder received = new StringBuilder();
-    private final WebSocket socket;
+    private final Map<Object, BiConsumer<String, Map<?, ?>>> listeners = new ConcurrentHashMap<>();
+    private final Consumer<String> output;
 
     private long lastId;
 
@@ -43,16 +43,18 @@ final class DevTools implements WebSocket.Listener, AutoCloseable {
         }
     }
 
-    DevTools(URI address) {
-        socket = CLIENT.newWebSocketBuilder()
-                .buildAsync(address, this)
-                .orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
-                .join();
+    DevTools(Consumer<String> output) {
+        this.output = output;
     }
 
-    /** Sends a command and returns its result. */
+    /** Sends a command to the browser and returns its result. */
     Map<?, ?> call(String command, Map<String, ?> parameters) {
-        Map<?, ?> answer = send(command, parameters).join();
+        return call(NO_SESSION, command, parameters);
+    }
+
+    /** Sends a command to a tab's session and returns its result. */
+    Map<?, ?> call(String session, String command, Map<String, ?> parameters) {
+        Map<?, ?> answer = send(session, command, parameters).join();
         if (answer.containsKey("error")) {
             throw new Refused(command + ": " + answer);
         }
@@ -60,42 +62,39 @@ final class DevTools implements WebSocket.Listener, AutoCloseable {
     }
 
     /** Sends a command without waiting for its answer. */
-    CompletableFuture<Map<?, ?>> send(String command, Map<String, ?> parameters) {
+    synchronized CompletableFuture<Map<?, ?>> send(String session, String command, Map<String, ?> parameters) {
         lastId += 1;
+        var message = new HashMap<>(Map.of("id", lastId, "method", command, "params", parameters));
+        if (!session.equals(NO_SESSION)) {
+            message.put("sessionId", session);
+        }
         var answer = new CompletableFuture<Map<?, ?>>();
         waiting.put(lastId, answer);
-        socket.sendText(JSON.toJson(Map.of("id", lastId, "method", command, "params", parameters)), true)
-                .join();
+        output.accept(JSON.toJson(message));
         return answer.orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
-    @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean isLast) {
-        received.append(part);
-        if (isLast) {
-            Map<?, ?> message = JSON.fromJson(received.toString(), Map.class);
-            received.setLength(0);
-            if (message.get("id") instanceof Long id) {
-                waiting.remove(id).complete(message);
-            }
+    /** Passes the name and parameters of each event of a session to a listener, which must not wait for answers. */
+    void listen(String session, BiConsumer<String, Map<?, ?>> listener) {
+        listeners.put(session, listener);
+    }
+
+    void stopListening(String session) {
+        listeners.remove(session);
+    }
+
+    void receive(String text) {
+        Map<?, ?> message = JSON.fromJson(text, Map.class);
+        if (message.get("id") instanceof Long id) {
+            waiting.remove(id).complete(message);
+        } else if (message.get("sessionId") instanceof String session) {
+            listeners.getOrDefault(session, (_, _) -> {}).accept((String) message.get("method"), (Map<?, ?>)
+                    message.get("params"));
         }
-        from.request(1);
-        return null;
     }
 
-    @Override
-    public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-        onError(from, new IOException("The browser closed the connection with status " + status));
-        return null;
-    }
-
-    @Override
-    public void onError(WebSocket from, Throwable error) {
+    /** Fails the commands that have no answer yet. */
+    void fail(Throwable error) {
         waiting.values().forEach(answer -> answer.completeExceptionally(error));
-    }
-
-    @Override
-    public void close() {
-        socket.abort();
     }
 }

@@ -1,12 +1,8 @@
 package dlsms.browser;
 
+import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
-import org.openqa.selenium.Keys;
-import org.openqa.selenium.OutputType;
-import org.openqa.selenium.StaleElementReferenceException;
-import org.openqa.selenium.WebElement;
-import org.openqa.selenium.chrome.ChromeDriver;
+import java.util.Map;
 
 /** The first visible element that matches a selector. Each method looks it up again, because pages replace elements. */
 public final class Element {
@@ -25,12 +21,32 @@ public final class Element {
             return true;
             """;
 
-    private final ChromeDriver driver;
+    /** A script that focuses an element. In a text field that didn't have the focus, the caret moves to the end. */
+    private static final String FOCUS = """
+            const element = find(arguments[0]);
+            if (document.activeElement !== element) {
+              element.focus();
+              need(document.activeElement === element, () => `${arguments[0]} takes no focus`);
+              if (typeof element.selectionStart === 'number') {
+                element.selectionStart = element.value.length;
+              }
+            }
+            """;
+
+    private static final String CLEAR = """
+            const field = find(arguments[0]);
+            if (field.value) {
+              field.value = '';
+              field.dispatchEvent(new Event('change', { bubbles: true }));
+            }
+            """;
+
+    private final ChromiumTab tab;
     private final Page page;
     private final String css;
 
-    Element(ChromeDriver driver, Page page, String css) {
-        this.driver = driver;
+    Element(ChromiumTab tab, Page page, String css) {
+        this.tab = tab;
         this.page = page;
         this.css = css;
     }
@@ -64,66 +80,57 @@ public final class Element {
     }
 
     public byte[] picture() {
-        return webElement().getScreenshotAs(OutputType.BYTES);
+        Object clip = page.until("""
+                find(arguments[0]).scrollIntoView({ block: 'center', behavior: 'instant' });
+                const { x, y, width, height } = find(arguments[0]).getBoundingClientRect();
+                return { x: x + scrollX, y: y + scrollY, width, height, scale: 1 };
+                """, css);
+        return tab.capture("Page.captureScreenshot", Map.of("clip", clip));
     }
 
     /**
      * Focuses the element and types. A single Enter or Space counts as a deliberate press, which the page must accept.
      */
-    public void sendKeys(CharSequence... keys) {
-        Runnable send = () -> use(element -> element.sendKeys(keys));
-        if (keys.length == 1 && List.of(Keys.ENTER, Keys.SPACE).contains(keys[0])) {
-            new Presses(page).key(send);
+    public void sendKeys(String... keys) {
+        String text = String.join("", keys);
+        if (text.equals(Keys.ENTER) || text.equals(Keys.SPACE)) {
+            new Presses(page).key(() -> type(text));
         } else {
-            send.run();
+            type(text);
         }
+    }
+
+    /** Chooses a file in a file field. */
+    public void upload(Path file) {
+        page.until("window.testField = find(arguments[0]); need(!testField.disabled, () => 'it is disabled')", css);
+        var field = (Map<?, ?>)
+                tab.call("Runtime.evaluate", Map.of("expression", "testField")).get("result");
+        var files = List.of(file.toAbsolutePath().toString());
+        tab.call("DOM.setFileInputFiles", Map.of("objectId", field.get("objectId"), "files", files));
     }
 
     /** Replaces the text of a field. Plain text is inserted in one step, because each key press costs a frame. */
     void fill(String text) {
-        String plain = text.split("[\\n\\t\\p{Co}]", 2)[0]; // Selenium's keys are in Unicode's private use area
+        String plain = text.split("[\\n\\t\\p{Co}]", 2)[0]; // up to the first of the special keys
         if (plain.isEmpty() || !Boolean.TRUE.equals(page.until(SELECT_TEXT, css))) {
-            type(text);
+            replaceByTyping(text);
             return;
         }
         page.insert(plain);
         if (!Boolean.TRUE.equals(page.run("return window.isEntered ?? true"))) {
-            type(text); // the page replaced the field or moved the focus meanwhile
+            replaceByTyping(text); // the page replaced the field or moved the focus meanwhile
         } else if (plain.length() < text.length()) {
-            use(field -> field.sendKeys(text.substring(plain.length())));
+            type(text.substring(plain.length()));
         }
+    }
+
+    private void replaceByTyping(String text) {
+        page.until(CLEAR, css);
+        type(text);
     }
 
     private void type(String text) {
-        use(field -> {
-            if (!getDomProperty("value").isEmpty()) {
-                field.clear();
-            }
-            field.sendKeys(text);
-        });
-    }
-
-    /** Runs an action on the element, and retries if the page replaces the element meanwhile. */
-    private void use(Consumer<WebElement> action) {
-        long deadline = page.deadline();
-        while (true) {
-            try {
-                action.accept(webElement());
-                return;
-            } catch (StaleElementReferenceException e) {
-                if (System.nanoTime() > deadline) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    WebElement webElement() {
-        while (true) {
-            if (driver.executeScript("return testWaits.shown(arguments[0])", css) instanceof WebElement element) {
-                return element;
-            }
-            page.until("find(arguments[0])", css);
-        }
+        page.until(FOCUS, css);
+        Keys.type(tab, text);
     }
 }

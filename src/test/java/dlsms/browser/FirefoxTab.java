@@ -1,27 +1,67 @@
 package dlsms.browser;
 
+import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.openqa.selenium.JavascriptException;
 
 /** The first tab of Firefox, controlled through WebDriver BiDi. */
 final class FirefoxTab implements Tab, AutoCloseable {
 
-    private final DevTools connection;
+    private final DevTools connection = new DevTools(this::write);
+    private final WebSocket socket;
     private final Object context;
 
     /** @param preload a script that runs in each document before the page's own */
     FirefoxTab(URI session, String preload) {
-        connection = new DevTools(session);
+        socket = HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .buildAsync(session, new Reader())
+                .orTimeout(DevTools.ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
+                .join();
         connection.call("session.new", Map.of("capabilities", Map.of()));
         var tabs =
                 (List<?>) connection.call("browsingContext.getTree", Map.of()).get("contexts");
         context = ((Map<?, ?>) tabs.getFirst()).get("context");
         connection.call(
                 "script.addPreloadScript", Map.of("functionDeclaration", "() => {" + Page.HELPERS + preload + "}"));
+    }
+
+    private void write(String message) {
+        socket.sendText(message, true).join();
+    }
+
+    private final class Reader implements WebSocket.Listener {
+
+        private final StringBuilder received = new StringBuilder();
+
+        @Override
+        public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean isLast) {
+            received.append(part);
+            if (isLast) {
+                connection.receive(received.toString());
+                received.setLength(0);
+            }
+            from.request(1);
+            return null;
+        }
+
+        @Override
+        public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
+            connection.fail(new IOException("Firefox closed the connection with status " + status));
+            return null;
+        }
+
+        @Override
+        public void onError(WebSocket from, Throwable error) {
+            connection.fail(error);
+        }
     }
 
     void open(URI address) {
@@ -45,7 +85,7 @@ final class FirefoxTab implements Tab, AutoCloseable {
                 "script.evaluate",
                 Map.of("expression", asJson, "awaitPromise", true, "target", Map.of("context", context)));
         if (answer.get("exceptionDetails") instanceof Map<?, ?> details) {
-            throw new JavascriptException(String.valueOf(details.get("text")));
+            throw new IllegalStateException("The script failed: " + details.get("text"));
         }
         return DevTools.JSON.fromJson((String) ((Map<?, ?>) answer.get("result")).get("value"), Object.class);
     }
@@ -75,6 +115,6 @@ final class FirefoxTab implements Tab, AutoCloseable {
 
     @Override
     public void close() {
-        connection.close();
+        socket.abort();
     }
 }

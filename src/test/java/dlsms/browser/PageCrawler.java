@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.openqa.selenium.Keys;
 
 /**
  * Presses each kind of button on a page and on the screens that follow, and checks every screen for English text, text

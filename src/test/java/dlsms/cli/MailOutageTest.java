@@ -32,7 +32,7 @@ class MailOutageTest {
         var options = Map.of(
                 NodeOption.MAIL_SERVER, "smtp://" + server + "?tls=off", NodeOption.MAIL_FROM, "seats@uni.example");
         try (var node = new NodeAtHand(folder, options);
-                var browser = new Browser(folder.resolve("profile"), 1024, 768)) {
+                var browser = new Browser(1024, 768)) {
             mails.close();
             String[] promote = {"user", "change", "S2021001", "--role=operator"};
             await().atMost(Duration.ofMinutes(1)).until(() -> node.type(promote).code() == 0);

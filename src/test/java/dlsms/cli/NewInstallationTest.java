@@ -26,7 +26,7 @@ class NewInstallationTest {
     @NeedsBrowser
     void copiedCommandCreatesTheFirstAccount() throws IOException {
         try (var node = new NodeAtHand(folder, EMPTY);
-                var browser = new Browser(folder.resolve("profile"), 1024, 900)) {
+                var browser = new Browser(1024, 900)) {
             browser.open(node.page("/staff"));
             assertThat(copy(browser, "p:last-child")).isEqualTo("bin/dlsms staff add librarian");
             browser.run("delete Navigator.prototype.clipboard"); // as on plain HTTP

@@ -130,10 +130,10 @@ class WebhookCommandTest {
 
     @Test
     @NeedsBrowser
-    void operatorManagesAWebhookOnTheStaffPage(@TempDir Path profile) {
+    void operatorManagesAWebhookOnTheStaffPage() {
         NodeAtHand.Said changed = node.type("user", "change", "S2021001", "--role", "operator");
         assertThat(changed.code()).as(changed.text()).isZero();
-        try (var browser = new Browser(profile, 1280, 820)) {
+        try (var browser = new Browser(1280, 820)) {
             browser.open(node.page("/staff"));
             browser.fill("input[name=student_id]", "S2021001");
             browser.fill("input[name=password]", "password123\n");

@@ -14,7 +14,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A student's open page in a real browser, through nginx, on five nodes. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -67,14 +65,14 @@ class StudentsPageIT {
     private Browser browser;
 
     @BeforeEach
-    void start(@TempDir Path profile) {
+    void start() {
         assumeTrue(Browser.isThere(), "no browser here");
         assumeTrue(Nginx.isThere(), "no nginx here");
         cluster = RealCluster.start("StudentsPageIT", 5, List.of("--sample-data"));
         nginx = Nginx.start(cluster.nodes().stream()
                 .map(node -> new Nginx.Ports(node.grpcPort(), node.httpPort()))
                 .toList());
-        browser = new Browser(profile, 390, 780);
+        browser = new Browser(390, 780);
         browser.open(URI.create("http://127.0.0.1:" + nginx.httpPort() + "/"));
         browser.fill("input[name=student_id]", "S2021001");
         browser.fill("input[name=password]", "password123");

@@ -6,18 +6,18 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonArray;
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the daily draw on the student's and the staff's pages. */
 @NeedsBrowser
+@PageFixture(height = 844)
 class DailyDrawPageTest {
 
     private static final String ENTER = ".daily .main";
@@ -26,16 +26,9 @@ class DailyDrawPageTest {
     private Browser browser;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        browser = new Browser(folder.resolve("profile"), 390, 844);
-        alice = new StudentAtPage(folder, browser);
+    void start() throws Exception {
         long fromNoon = alice.node.one.clock.now().getEpochSecond() / 3_600 % 24 - 12;
         alice.staff("/v1/openingHours:set", "{\"time_zone\":\"Etc/GMT%+d\"}".formatted(fromNoon));
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
     }
 
     private void openTimePicker(int daysAhead) {
@@ -93,7 +86,7 @@ class DailyDrawPageTest {
         browser.await(".me", "seats are drawn at 18:00");
         alice.signOut();
         browser.find(".sign-in");
-        StaffPagesTest.signIn(alice.node, browser);
+        Librarian.signIn(alice.node, browser);
         browser.press("#menu-button");
         browser.press("a[href='#waiting']");
         browser.find(".draws td");
@@ -124,6 +117,7 @@ class DailyDrawPageTest {
     }
 
     @Test
+    @Tier.Release
     void changingARoomEntryKeepsItsGuests() {
         alice.changeSeat(41, "{\"group_room\":true,\"people\":4}");
         openTomorrow();
@@ -143,6 +137,7 @@ class DailyDrawPageTest {
     }
 
     @Test
+    @Tier.Release
     void entryForADayFourWeeksAheadCanBeMadeAndChanged() {
         openTimePicker(28);
         browser.press("[name=day] option:last-child");

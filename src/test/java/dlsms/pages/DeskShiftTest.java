@@ -3,6 +3,7 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.http.JsonCalls;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Tests that the staff pages offer each role what it needs, and nothing else. */
 @NeedsBrowser
@@ -43,7 +43,7 @@ class DeskShiftTest {
         JsonCalls.account(node, "Lea", "{'card':'C815'}");
         node.one.raiseTo(Level.NEWEST);
         staff = JsonCalls.staff(node);
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
+        browser = new Browser(1280, 820);
     }
 
     @AfterAll
@@ -88,7 +88,7 @@ class DeskShiftTest {
         browser.await("dialog", "Alice Johnson");
         browser.find("dialog .seats-of button:focus");
         assertThat(browser.texts("dialog footer button")).hasSize(1);
-        browser.picture(StaffPagesTest.PICTURES.resolve("desk-person.png"));
+        browser.picture(Librarian.PICTURES.resolve("desk-person.png"));
         browser.enter();
         browser.find("[data-seat='1'] .block.in");
 
@@ -105,7 +105,7 @@ class DeskShiftTest {
         browser.press("dialog button.main");
         browser.find("[data-key=OUT]");
         browser.awaitNo(".tabs, #save");
-        browser.picture(StaffPagesTest.PICTURES.resolve("desk-loans.png"));
+        browser.picture(Librarian.PICTURES.resolve("desk-loans.png"));
         assertThat(browser.barriers()).isEmpty();
 
         browser.run("location.hash = '#rules'");
@@ -128,7 +128,7 @@ class DeskShiftTest {
         browser.await("#content > .sheets", "Lea");
         browser.press(".shared-cards summary");
         browser.await(".shared-cards tbody", "Lea");
-        browser.picture(StaffPagesTest.PICTURES.resolve("shared-cards.png"));
+        browser.picture(Librarian.PICTURES.resolve("shared-cards.png"));
         assertThat(browser.texts(".shared-cards button")).containsExactly("Ida", "Kim", "Jon", "Lea");
         assertThat(browser.barriers()).isEmpty();
 
@@ -154,7 +154,7 @@ class DeskShiftTest {
         assertThat(browser.texts("dialog select[name=role] option")).doesNotContain("Full access", "Server operator");
         browser.set("dialog select[name=role]", "DESK");
         browser.find("dialog input[name=all-branches]");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-role.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-role.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.press("dialog button.main");
         browser.await("#content > .sheets", "Desk assistant");

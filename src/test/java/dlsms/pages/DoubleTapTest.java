@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import dlsms.browser.Browser;
 import dlsms.browser.DoubleTaps;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,16 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.awaitility.core.ConditionTimeoutException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.openqa.selenium.Keys;
 
 /** Double-taps every button on the pages. The test discovers the buttons, so it also covers new ones. */
 @NeedsBrowser
+@PageFixture(height = 900)
 class DoubleTapTest {
 
     /** A script that records the page's write requests and the time of the last tap. */
@@ -75,19 +75,11 @@ class DoubleTapTest {
     private static Browser browser;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
+    static void start() throws Exception {
         String rules = "{\"away_minutes\":30,\"check_in_early_minutes\":30}";
-        StaffPagesTest.ask(node, post(node.byStaff("/v1/bookingRules:set"), rules));
-        browser = new Browser(folder.resolve("profile"), 390, 900);
-        StaffPagesTest.signIn(node, browser);
+        Librarian.ask(node, post(node.byStaff("/v1/bookingRules:set"), rules));
+        Librarian.signIn(node, browser);
         browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", RECORD_WRITES));
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     /** Gives Alice a current reservation and later ones, so that there is always more content below a button. */
@@ -135,10 +127,14 @@ class DoubleTapTest {
         browser.run("await new Promise(resolve => setTimeout(resolve, 500)); writes.length = 0;");
     }
 
+    @Test
+    void secondTapOnAReservationsButtonsCausesNoWrite() {
+        secondTapOfADoubleTapCausesNoWrite("S2021001", "/#mine", true, ".options");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "S2021001, /, false, .options",
-        "S2021001, /#mine, true, .options",
         "S2021001, /s/38, true, .options",
         "S2021001, /#me, true, .me summary",
         "S2021001, /hall?kiosk&branch=Science%20Library, true, form button",
@@ -146,6 +142,7 @@ class DoubleTapTest {
         "L1, /staff#hours, false, nothing",
         "L1, /staff#today, false, .todo li:not(:has(.problem)) .name"
     })
+    @Tier.Release
     void secondTapOfADoubleTapCausesNoWrite(String who, String path, boolean sits, String opens) {
         List<String> wrong = new ArrayList<>();
         open(who, path, sits, opens);

@@ -9,30 +9,30 @@ import dlsms.browser.Browser;
 import dlsms.browser.MadeUpLanguage;
 import dlsms.browser.PageCrawler;
 import dlsms.browser.PageCrawler.View;
+import dlsms.browser.PageFixture;
 import dlsms.core.seat.value.Role;
 import dlsms.feature.loans.TermLibrary;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLink;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Adds a right-to-left language with long words by uploading one file. On every page, no English may remain, nothing
  * may be cut off even with 200 % text, the keyboard must reach every control, and axe must find nothing.
  */
 @NeedsBrowser
+@PageFixture(height = 844, sampleData = false)
 class EveryPageTest {
 
     private static final View PHONE = new View(390, 844, 100);
@@ -46,10 +46,7 @@ class EveryPageTest {
     private GreekLibrary library;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.empty(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 390, 844);
-        fixture = new StudentAtPage(node, browser);
+    void start() throws Exception {
         Instant tuesday = LocalDate.now(GreekLibrary.ZONE)
                 .with(TemporalAdjusters.next(DayOfWeek.TUESDAY))
                 .atTime(11, 0)
@@ -60,12 +57,8 @@ class EveryPageTest {
         node.addLanguage(MadeUpLanguage.TAG, MadeUpLanguage.file());
     }
 
-    @AfterEach
-    void stop() {
-        fixture.close();
-    }
-
     @Test
+    @Tier.Release
     void studentPagesAreTranslatedAndAccessible() {
         var crawler = new PageCrawler(browser, PHONE, PHONE_LARGE_TEXT, DESK);
         crawler.crawl("sign-in", node.uri("/"), ".sign-in");
@@ -93,6 +86,7 @@ class EveryPageTest {
     }
 
     @Test
+    @Tier.Release
     void staffPagesAreTranslatedAndAccessible() {
         var crawler = new PageCrawler(browser, DESK, DESK_LARGE_TEXT, PHONE);
         crawler.crawl("staff-sign-in", node.uri("/staff"), ".sign-in");
@@ -143,6 +137,7 @@ class EveryPageTest {
     }
 
     @Test
+    @Tier.Release
     void crawlerFindsPlantedFaults() {
         var crawler = new PageCrawler(browser, PHONE);
         crawler.crawl("planted", node.uri("/draw/1"), () -> {

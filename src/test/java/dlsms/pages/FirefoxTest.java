@@ -12,8 +12,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the main workflows of staff, students and the hall in Firefox, starting with an empty library. */
-@Tier.All
 @EnabledIf(value = "dlsms.browser.Firefox#isThere", disabledReason = "needs Firefox")
+@Tier.Release
 class FirefoxTest {
 
     private WebNode node;
@@ -115,7 +115,7 @@ class FirefoxTest {
         firefox.press(".finder li");
         firefox.await("dialog .seats-of", "Guest of Ada");
         firefox.press("dialog header button");
-        for (String page : StaffPagesTest.PAGES) {
+        for (String page : Librarian.PAGES) {
             firefox.open(node.uri("/staff#" + page));
             firefox.find("[aria-current][href='#" + page + "']");
             check("staff-" + page);

@@ -5,19 +5,20 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the student's seat page in a real browser. */
 @NeedsBrowser
+@PageFixture
 class FirstPageTest {
 
     private static final Path PICTURES = Path.of("target/pictures");
@@ -26,39 +27,65 @@ class FirstPageTest {
     private Browser browser;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 390, 780);
+    void start() throws Exception {
         browser.open(node.uri("/"));
     }
 
-    @AfterEach
-    void stop() {
-        browser.close();
-        node.close();
-    }
-
     private void signIn() {
-        browser.find("input[name=student_id]").sendKeys("S2021001");
-        browser.find("input[name=password]").sendKeys("password123");
+        browser.fill("input[name=student_id]", "S2021001");
+        browser.fill("input[name=password]", "password123");
         browser.picture(PICTURES.resolve("sign-in.png"));
         browser.press("button.main");
         browser.find(".seat.free");
     }
 
     @Test
-    void studentReservesChecksInAndChecksOut() {
+    void studentReservesChecksInTakesABreakAndChecksOut() {
+        node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"away_minutes\":30}"));
         signIn();
         browser.picture(PICTURES.resolve("seats.png"));
+        seeAnotherUsersReservationWithoutAReload();
         browser.press(".sheet button.main");
         browser.await(".mine", "Check in by");
         browser.picture(PICTURES.resolve("reserved.png"));
         browser.press(".mine button.main");
         browser.await(".mine", "Checked in");
-        browser.press(".mine button");
+        browser.press(".mine button:not(.leave)");
+        browser.await(".mine", "Be back by");
+        browser.picture(PICTURES.resolve("away.png"));
+        browser.press(".mine button.main");
+        browser.await(".mine", "Checked in");
+        browser.press(".mine .leave");
         browser.awaitNo(".mine");
 
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    private void seeAnotherUsersReservationWithoutAReload() {
+        Instant now = node.one.clock.now();
+        String body =
+                "{\"seat_id\":39,\"start_time\":\"%s\",\"end_time\":\"%s\"}".formatted(now, now.plusSeconds(3_600));
+        assertThat(node.send(post(node.by(BOB, "/v1/reservations"), body)).statusCode())
+                .isEqualTo(200);
+        browser.find(".seat.taken[aria-label^='Seat 39, taken until']");
+    }
+
+    @Test
+    void sessionNeedsTheRightPasswordAndSurvivesAReloadUntilSignOut() {
+        browser.fill("input[name=student_id]", "S2021001");
+        browser.fill("input[name=password]", "password124");
+        browser.press("button.main");
+        browser.find("[role=alert]");
+        signIn();
+        browser.open(node.uri("/"));
+        browser.find(".seat.free");
+        browser.press(".to-me");
+        browser.find(".sign-out");
+        browser.awaitResponses();
+        browser.press(".sign-out");
+        browser.find("input[name=student_id]");
+        browser.open(node.uri("/"));
+        browser.find("input[name=student_id]");
     }
 
     @Test
@@ -79,32 +106,6 @@ class FirstPageTest {
         browser.press("li[data-seat='42'] button");
         browser.await(".sheet", "Seat 42");
         assertThat(browser.complaints()).isEmpty();
-    }
-
-    @Test
-    void studentKeepsTheSeatDuringABreak() {
-        node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"away_minutes\":30}"));
-        signIn();
-        browser.press(".sheet button.main");
-        browser.press(".mine button.main");
-        browser.await(".mine", "Checked in");
-        browser.press(".mine button:not(.leave)");
-        browser.await(".mine", "Be back by");
-        browser.picture(PICTURES.resolve("away.png"));
-        browser.press(".mine button.main");
-        browser.await(".mine", "Checked in");
-    }
-
-    @Test
-    void otherUsersReservationsAppearWithoutAReload() {
-        signIn();
-        Instant now = node.one.clock.now();
-        String body =
-                "{\"seat_id\":39,\"start_time\":\"%s\",\"end_time\":\"%s\"}".formatted(now, now.plusSeconds(3_600));
-        assertThat(node.send(post(node.by(BOB, "/v1/reservations"), body)).statusCode())
-                .isEqualTo(200);
-
-        browser.find(".seat.taken[aria-label^='Seat 39, taken until']");
     }
 
     @Test
@@ -131,6 +132,7 @@ class FirstPageTest {
     }
 
     @Test
+    @Tier.Release
     void closedLibraryHasNoFreeSeats() {
         String closed =
                 "{\"time_zone\":\"UTC\"," + "\"week\":[{\"days\":[\"%s\"],\"opens\":\"08:00\",\"closes\":\"09:00\"}]}";
@@ -139,8 +141,8 @@ class FirstPageTest {
         assertThat(node.send(post(node.byStaff("/v1/openingHours:set"), closed.formatted(inThreeDays)))
                         .statusCode())
                 .isEqualTo(200);
-        browser.find("input[name=student_id]").sendKeys("S2021001");
-        browser.find("input[name=password]").sendKeys("password123");
+        browser.fill("input[name=student_id]", "S2021001");
+        browser.fill("input[name=password]", "password123");
         browser.press("button.main");
         browser.await(".legend", "Closed");
         browser.awaitNo(".seat.free");
@@ -157,8 +159,8 @@ class FirstPageTest {
                             .statusCode())
                     .isEqualTo(200);
         }
-        browser.find("input[name=student_id]").sendKeys("S2021001");
-        browser.find("input[name=password]").sendKeys("password123");
+        browser.fill("input[name=student_id]", "S2021001");
+        browser.fill("input[name=password]", "password123");
         browser.press("button.main");
         browser.press(".wait");
         browser.await(".waits", "You are number 1 on the waitlist");
@@ -173,37 +175,12 @@ class FirstPageTest {
     }
 
     @Test
-    void sessionSurvivesAReloadUntilSignOut() {
-        signIn();
-        browser.open(node.uri("/"));
-        browser.find(".seat.free");
-        browser.press(".to-me");
-        browser.find(".sign-out");
-        browser.awaitResponses();
-        browser.press(".sign-out");
-        browser.find("input[name=student_id]");
-        browser.open(node.uri("/"));
-        browser.find("input[name=student_id]");
-    }
-
-    @Test
-    void wrongPasswordShowsAnError() {
-        browser.find("input[name=student_id]").sendKeys("S2021001");
-        browser.find("input[name=password]").sendKeys("password124");
-        browser.press("button.main");
-        browser.find("[role=alert]");
-    }
-
-    @Test
-    void apiDocumentationPageLoads() {
+    void signedInUserCanCallTheApiFromItsDocumentationPage() {
         browser.open(node.uri("/api"));
         browser.await(".opblock-tag-section", "SeatService");
         browser.picture(PICTURES.resolve("api.png"));
         assertThat(browser.complaints()).isEmpty();
-    }
-
-    @Test
-    void signedInUserCanCallTheApiFromItsDocumentationPage() {
+        browser.open(node.uri("/"));
         signIn();
         browser.open(node.uri("/api"));
         browser.press(".opblock-tag[data-tag='SeatService']");

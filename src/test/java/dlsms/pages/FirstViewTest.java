@@ -2,15 +2,15 @@ package dlsms.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.io.InputStream;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Limits the download size and file count of the first view, which determine its load time on a slow phone. */
 @NeedsBrowser
+@PageFixture
 class FirstViewTest {
 
     private static final int BYTES_MAX = 100_000;
@@ -20,25 +20,25 @@ class FirstViewTest {
 
     private static final int SEATS = 200;
 
+    private StudentAtPage alice;
+
     @Test
-    void firstViewOfAnAreaStaysWithinTheSizeBudget(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390)) {
-            alice.node.servePagesUnchanged();
-            alice.newHalls(SEATS, SEATS);
-            alice.signIn("/");
-            alice.showArea("Hall 0");
-            alice.forgetPages();
-            alice.open("/");
-            alice.browser.awaitThat("return document.querySelectorAll('.seat').length === " + SEATS);
-            long pages = (Long) alice.browser.ask("return ['navigation', 'resource']"
-                    + ".flatMap(kind => performance.getEntriesByType(kind))"
-                    + ".reduce((sum, each) => sum + each.transferSize, 0)");
-            assertThat(pages).isGreaterThan(10_000);
-            assertThat((Long) alice.browser.ask("return document.querySelectorAll("
-                            + "'[rel=modulepreload], [rel=stylesheet], script[src]').length"))
-                    .isLessThanOrEqualTo(FILES_MAX);
-            assertThat(pages + seatBytes(alice.node)).isLessThan(BYTES_MAX);
-        }
+    void firstViewOfAnAreaStaysWithinTheSizeBudget() throws Exception {
+        alice.node.servePagesUnchanged();
+        alice.newHalls(SEATS, SEATS);
+        alice.signIn("/");
+        alice.showArea("Hall 0");
+        alice.forgetPages();
+        alice.open("/");
+        alice.browser.awaitThat("return document.querySelectorAll('.seat').length === " + SEATS);
+        long pages = (Long) alice.browser.ask("return ['navigation', 'resource']"
+                + ".flatMap(kind => performance.getEntriesByType(kind))"
+                + ".reduce((sum, each) => sum + each.transferSize, 0)");
+        assertThat(pages).isGreaterThan(10_000);
+        assertThat((Long) alice.browser.ask("return document.querySelectorAll("
+                        + "'[rel=modulepreload], [rel=stylesheet], script[src]').length"))
+                .isLessThanOrEqualTo(FILES_MAX);
+        assertThat(pages + seatBytes(alice.node)).isLessThan(BYTES_MAX);
     }
 
     /**

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.Cable;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that an unattended hall screen recovers from outages, upgrades and expired tokens. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 720)
+@Tier.Release
 class HallComesBackTest {
 
     /** A script that advances the page's clock by two minutes. */
@@ -30,11 +33,12 @@ class HallComesBackTest {
               ? Promise.resolve(new Response(null, { headers: { ETag: 'another' } })) : usual(path, what));
             """;
 
+    private WebNode node;
+    private Browser browser;
+
     @Test
-    void hallScreenRecoversAfterOutages(@TempDir Path folder) throws Exception {
-        try (var node = WebNode.withSampleData(folder.resolve("node"));
-                var cable = new Cable(node.uri("/").getPort());
-                var browser = new Browser(folder.resolve("profile"), 1280, 720)) {
+    void hallScreenRecoversAfterOutages() throws Exception {
+        try (var cable = new Cable(node.uri("/").getPort())) {
             browser.open(cable.uri("/hall?branch=Main%20Library"));
             browser.press("button.main");
             browser.await(".area strong", "15");

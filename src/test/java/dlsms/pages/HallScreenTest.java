@@ -5,19 +5,19 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the hall screen that shows free seats, in a real browser. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 720)
 class HallScreenTest {
 
     private static final Path PICTURES = Path.of("target/pictures");
@@ -36,18 +36,6 @@ class HallScreenTest {
 
     private WebNode node;
     private Browser browser;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1280, 720);
-    }
-
-    @AfterEach
-    void stop() {
-        browser.close();
-        node.close();
-    }
 
     private void setUp(String address) {
         browser.open(node.uri(address));
@@ -135,6 +123,7 @@ class HallScreenTest {
     }
 
     @Test
+    @Tier.Release
     void screenUsesTheNextDaysOpeningHoursAfterMidnight() {
         String today = node.one.clock.now().toString().substring(0, 10);
         String tomorrow =
@@ -155,6 +144,7 @@ class HallScreenTest {
     }
 
     @Test
+    @Tier.Release
     void screenSplitsManyAreasIntoPages() {
         for (int area = 1; area <= 17; area++) {
             String seat =

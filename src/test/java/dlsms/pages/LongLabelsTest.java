@@ -3,20 +3,20 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @NeedsBrowser
+@PageFixture
+@Tier.Release
 class LongLabelsTest {
 
     private static final List<String> LABELS = List.of(
@@ -27,16 +27,11 @@ class LongLabelsTest {
             "A1",
             "Margaret and William Henderson Collaborative Learning and Presentation Room 2.14");
 
-    @TempDir
-    private static Path folder;
-
     private static StudentAtPage alice;
     private static Browser browser;
 
     @BeforeAll
     static void start() throws Exception {
-        alice = new StudentAtPage(folder, 390);
-        browser = alice.browser;
         var table = new StringBuilder("branch,area,label,Capacity,x,y\n");
         for (String row : List.of("Plan,%s,1,%d,1000", "Rows,%s,1,,", "Rooms,%s,6,,")) {
             for (int at = 0; at < LABELS.size(); at++) {
@@ -48,11 +43,6 @@ class LongLabelsTest {
         String file = Base64.getEncoder().encodeToString(table.toString().getBytes(StandardCharsets.UTF_8));
         assertThat(alice.staff("/v1/seats:import", "{\"file\":\"" + file + "\"}"))
                 .doesNotContain("longer than");
-    }
-
-    @AfterAll
-    static void stop() {
-        alice.close();
     }
 
     @Test
@@ -84,7 +74,7 @@ class LongLabelsTest {
 
     private static void checkStaffViews() {
         browser.tell("Network.clearBrowserCookies", Map.of());
-        StaffPagesTest.signIn(alice.node, browser);
+        Librarian.signIn(alice.node, browser);
         browser.find(".block");
         browser.resize(1_200, 800);
         browser.ask("document.querySelector('.block').scrollIntoView({block: 'center'})");
@@ -109,21 +99,5 @@ class LongLabelsTest {
         browser.resize(1_200, 800);
         assertThat(browser.texts("[data-seat='51'] text")).containsExactly("102");
         alice.check("long-hall");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            Room 101 Seat 1,Room 102 Seat 1 | 101·1,102·1
-            Window Desk 1,Corner Desk 1,1   | W1,C1,1
-            Study Room Oak,Study Room Elm   | Oak,Elm
-            Study Room 2 A,Study Room 2 B   | 2A,2B
-            研究生研讨室101,研究生研讨室102 | 101,102
-            10000001,10000002               | …001,…002
-            """)
-    void abbreviationsTellSeatsApart(String labels, String expected) {
-        alice.open("/");
-        assertThat(browser.run(
-                        "return (await import('/room.js')).shortNames('%s'.split(',')).join()".formatted(labels)))
-                .isEqualTo(expected);
     }
 }

@@ -3,18 +3,19 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Checks that the pages work without browser features newer than December 2021, as docs/using/pages.md promises. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820)
+@Tier.Release
 class OldBrowserTest {
 
     private static final String REMOVE_NEW_FEATURES = """
@@ -46,16 +47,8 @@ class OldBrowserTest {
     private Browser browser;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
+    void start() throws Exception {
         browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", REMOVE_NEW_FEATURES));
-    }
-
-    @AfterEach
-    void stop() {
-        browser.close();
-        node.close();
     }
 
     @Test
@@ -75,8 +68,8 @@ class OldBrowserTest {
 
     @Test
     void staffPagesAndDialogsWorkInAnOldBrowser() {
-        StaffPagesTest.signIn(node, browser);
-        for (String page : StaffPagesTest.PAGES) {
+        Librarian.signIn(node, browser);
+        for (String page : Librarian.PAGES) {
             browser.open(node.uri("/staff#" + page));
             browser.find("nav a[aria-current][href='#" + page + "']");
             browser.find("#content h1");
@@ -86,7 +79,7 @@ class OldBrowserTest {
         browser.find("dialog[open] input");
         assertThat(browser.ask("return document.activeElement.closest('dialog') !== null"))
                 .isEqualTo(true);
-        browser.picture(StaffPagesTest.PICTURES.resolve("old-browser-dialog.png"));
+        browser.picture(Librarian.PICTURES.resolve("old-browser-dialog.png"));
         browser.keys(Keys.ESCAPE);
         browser.awaitNo("dialog");
         assertThat(browser.complaints()).isEmpty();

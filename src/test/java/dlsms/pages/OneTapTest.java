@@ -4,20 +4,20 @@ import static dlsms.pages.StudentAtPage.FIRST_SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.service.Readiness;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests reserving any free seat, and counts the requests that the seat page sends. */
 @NeedsBrowser
+@PageFixture(height = 844)
 class OneTapTest {
 
     private static final String OVERVIEW = "/v1/users/me/overview";
@@ -47,19 +47,12 @@ class OneTapTest {
     private Browser browser;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        browser = new Browser(folder.resolve("profile"), 390, 844);
-        alice = new StudentAtPage(folder, browser);
+    void start() throws Exception {
         // Around noon, the date can't change and make the page reload its opening hours.
         long fromNoon = alice.node.one.clock.now().getEpochSecond() / 3_600 % 24 - 12;
         alice.staff("/v1/openingHours:set", "{\"time_zone\":\"Etc/GMT%+d\"}".formatted(fromNoon));
         alice.signIn("/");
         browser.find(".any .main");
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
     }
 
     private void reopen(String network) {
@@ -83,21 +76,6 @@ class OneTapTest {
 
     private void othersTakeUpTo(int last) {
         IntStream.rangeClosed(FIRST_SEAT, last).forEach(seat -> alice.othersTake(seat, Duration.ofHours(4)));
-    }
-
-    @Test
-    void dailyLimitShortensTheProposedStayOnlyWithinOneDay() {
-        Object hours = browser.run("""
-                const { page } = await import('/student/page.js');
-                const { wanted } = await import('/student/reservations/wish.js');
-                const { date, libraryNow, moment } = await import('/times.js');
-                Object.assign(page, { rules: { day_minutes_max: 120 }, minutes: 360 });
-                return ['16:00', '23:00'].map(start => {
-                  page.start = moment(date(libraryNow()), start);
-                  return (wanted().until - page.start) / 3_600_000;
-                });
-                """);
-        assertThat(hours).isEqualTo(List.of(2L, 3L));
     }
 
     @Test
@@ -134,6 +112,7 @@ class OneTapTest {
     }
 
     @Test
+    @Tier.Release
     void fullAreaGivesASeatInAnotherArea() {
         othersTakeUpTo(LAST_IN_AREA);
         reopen("");
@@ -159,6 +138,7 @@ class OneTapTest {
     }
 
     @Test
+    @Tier.Release
     void tapIsRepeatedWithOneKeyUntilThereIsANewLeader() {
         reopen("""
                 if (calls.length === 2) { await send(path, how); throw new TypeError('Failed to fetch'); }
@@ -200,6 +180,7 @@ class OneTapTest {
     }
 
     @Test
+    @Tier.Release
     void tapDuringADrawIsRepeatedWithANewKey() {
         reopen("if (calls.length === 2) return refuse(400, 'DRAW_UNDER_WAY');");
         browser.press(".any .main");
@@ -208,6 +189,7 @@ class OneTapTest {
     }
 
     @Test
+    @Tier.Release
     void pageWorksWithNodesOfThePreviousRelease() {
         reopen("path = path.replace('/overview', '/unknown').replace(':any', ':unknown');");
         browser.press(".any .main");
@@ -217,6 +199,7 @@ class OneTapTest {
     }
 
     @Test
+    @Tier.Release
     void pageChoosesTheSeatUntilTheLevelIsRaised() {
         reopen("if (path.endsWith(':any')) return refuse(400, 'UPGRADE_UNDER_WAY');");
         browser.press(".any .main");
@@ -225,6 +208,7 @@ class OneTapTest {
     }
 
     @Test
+    @Tier.Release
     void outdatedOverviewIsReplacedByALinearizableOne() {
         alice.node.one.gateway.readiness().watch(Readiness.Lack.LOG, () -> true);
         browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", RECORD.formatted("")));

@@ -4,9 +4,11 @@ import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.feature.loans.TermLibrary;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -14,11 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** On a phone of 390 × 844 pixels, the plan or list keeps at least half of the screen, whatever else is going on. */
 @NeedsBrowser
+@PageFixture(height = 844)
+@Tier.Release
 class PhoneLayoutTest {
 
     private static final String HALL = "Great Reading Room";
@@ -44,22 +46,18 @@ class PhoneLayoutTest {
     private final List<Integer> rooms = new ArrayList<>();
 
     @Test
-    void planOrListKeepsHalfOfTheScreen(@TempDir Path folder) throws Exception {
-        try (var phone = new StudentAtPage(folder, new Browser(folder.resolve("profile"), 390, 844))) {
-            alice = phone;
-            browser = phone.browser;
-            noon = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(36));
-            alice.travelTo(noon.plusSeconds(10));
-            furnishHall();
-            furnishRooms();
-            alice.signIn("/");
-            wholeRoomFitsOnFirstView();
-            newsGoesToTheBadge();
-            timeIsChosenInOneSheet();
-            groupRoomsAreAList();
-            guestAnswersInTheInvitation();
-            assertThat(browser.complaints()).isEmpty();
-        }
+    void planOrListKeepsHalfOfTheScreen() throws Exception {
+        noon = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(36));
+        alice.travelTo(noon.plusSeconds(10));
+        furnishHall();
+        furnishRooms();
+        alice.signIn("/");
+        wholeRoomFitsOnFirstView();
+        newsGoesToTheBadge();
+        timeIsChosenInOneSheet();
+        groupRoomsAreAList();
+        guestAnswersInTheInvitation();
+        assertThat(browser.complaints()).isEmpty();
     }
 
     private void wholeRoomFitsOnFirstView() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.core.seat.Refusal;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.AccountFault;
@@ -22,10 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that every refusal reason has a text in each language. refusals.md lists the texts for editors. */
 @NeedsBrowser
+@PageFixture
 class RefusalTextsTest {
 
     private static final Path PAGE = Path.of("src/test/resources/refusals.md");
@@ -108,21 +109,21 @@ class RefusalTextsTest {
             return JSON.parse(arguments[0]).map(sentence);
             """;
 
+    private WebNode node;
+    private Browser browser;
+
     @Test
-    void everyRefusalReasonHasTheDocumentedMessageInEachLanguage(@TempDir Path folder) throws Exception {
+    void everyRefusalReasonHasTheDocumentedMessageInEachLanguage() throws Exception {
         List<JsonObject> refused = refused();
         assertThat(refused.stream().map(each -> each.get("reason").getAsString()))
                 .containsAll(Arrays.stream(Refusal.values()).map(Enum::name).toList());
         var said = new ArrayList<List<String>>();
-        try (var node = WebNode.withSampleData(folder.resolve("node"));
-                var browser = new Browser(folder.resolve("profile"), 390, 780)) {
-            for (String language : LANGUAGES) {
-                browser.open(node.uri("/icon.svg"));
-                browser.run("localStorage.setItem('dlsms.language', arguments[0])", language);
-                browser.open(node.uri("/icon.svg"));
-                said.add(((List<?>) browser.run(SAY, new Gson().toJson(refused)))
-                        .stream().map(Object::toString).toList());
-            }
+        for (String language : LANGUAGES) {
+            browser.open(node.uri("/icon.svg"));
+            browser.run("localStorage.setItem('dlsms.language', arguments[0])", language);
+            browser.open(node.uri("/icon.svg"));
+            said.add(((List<?>) browser.run(SAY, new Gson().toJson(refused)))
+                    .stream().map(Object::toString).toList());
         }
         assertThat(said)
                 .allSatisfy(texts -> assertThat(texts)

@@ -1,16 +1,18 @@
 package dlsms.pages;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Checks that the pages don't forget what the user asked for while the server is slow. */
 @NeedsBrowser
+@PageFixture
+@Tier.Release
 class SlowResponsesTest {
 
     /** Holds back the requests whose path has a prefix, until the test calls {@code release()}. */
@@ -28,36 +30,35 @@ class SlowResponsesTest {
             }
             """;
 
+    private WebNode node;
+    private StudentAtPage alice;
+    private Browser browser;
+
     @Test
-    void scannedSeatOpensAfterTheSavedDataWasShown(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390)) {
-            Browser browser = alice.browser;
-            alice.signIn("/");
-            browser.awaitThat("return localStorage.getItem('dlsms.kept') !== null");
-            browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", HOLD.formatted("/v1/")));
-            browser.open(alice.node.uri("/s/40"));
-            browser.find(".to-mine[aria-current=page]");
+    void scannedSeatOpensAfterTheSavedDataWasShown() throws Exception {
+        alice.signIn("/");
+        browser.awaitThat("return localStorage.getItem('dlsms.kept') !== null");
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", HOLD.formatted("/v1/")));
+        browser.open(alice.node.uri("/s/40"));
+        browser.find(".to-mine[aria-current=page]");
 
-            browser.run("release()");
+        browser.run("release()");
 
-            browser.await(".desk h1", "40");
-        }
+        browser.await(".desk h1", "40");
     }
 
     @Test
-    void enterDuringASearchAtTheDeskOpensThePerson(@TempDir Path folder) throws Exception {
-        try (WebNode node = WebNode.withSampleData(folder.resolve("node"));
-                var browser = new Browser(folder.resolve("profile"), 1280, 820)) {
-            StaffPagesTest.signIn(node, browser);
-            browser.find("[data-seat]");
-            browser.run(HOLD.formatted("/v1/users?"));
-            browser.fill("#find", "S2021002");
-            browser.awaitThat("return window.isHeld === true");
+    void enterDuringASearchAtTheDeskOpensThePerson() throws Exception {
+        browser.resize(1280, 820);
+        Librarian.signIn(node, browser);
+        browser.find("[data-seat]");
+        browser.run(HOLD.formatted("/v1/users?"));
+        browser.fill("#find", "S2021002");
+        browser.awaitThat("return window.isHeld === true");
 
-            browser.keys(Keys.ENTER);
-            browser.run("release()");
+        browser.keys(Keys.ENTER);
+        browser.run("release()");
 
-            browser.await("dialog", "Bob Smith");
-        }
+        browser.await("dialog", "Bob Smith");
     }
 }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -18,20 +20,18 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /**
  * Tests a new library's first day in a real browser: the setup checklist, the desk and a hall screen. Each test
  * continues from the previous one.
  */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820, sampleData = false)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StaffFirstDayTest {
 
@@ -54,19 +54,11 @@ class StaffFirstDayTest {
     private static ZoneId zone;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.empty(folder.resolve("node"));
+    static void start() throws Exception {
         lane = new LaneLibrary(node);
         int behind = node.one.clock.now().atOffset(ZoneOffset.UTC).getHour() - 13;
         zone = ZoneId.of("Etc/GMT%+d".formatted(behind));
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
-        StaffPagesTest.signIn(node, browser);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
+        Librarian.signIn(node, browser);
     }
 
     @Test
@@ -172,7 +164,7 @@ class StaffFirstDayTest {
         browser.resize(390, 844);
         checkLayout("today-phone");
         browser.resize(800, 1100);
-        browser.picture(StaffPagesTest.PICTURES.resolve("today-tablet.png"));
+        browser.picture(Librarian.PICTURES.resolve("today-tablet.png"));
         browser.resize(1280, 820);
     }
 
@@ -203,6 +195,7 @@ class StaffFirstDayTest {
 
     @Test
     @Order(6)
+    @Tier.Release
     void longGermanNamesAndLargeTextFit() {
         browser.set(".menu select.branch", LONG_BRANCH);
         browser.await(".place", LONG_BRANCH);
@@ -228,7 +221,7 @@ class StaffFirstDayTest {
             browser.find("[aria-current][href='#" + page + "']");
             browser.find("#content :is(.seat-chip, .calendar .day, .effect, .table, .steps .done)");
             browser.ask("document.getElementById('content').scrollIntoView()");
-            browser.picture(StaffPagesTest.PICTURES.resolve("staff-200-" + page + ".png"));
+            browser.picture(Librarian.PICTURES.resolve("staff-200-" + page + ".png"));
             assertThat(browser.isWiderThanWindow()).as(page).isFalse();
         }
         browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 16)));
@@ -240,6 +233,7 @@ class StaffFirstDayTest {
 
     @Test
     @Order(7)
+    @Tier.Release
     void planOnTheHallScreenFillsTheDisplay() {
         browser.open(node.uri("/hall?branch=Lane&area=Galerie"));
         browser.press("button.main");
@@ -268,13 +262,13 @@ class StaffFirstDayTest {
                     return Math.max(wide, high) > 0.7 && wide * high > 0.35
                       && document.documentElement.scrollHeight <= innerHeight;
                     """);
-            browser.picture(StaffPagesTest.PICTURES.resolve(picture + (isPortrait ? "-portrait.png" : ".png")));
+            browser.picture(Librarian.PICTURES.resolve(picture + (isPortrait ? "-portrait.png" : ".png")));
         }
         assertThat(browser.barriers()).as(picture).isEmpty();
     }
 
     private static void checkLayout(String picture) {
-        browser.picture(StaffPagesTest.PICTURES.resolve(picture + ".png"));
+        browser.picture(Librarian.PICTURES.resolve(picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(picture).isFalse();
     }

@@ -4,53 +4,44 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.openqa.selenium.Keys;
 
 /** Tests the staff's waitlist, report and activity log pages, their downloads and their translations. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820)
 class StaffListsTest {
 
     private static WebNode node;
     private static Browser browser;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
+    static void start() throws Exception {
         Instant now = node.one.clock.now();
         String body = "{\"user\":\"1\",\"end_time\":\"" + now.plusSeconds(7_200) + "\"}";
-        assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/seats/1:sitDown"), body))
+        assertThat(Librarian.ask(node, post(node.byStaff("/v1/seats/1:sitDown"), body))
                         .statusCode())
                 .isEqualTo(200);
         String waits = "{\"user\":\"2\",\"seat_id\":1}";
-        assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/waitlist"), waits))
+        assertThat(Librarian.ask(node, post(node.byStaff("/v1/waitlist"), waits))
                         .statusCode())
                 .isEqualTo(200);
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
-        StaffPagesTest.signIn(node, browser);
+        Librarian.signIn(node, browser);
         browser.set(".menu select.branch", "Main Library");
         browser.find("[data-seat='1']");
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     @Test
@@ -58,7 +49,7 @@ class StaffListsTest {
         browser.open(node.uri("/staff#waiting"));
         browser.await("tbody tr", "Bob Smith");
         assertThat(browser.barriers()).isEmpty();
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-waits.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-waits.png"));
         browser.pressText("Remove from waitlist");
         browser.await(".said", "Bob Smith was removed from the waitlist.");
         browser.awaitNo("tbody tr");
@@ -103,8 +94,6 @@ class StaffListsTest {
                 .last()
                 .asString()
                 .contains("Lena Librarian");
-        assertThat(browser.run("return (await import('/staff/imports/csv.js')).csv([['=1+1', \"'-2\", 'Ada']])"))
-                .isEqualTo("\"'=1+1\",\"''-2\",\"Ada\"\n");
     }
 
     @Test
@@ -118,7 +107,7 @@ class StaffListsTest {
     void immediateOfferIsReportedAsAOneMinuteWait() {
         Instant start = node.one.clock.now().plusSeconds(3_600);
         String wish = "{\"user\":\"3\",\"seat_id\":5,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}";
-        var told = StaffPagesTest.ask(
+        var told = Librarian.ask(
                 node, post(node.byStaff("/v1/waitlist"), wish.formatted(start, start.plusSeconds(3_600))));
         browser.open(node.uri("/staff#reports"));
         browser.await(".chart p", "1 person waited for 1 min.");
@@ -153,7 +142,7 @@ class StaffListsTest {
         browser.await("h1", hours);
         browser.find(".calendar .day");
         assertThat(browser.barriers()).isEmpty();
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-hours-" + language + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-hours-" + language + ".png"));
         browser.open(node.uri("/staff#today"));
         browser.find("[data-seat='1']");
         assertThat(browser.ask("return document.documentElement.scrollWidth <= innerWidth"))

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a librarian sets up an empty system using only the browser. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820, sampleData = false)
 class StaffMorningTest {
 
     private static final int PEOPLE = 500;
@@ -34,20 +36,12 @@ class StaffMorningTest {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         this.folder = folder;
-        node = WebNode.empty(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
-    }
-
-    @AfterEach
-    void stop() {
-        browser.close();
-        node.close();
     }
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void libraryCanBeSetUpEntirelyInTheBrowser() {
-        time("sign in", () -> StaffPagesTest.signIn(node, browser));
+        time("sign in", () -> Librarian.signIn(node, browser));
         time("two areas", this::twoAreas);
         time("60 seats on a plan", this::sixtySeatsOnAPlan);
         time("opening hours", this::openingHours);
@@ -57,18 +51,19 @@ class StaffMorningTest {
     }
 
     @Test
+    @Tier.Release
     void everyStaffPageWorksWithoutSeats() {
-        StaffPagesTest.signIn(node, browser);
-        for (String page : StaffPagesTest.PAGES) {
+        Librarian.signIn(node, browser);
+        for (String page : Librarian.PAGES) {
             openPage(page);
             browser.find("#content h1");
-            browser.picture(StaffPagesTest.PICTURES.resolve("empty-" + page + ".png"));
+            browser.picture(Librarian.PICTURES.resolve("empty-" + page + ".png"));
             assertThat(browser.barriers()).as(page).isEmpty();
             browser.awaitNo("[role=alert]");
         }
         browser.open(node.uri("/"));
         browser.await("main", "There are no seats here yet.");
-        browser.picture(StaffPagesTest.PICTURES.resolve("empty-students.png"));
+        browser.picture(Librarian.PICTURES.resolve("empty-students.png"));
         assertThat(browser.complaints()).isEmpty();
     }
 
@@ -80,7 +75,7 @@ class StaffMorningTest {
 
     @Test
     void menuHighlightsTheCurrentPage() {
-        StaffPagesTest.signIn(node, browser);
+        Librarian.signIn(node, browser);
         openPage("seats");
         // The click redraws the page to show a dialog while the next page is still loading.
         Object named = browser.ask("location.hash = 'people'; document.querySelector('#content button').click();"
@@ -92,8 +87,9 @@ class StaffMorningTest {
     }
 
     @Test
+    @Tier.Release
     void testBrowserRetriesAClickThatMissedBecauseThePageMoved() {
-        StaffPagesTest.signIn(node, browser);
+        Librarian.signIn(node, browser);
         browser.await("h1", "Welcome");
         browser.ask("addEventListener('mousedown', () => { document.querySelector('h1').style.height = '300px'; },"
                 + " { once: true })");
@@ -140,7 +136,7 @@ class StaffMorningTest {
         browser.awaitNo("dialog");
         browser.pressText("Save");
         browser.await(".said", "Plan saved.");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-plan.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-plan.png"));
         assertThat(browser.barriers()).isEmpty();
         var seats = WebNode.json(node.send(node.byStaff("/v1/branches/New%20Library/seats?area=Reading%20Room")))
                 .getAsJsonArray("seats");
@@ -170,13 +166,13 @@ class StaffMorningTest {
     private void people() {
         openPage("people");
         browser.pressText("Import");
-        browser.find("#table").sendKeys(table().toString());
+        browser.find("#table").upload(table());
         browser.await("dialog", "500 new, 0 changed, 0 unchanged");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-import.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-import.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.press("dialog footer .main");
         browser.await("h1", "500 new people with codes");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-codes.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-codes.png"));
         assertThat(browser.ask("return document.querySelectorAll('.codes strong').length"))
                 .isEqualTo((long) PEOPLE);
         assertThat(browser.barriers()).isEmpty();
@@ -194,7 +190,7 @@ class StaffMorningTest {
     }
 
     private void print() {
-        Path paper = StaffPagesTest.PICTURES.resolve("staff-codes.pdf");
+        Path paper = Librarian.PICTURES.resolve("staff-codes.pdf");
         browser.print(paper);
         assertThat(paper).content(StandardCharsets.ISO_8859_1).containsPattern("/Count [1-9][0-9]");
     }

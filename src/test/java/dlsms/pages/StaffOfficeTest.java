@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
@@ -12,14 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Tests how staff edit seats, plans, opening hours, rules and accounts, on a tablet. */
 @NeedsBrowser
+@PageFixture(width = 768, height = 1024, librarian = true)
 class StaffOfficeTest {
 
     private static final String LOGO = "<svg xmlns='http://www.w3.org/2000/svg' width='96' height='48'>"
@@ -33,24 +34,15 @@ class StaffOfficeTest {
 
     @BeforeAll
     static void start() throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 768, 1024);
-        StaffPagesTest.signIn(node, browser);
         browser.set(".menu select.branch", "Main Library");
         browser.find("[data-seat='1']");
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     private static void reserve(int user, int seat) {
         Instant now = node.one.clock.now();
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(user, seat, now, now.plusSeconds(7_200));
-        assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations"), body))
+        assertThat(Librarian.ask(node, post(node.byStaff("/v1/reservations"), body))
                         .statusCode())
                 .isEqualTo(200);
     }
@@ -66,7 +58,7 @@ class StaffOfficeTest {
     }
 
     private static void checkLayout(String picture) {
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-" + picture + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-" + picture + ".png"));
         assertThat(browser.barriers()).isEmpty();
         assertThat(browser.ask("return document.documentElement.scrollWidth <= innerWidth"))
                 .isEqualTo(true);
@@ -115,8 +107,8 @@ class StaffOfficeTest {
     void planCanBeDrawnWithTheKeyboard() {
         open("seats/Silent%20Study%20Zone");
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 2']").sendKeys(Keys.ARROW_DOWN, Keys.ARROW_DOWN);
-        browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.chord(Keys.CONTROL, "z"));
-        browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.chord(Keys.CONTROL, "z"));
+        browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.CONTROL + "z");
+        browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.CONTROL + "z");
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 2']").sendKeys(Keys.ARROW_RIGHT);
         browser.pressText("Walls");
         browser.pressText("Table");
@@ -154,7 +146,7 @@ class StaffOfficeTest {
                         ""));
         open("hours");
         browser.pressText("Holidays");
-        browser.find("#ics").sendKeys(calendar.toString());
+        browser.find("#ics").upload(calendar);
         checkLayout("holidays");
         browser.pressText("Import");
         browser.press(".day.shut[aria-label*=\"Founders' Day\"]");
@@ -224,7 +216,7 @@ class StaffOfficeTest {
 
     private static void choose(String name, byte[] content) throws IOException {
         Path file = Files.write(folder.resolve(name), content);
-        browser.find("[name=logo]").sendKeys(file.toString());
+        browser.find("[name=logo]").upload(file);
     }
 
     private static void refused(String field, String text, String sentence) {

@@ -1,90 +1,31 @@
 package dlsms.pages;
 
-import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Signs in as staff and opens every staff page, in a real browser. */
 @NeedsBrowser
-public class StaffPagesTest {
-
-    public static final Path PICTURES = Path.of("target/pictures");
-    static final List<String> PAGES = List.of(
-            "today",
-            "seats",
-            "hours",
-            "rules",
-            "people",
-            "waiting",
-            "screens",
-            "loans",
-            "reports",
-            "library",
-            "import",
-            "messages",
-            "log",
-            "cluster");
+@PageFixture(width = 1280, height = 820, librarian = true)
+class StaffPagesTest {
 
     private static WebNode node;
     private static Browser browser;
 
-    @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
-        signIn(node, browser);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
-    }
-
-    /** Sends a request, and retries it while the node responds with 503, as it may on a busy machine. */
-    public static HttpResponse<String> ask(WebNode node, HttpRequest.Builder request) {
-        request.header("Idempotency-Key", UUID.randomUUID().toString());
-        return Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> node.send(request), answer -> answer.statusCode() != 503);
-    }
-
-    /** Creates a librarian's account, and signs in with it. */
-    public static void signIn(WebNode node, Browser browser) {
-        String librarian = "{\"student_id\":\"L1\",\"password\":\"password123\",\"name\":\"Lena Librarian\"}";
-        assertThat(ask(node, post(node.byStaff("/v1/users"), librarian)).statusCode())
-                .isEqualTo(200);
-        browser.open(node.uri("/staff"));
-        browser.fill("input[name=student_id]", "L1");
-        browser.fill("input[name=password]", "password123");
-        assertThat(browser.barriers()).isEmpty();
-        browser.press("button.main");
-        browser.find("nav");
-    }
-
     @ParameterizedTest
-    @FieldSource("PAGES")
+    @FieldSource("dlsms.pages.Librarian#PAGES")
     void everyStaffPageIsAccessible(String page) {
         browser.open(node.uri("/staff#" + page));
         browser.find("nav a[aria-current][href='#" + page + "']");
         browser.find("#content h1");
         assertThat(browser.barriers()).isEmpty();
-        browser.picture(PICTURES.resolve("staff-" + page + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-" + page + ".png"));
         assertThat(browser.complaints()).isEqualTo(List.of());
     }
 }

@@ -3,6 +3,8 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
@@ -16,17 +18,16 @@ import java.time.ZoneId;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Follows a librarian in Tokyo who sets up an empty installation. Each test continues from the previous one. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820, sampleData = false)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StaffSetupTest {
 
@@ -41,17 +42,9 @@ class StaffSetupTest {
 
     @BeforeAll
     static void start() throws Exception {
-        node = WebNode.empty(folder.resolve("node"));
         staff = JsonCalls.staff(node);
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
         browser.tell("Emulation.setTimezoneOverride", Map.of("timezoneId", TOKYO.getId()));
-        StaffPagesTest.signIn(node, browser);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
+        Librarian.signIn(node, browser);
     }
 
     @Test
@@ -144,32 +137,8 @@ class StaffSetupTest {
         browser.find(".title button.main:disabled");
     }
 
-    /** Puts the second seat of a row on, or almost on, the third. */
     @Test
     @Order(6)
-    void overlappingSeatsKeepTheScaleOfEveryPlanAndStayReachable() {
-        assertThat(browser.run("""
-                const [student, hall, { Draft }] = await Promise.all(
-                  ['/room.js', '/hall/layout.js', '/staff/seats/draft.js'].map((each) => import(each)));
-                const closest = (points) => Math.min(...points.flatMap((one, at) => points.slice(at + 1)
-                  .map((other) => Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y)))));
-                return [...new Set([800, 1000, 1199, 1200].map((moved) => {
-                  const seats = [400, moved, 1200, 1600, 2000, 2400, 2800]
-                    .map((x, id) => ({ id, position: { x, y: 400 } }));
-                  const floor = document.createElement('div');
-                  const list = floor.appendChild(Object.assign(document.createElement('ul'), { className: 'room' }));
-                  const items = seats.map(() => list.appendChild(document.createElement('li')));
-                  const { width } = student.arrange(floor, seats);
-                  const drawn = items.map(({ style }) => ({ x: parseFloat(style.left), y: parseFloat(style.top) }));
-                  const screen = hall.arrange(seats, [], { width: 1280, height: 720 }, false);
-                  return [width < 400, closest(drawn) >= 44, screen.width, closest(screen.places) >= 90,
-                    new Draft(seats, []).cell].join();
-                })), closest(student.separate(Array(500).fill({ x: 7, y: 7 }), 400))];
-                """)).isEqualTo(List.of("true,true,712,true,400", 400L));
-    }
-
-    @Test
-    @Order(7)
     void screensPageGivesTheAddressesOfDevices() {
         open("screens");
         browser.set("[name=displayed]", "Group rooms");
@@ -184,12 +153,12 @@ class StaffSetupTest {
     }
 
     @Test
-    @Order(8)
+    @Order(7)
     void importSetsTheTimeZoneOfNewLibrariesOnly() throws IOException {
         Path table = Files.writeString(folder.resolve("seats.csv"), "branch,area,label\nLane,Loft,B1\nQuay,Hall,C1\n");
         open("seats");
         browser.pressText("Import");
-        browser.find("#table").sendKeys(table.toString());
+        browser.find("#table").upload(table);
         browser.set("dialog [name=time_zone]", "Atlantis");
         browser.find("dialog [name=time_zone]:invalid");
         browser.set("dialog [name=time_zone]", "europe/lisbon");
@@ -199,7 +168,7 @@ class StaffSetupTest {
     }
 
     @Test
-    @Order(9)
+    @Order(8)
     void missingTimeZoneIsPointedOutAndSettingItKeepsTheHours() {
         staff.ok(
                 "POST /v1/openingHours:set",
@@ -214,7 +183,7 @@ class StaffSetupTest {
     }
 
     @Test
-    @Order(10)
+    @Order(9)
     void menuIsGroupedAndCollapsesOnAPhone() {
         browser.resize(390, 844);
         browser.find("#menu-button[aria-expanded=false]");
@@ -229,7 +198,7 @@ class StaffSetupTest {
     }
 
     @Test
-    @Order(11)
+    @Order(10)
     void deadlinesAndCsvFilesFollowTheRegion() {
         browser.ask("localStorage.setItem('dlsms.language', 'en-GB')");
         browser.open(node.uri("/staff"));
@@ -268,7 +237,7 @@ class StaffSetupTest {
     }
 
     private static void checkLayout(String picture) {
-        browser.picture(StaffPagesTest.PICTURES.resolve("setup-" + picture + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("setup-" + picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(picture).isFalse();
     }

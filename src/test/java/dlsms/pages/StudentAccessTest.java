@@ -3,7 +3,9 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,13 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the student pages on a first visit, with a small plan, large text, landscape mode and a screen reader. */
 @NeedsBrowser
+@PageFixture
 class StudentAccessTest {
 
     private static final String HALL = "Reading hall";
@@ -31,17 +31,6 @@ class StudentAccessTest {
 
     private StudentAtPage alice;
     private Browser browser;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        alice = new StudentAtPage(folder, 390);
-        browser = alice.browser;
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
-    }
 
     @Test
     void visitorSeesTheWelcomePageAndASmallPlanFillsTheWidth() {
@@ -78,6 +67,7 @@ class StudentAccessTest {
     }
 
     @Test
+    @Tier.Release
     void nothingIsClippedWithLargeTextOrInLandscape() {
         alice.furnish(HALL);
         browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 32)));

@@ -8,6 +8,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
 import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.openqa.selenium.Keys;
 
 /** A fixture with a browser for the student Alice, and a single node of its own. */
 public final class StudentAtPage implements AutoCloseable {
@@ -38,14 +38,14 @@ public final class StudentAtPage implements AutoCloseable {
     }
 
     StudentAtPage(Path folder, int width, double pixelRatio) throws Exception {
-        this(folder, new Browser(folder.resolve("profile"), width, width < 700 ? 780 : 900, pixelRatio));
+        this(folder, new Browser(width, width < 700 ? 780 : 900, pixelRatio));
     }
 
     public StudentAtPage(Path folder, Browser browser) throws Exception {
         this(WebNode.withSampleData(folder.resolve("node")), browser);
     }
 
-    StudentAtPage(WebNode node, Browser browser) {
+    public StudentAtPage(WebNode node, Browser browser) {
         this.node = node;
         this.browser = browser;
     }

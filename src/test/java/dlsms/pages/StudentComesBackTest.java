@@ -2,22 +2,25 @@ package dlsms.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.browser.Browser;
 import dlsms.browser.Cable;
+import dlsms.browser.PageFixture;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the student pages recover as soon as a lost connection returns. */
 @NeedsBrowser
+@PageFixture
 class StudentComesBackTest {
 
+    private StudentAtPage alice;
+    private Browser browser;
+
     @Test
-    void buttonsAreEnabledAgainWhenTheNetworkReturns(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390);
-                var cable = new Cable(alice.node.uri("/").getPort())) {
+    void buttonsAreEnabledAgainWhenTheNetworkReturns() throws Exception {
+        try (var cable = new Cable(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
-            var browser = alice.browser;
             browser.open(cable.uri("/"));
             alice.signIn("S2021001", "password123");
             browser.press(".sheet .main");
@@ -38,11 +41,10 @@ class StudentComesBackTest {
     }
 
     @Test
-    void staleSeatsAreMarkedAndRefreshOnReconnect(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390);
-                var cable = new Cable(alice.node.uri("/").getPort())) {
+    @Tier.Release
+    void staleSeatsAreMarkedAndRefreshOnReconnect() throws Exception {
+        try (var cable = new Cable(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
-            var browser = alice.browser;
             browser.open(cable.uri("/"));
             alice.signIn("S2021001", "password123");
             browser.await(".legend", "free");
@@ -59,47 +61,44 @@ class StudentComesBackTest {
     }
 
     @Test
-    void seatPageIsDisabledWhileOffline(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390);
-                var cable = new Cable(alice.node.uri("/").getPort())) {
+    @Tier.Release
+    void seatPageIsDisabledWhileOffline() throws Exception {
+        try (var cable = new Cable(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
-            alice.browser.open(cable.uri("/s/40"));
+            browser.open(cable.uri("/s/40"));
             alice.signIn("S2021001", "password123");
-            alice.browser.find(".desk .main:enabled");
+            browser.find(".desk .main:enabled");
             cable.pull();
-            alice.browser.ask("dispatchEvent(new Event('offline'))");
-            alice.browser.find(".desk .main:disabled");
-            alice.browser.await(".desk [role=status]", "You are offline.");
+            browser.ask("dispatchEvent(new Event('offline'))");
+            browser.find(".desk .main:disabled");
+            browser.await(".desk [role=status]", "You are offline.");
             alice.check("desk-waits");
         }
     }
 
     @Test
-    void pageUsesItsCachedFilesIfTheServerIsTooBusyForThem(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390)) {
-            alice.node.servePagesUnchanged();
-            var browser = alice.browser;
-            alice.signIn("/");
-            browser.find(".sheet .main");
-            browser.awaitThat("return navigator.serviceWorker.controller !== null");
-            browser.run("while (!await caches.match('/app.js') || !await caches.match('/')) {"
-                    + " await new Promise(resolve => setTimeout(resolve, 50)); }");
+    @Tier.Release
+    void pageUsesItsCachedFilesIfTheServerIsTooBusyForThem() throws Exception {
+        alice.node.servePagesUnchanged();
+        alice.signIn("/");
+        browser.find(".sheet .main");
+        browser.awaitThat("return navigator.serviceWorker.controller !== null");
+        browser.run("while (!await caches.match('/app.js') || !await caches.match('/')) {"
+                + " await new Promise(resolve => setTimeout(resolve, 50)); }");
 
-            alice.node.refuseAsBusy("/app.js");
-            alice.open("/");
+        alice.node.refuseAsBusy("/app.js");
+        alice.open("/");
 
-            assertThat(browser.find(".sheet .main").isEnabled()).isTrue();
-        }
+        assertThat(browser.find(".sheet .main").isEnabled()).isTrue();
     }
 
     /** This happens, for example, when the server's disk hangs. */
     @Test
-    void pagesShowAnOfflineMessageIfTheServerHangs(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390);
-                var cable = new Cable(alice.node.uri("/").getPort())) {
+    @Tier.Release
+    void pagesShowAnOfflineMessageIfTheServerHangs() throws Exception {
+        try (var cable = new Cable(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
             alice.changeArea("Computer Lab", "{\"name\":\"Robot Lab\"}");
-            var browser = alice.browser;
             browser.open(cable.uri("/"));
             alice.signIn("S2021001", "password123");
             browser.find(".sheet .main");

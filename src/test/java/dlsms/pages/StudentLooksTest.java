@@ -3,6 +3,7 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,7 @@ class StudentLooksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {360, 768, 1280})
+    @Tier.Release
     void pagesFitEveryScreenWidth(int width) throws Exception {
         try (var alice = new StudentAtPage(folder, width)) {
             furnish(alice);
@@ -71,9 +73,18 @@ class StudentLooksTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"de", "zh"})
-    void pagesWorkInDarkModeAndInEveryLanguage(String language) throws Exception {
+    @Test
+    void pagesWorkInDarkModeAndInGerman() throws Exception {
+        checkInDarkMode("de");
+    }
+
+    @Test
+    @Tier.Release
+    void pagesWorkInDarkModeAndInChinese() throws Exception {
+        checkInDarkMode("zh");
+    }
+
+    private void checkInDarkMode(String language) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
             furnish(alice);
             alice.browser.goDark();

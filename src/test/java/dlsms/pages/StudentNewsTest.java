@@ -5,20 +5,20 @@ import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.feature.loans.TermLibrary;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that what the student pages say is accurate, and disappears when it is no longer true. */
 @NeedsBrowser
+@PageFixture
 class StudentNewsTest {
 
     /** A group room outside the branch that the page shows first. */
@@ -30,18 +30,11 @@ class StudentNewsTest {
     private Instant midnight;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        alice = new StudentAtPage(folder, 390);
-        browser = alice.browser;
+    void start() throws Exception {
         midnight = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1));
         alice.travelTo(at(1));
         library = new TermLibrary(alice.node);
         alice.changeSeat(ROOM, "{\"label\":\"G4\",\"people\":6,\"group_room\":true}");
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
     }
 
     private Instant at(int hour) {
@@ -83,6 +76,7 @@ class StudentNewsTest {
     }
 
     @Test
+    @Tier.Release
     void seriesOfInvitationsStaysOneCardAndEachDateCanBeDeclined() {
         String series = "{'user':'%d','guests':['S2021001'],'reservations':[{%s},{%s},{%s}]}";
         library.staff(
@@ -105,6 +99,7 @@ class StudentNewsTest {
     }
 
     @Test
+    @Tier.Release
     void midnightDeadlineIsShownAsTheLastMinuteOfTheDayBefore() {
         String terms = library.announcement(library.lockers("1-3"), "")
                 .replaceFirst("(?<='apply_until_time':')[^']+", at(24).toString());
@@ -119,6 +114,7 @@ class StudentNewsTest {
     }
 
     @Test
+    @Tier.Release
     void connectionErrorDisappearsWhenTheServerRespondsAgain() {
         String cut = "{ window.isCut = true; const send = fetch;"
                 + " window.fetch = (...all) => (isCut ? Promise.reject(new TypeError()) : send(...all)); }";

@@ -7,41 +7,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.core.seat.BookingRule;
 import dlsms.integration.auth.ActionLink;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.openqa.selenium.Keys;
 
 /** Tests complete workflows on the student pages. */
 @NeedsBrowser
+@PageFixture
 class StudentPagesTest {
 
     private StudentAtPage alice;
     private Browser browser;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        alice = new StudentAtPage(folder, 390);
-        browser = alice.browser;
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
-    }
 
     @Test
     void futureReservationCanBeCreatedAndCancelled() {
@@ -155,6 +143,7 @@ class StudentPagesTest {
     }
 
     @Test
+    @Tier.Release
     void expiredOfferLinkShowsAnExplanationAndLinksToOtherSeats() {
         alice.othersTake(40, Duration.ofHours(1));
         String entry = alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":40}".formatted(ALICE));
@@ -244,11 +233,12 @@ class StudentPagesTest {
         browser.fill("input[name=seat]", "nothing" + Keys.ENTER);
         browser.await("[role=alert]", "There is no seat nothing");
         alice.check("scan");
-        browser.fill("input[name=seat]", Keys.chord(Keys.CONTROL, "a") + "q-7" + Keys.ENTER);
+        browser.fill("input[name=seat]", Keys.CONTROL + "a" + "q-7" + Keys.ENTER);
         browser.await(".desk h1", "Q-7");
     }
 
     @Test
+    @Tier.Release
     void cameraScansASeatsQrCode() {
         // Fakes the barcode detector and the camera, because the test browser has neither.
         String played = "window.BarcodeDetector = class {"
@@ -280,18 +270,9 @@ class StudentPagesTest {
         browser.await(".mine", "Seat 43");
     }
 
-    @Test
-    void accountPageExplainsTheBookingRules() {
-        alice.staff("/v1/bookingRules:set", "{\"minutes_max\":90,\"away_minutes\":20,\"ahead_days_max\":1}");
-        alice.signIn("/#me");
-        browser.await(".me", "You can reserve up to 1 h 30 min at a time.");
-        browser.await(".me", "You can take a break of up to 20 min and keep your seat.");
-        browser.await(".me", "S2021001");
-        alice.check("me");
-    }
-
     /** A limit at its maximum value restricts nobody, so the page omits it. */
     @Test
+    @Tier.Release
     void limitsAtTheirMaximumAreNotListed() {
         Map<String, Object> widest = new TreeMap<>(Map.of("branch", "Engineering Library"));
         for (BookingRule rule : BookingRule.values()) {
@@ -313,6 +294,7 @@ class StudentPagesTest {
     /** Users may correct a typo and submit again before the first response arrives. */
     @ParameterizedTest
     @ValueSource(strings = {"/", "/staff"})
+    @Tier.Release
     void correctedPasswordSignsInWhileTheFirstAttemptIsPending(String path) {
         alice.open(path);
         browser.fill("input[name=student_id]", "S2021001");
@@ -331,9 +313,18 @@ class StudentPagesTest {
     }
 
     @Test
-    void passwordCanBeChangedAndResetWithACode() {
+    void accountPageExplainsTheRulesAndThePasswordCanBeChangedAndReset() {
+        alice.staff("/v1/bookingRules:set", "{\"minutes_max\":90,\"away_minutes\":20,\"ahead_days_max\":1}");
         alice.signIn("/#me");
+        browser.await(".me", "You can reserve up to 1 h 30 min at a time.");
+        browser.await(".me", "You can take a break of up to 20 min and keep your seat.");
+        alice.check("me");
         browser.press("summary");
+        browser.fill("input[name=password]", "another word");
+        browser.fill("input[name=old_password]", "password124" + Keys.ENTER);
+        browser.await("[role=alert]", "Your current password is incorrect.");
+        browser.await(".me", "S2021001");
+        browser.complaints(); // discards the console error for the refused request
         browser.fill("input[name=old_password]", "password123");
         browser.fill("input[name=password]", "another word");
         browser.awaitResponses();
@@ -351,16 +342,6 @@ class StudentPagesTest {
         browser.fill("input[name=code]", code);
         alice.signIn("S2021001", "a third one");
         assertThat(browser.complaints()).isEmpty();
-    }
-
-    @Test
-    void wrongCurrentPasswordChangesNothing() {
-        alice.signIn("/#me");
-        browser.press("summary");
-        browser.fill("input[name=password]", "another word");
-        browser.fill("input[name=old_password]", "password124" + Keys.ENTER);
-        browser.await("[role=alert]", "Your current password is incorrect.");
-        browser.await(".me", "S2021001");
     }
 
     @Test

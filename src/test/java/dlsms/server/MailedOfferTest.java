@@ -82,7 +82,7 @@ class MailedOfferTest {
             assertThat(shown.get("page").getAsString()).isEqualTo(button.getPath());
             assertThat(reservationsOfBen()).isEmpty();
 
-            try (var browser = new Browser(folder.resolve("profile"), 400, 800)) {
+            try (var browser = new Browser(400, 800)) {
                 browser.open(button);
                 browser.await("button.main", "Accept seat");
                 assertThat(reservationsOfBen()).as("looking changes nothing").isEmpty();

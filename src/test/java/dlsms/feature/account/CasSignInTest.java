@@ -14,9 +14,10 @@ import dlsms.integration.auth.UniversityAccounts;
 import dlsms.integration.auth.UniversityClaims;
 import dlsms.integration.auth.UniversityClient;
 import dlsms.net.gate.TrustedProxies;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.process.FreePorts;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -250,8 +251,9 @@ class CasSignInTest {
 
     @Test
     @NeedsBrowser
-    void kioskEndsTheCasSessionWithoutLeavingItsPage(@TempDir Path profile) {
-        try (var browser = new Browser(profile, 768, 1024)) {
+    @Tier.Release
+    void kioskEndsTheCasSessionWithoutLeavingItsPage() {
+        try (var browser = new Browser(768, 1024)) {
             browser.open(node.uri("/hall?kiosk"));
             browser.press("a[href^='/sign-in/cas']");
             browser.press("button.done");
@@ -285,8 +287,8 @@ class CasSignInTest {
 
     @Test
     @NeedsBrowser
-    void eachSignInMethodHasItsOwnButton(@TempDir Path profile) {
-        try (var browser = new Browser(profile, 390, 800)) {
+    void eachSignInMethodHasItsOwnButton() {
+        try (var browser = new Browser(390, 800)) {
             for (String page : List.of("hall?kiosk", "staff", "")) {
                 browser.open(node.uri("/" + page));
                 browser.find("a[href^='/sign-in/cas']");
@@ -297,8 +299,7 @@ class CasSignInTest {
                                 "Sign in with your institution’s login");
                 assertThat(browser.barriers()).isEmpty();
                 assertThat(browser.isWiderThanWindow()).isFalse();
-                browser.picture(
-                        StaffPagesTest.PICTURES.resolve("sign-in-ways-" + page.replaceAll("\\W.*", "") + ".png"));
+                browser.picture(Librarian.PICTURES.resolve("sign-in-ways-" + page.replaceAll("\\W.*", "") + ".png"));
             }
             browser.open(node.uri("/#loans")); // as from a link in an email
             browser.press("a[href^='/sign-in/cas']");

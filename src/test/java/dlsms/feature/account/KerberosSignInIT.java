@@ -13,7 +13,7 @@ import dlsms.integration.ldap.LocalCounts;
 import dlsms.integration.ldap.Slapd;
 import dlsms.integration.ldap.UniversityDirectory;
 import dlsms.net.gate.TrustedProxies;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.process.FreePorts;
 import dlsms.tier.Tier;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ class KerberosSignInIT {
             var settings = realm.settings(apache.folder.resolve("krb5.conf"));
             apache.start(node.port().port(), "auth_gssapi", "gssapi.conf", settings);
             var ticket = realm.signIn("s77");
-            try (var browser = Browser.withTicket(folder.resolve("profile"), 390, 800, ticket)) {
+            try (var browser = Browser.withTicket(390, 800, ticket)) {
                 browser.open(apache.uri("/"));
                 browser.press("a[href^='/sign-in/proxy']");
                 browser.find("nav a[aria-current=page]");
@@ -77,7 +77,7 @@ class KerberosSignInIT {
                 browser.fill("input[name=password]", "guessed");
                 browser.press("button.main");
                 browser.await("[role=alert]", "Incorrect ID or password");
-                browser.picture(StaffPagesTest.PICTURES.resolve("student-sign-in-directory.png"));
+                browser.picture(Librarian.PICTURES.resolve("student-sign-in-directory.png"));
                 browser.fill("input[name=password]", CampusDirectory.PASSWORD);
                 browser.press("button.main");
                 browser.find("nav a[aria-current=page]");

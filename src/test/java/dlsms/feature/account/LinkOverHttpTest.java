@@ -9,7 +9,7 @@ import dlsms.browser.Browser;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.UniversityClaims;
 import dlsms.integration.auth.UniversityClient;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.process.FreePorts;
 import dlsms.tier.NeedsBrowser;
 import java.net.URI;
@@ -159,9 +159,9 @@ class LinkOverHttpTest {
 
     @Test
     @NeedsBrowser
-    void pageAsksForThePasswordToLinkAndStaffCanUnlink(@TempDir Path profile) {
+    void pageAsksForThePasswordToLinkAndStaffCanUnlink() {
         setUniversityUser("bea", "boss");
-        try (var browser = new Browser(profile, 390, 800)) {
+        try (var browser = new Browser(390, 800)) {
             for (String page : List.of("/", "/staff")) {
                 browser.open(node.uri(page));
                 browser.press("a[href^='/sign-in']");
@@ -178,7 +178,7 @@ class LinkOverHttpTest {
             browser.pressText("First Administrator");
             browser.pressText("Edit");
             browser.press("dialog [name=unlink]");
-            browser.picture(StaffPagesTest.PICTURES.resolve("staff-unlink.png"));
+            browser.picture(Librarian.PICTURES.resolve("staff-unlink.png"));
             browser.pressText("Save");
             browser.find("a[href^='/sign-in']"); // unlinking signs the user out
             assertThat(boss().getAsJsonArray("linked_services")).isEmpty();

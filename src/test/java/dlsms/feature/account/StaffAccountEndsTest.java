@@ -8,16 +8,19 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.UserId;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.service.Call;
 import dlsms.service.Result;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,17 +30,16 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Staff schedule accounts to end, and a real node erases them. The tests are ordered steps of one scenario. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StaffAccountEndsTest {
 
@@ -52,25 +54,17 @@ class StaffAccountEndsTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
         upkeep = new AccountUpkeep(node.one.gateway);
         list = Files.writeString(
                 folder.resolve("all.csv"), "student_id\nS2021005\nS2021006\nS2021007\nS2021008\nS2021009\nS2021010\n");
         node.send(patch(node.byStaff("/v1/users/1"), "{\"email\":\"alice@uni.example\"}"));
         node.send(patch(node.byStaff("/v1/users/4"), "{\"group\":\"guests\"}"));
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
-        StaffPagesTest.signIn(node, browser);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
+        Librarian.signIn(node, browser);
     }
 
     private static void checkLayout(String picture) {
         assertThat(browser.barriers()).isEmpty();
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-accounts-" + picture + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-accounts-" + picture + ".png"));
     }
 
     private static int figure(String name) {
@@ -128,7 +122,7 @@ class StaffAccountEndsTest {
         browser.await(".said", "Setting saved.");
         checkLayout("none");
         browser.press("#compare");
-        browser.find("#table").sendKeys(list.toString());
+        browser.find("#table").upload(list);
         browser.await("dialog [role=status]", "4 people are missing");
         browser.find(".groups label:last-child input").sendKeys(Keys.SPACE);
         browser.await("dialog button.main", "Expire 3 accounts");
@@ -156,6 +150,7 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(3)
+    @Tier.Release
     void pagesWarnInEachLanguageWhenTheAccountLimitIsNear() {
         fillTheCluster();
         for (var title : List.of("de:Ablauf von Konten", "zh:账号注销", "en:Account expiry")) {
@@ -175,6 +170,7 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(4)
+    @Tier.Release
     void signInKeepsAnAccountAndErasingUnusedAccountsFreesCapacity() {
         String sits = "{\"user\":\"1\",\"end_time\":\"" + node.one.clock.now().plusSeconds(3_600) + "\"}";
         int past = json(node.send(post(node.byStaff("/v1/seats/1:sitDown"), sits)))

@@ -3,19 +3,20 @@ package dlsms.feature.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLink;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @NeedsBrowser
+@PageFixture
 class TermsPageTest {
 
     private StudentAtPage alice;
@@ -23,15 +24,8 @@ class TermsPageTest {
     private JsonCalls staff;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        alice = new StudentAtPage(folder, 390);
-        browser = alice.browser;
+    void start() throws Exception {
         staff = JsonCalls.staff(alice.node);
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
     }
 
     private void publish(String text) {
@@ -79,6 +73,7 @@ class TermsPageTest {
     }
 
     @Test
+    @Tier.Release
     void kioskAsksAndClosesTheDialogWhenItIsLeftAlone() {
         publish("Keep quiet.");
         alice.open("/hall?kiosk");
@@ -101,6 +96,7 @@ class TermsPageTest {
     }
 
     @Test
+    @Tier.Release
     void emailLinkLeadsToThePageThatCanAsk() {
         String created = staff.ok("POST /v1/waitlist", "{'user':'1','seat_id':1}")
                 .get("create_time")

@@ -9,6 +9,7 @@ import dlsms.integration.auth.UniversityClaims;
 import dlsms.integration.auth.UniversityClient;
 import dlsms.process.FreePorts;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -163,9 +164,10 @@ class UniversityProductsTest {
     @ParameterizedTest
     @EnumSource(names = {"SHIBBOLETH", "SURFCONEXT", "ZITADEL", "ENTRA_ID"})
     @NeedsBrowser
-    void browserSignInWorksWithEachProvider(Product product, @TempDir Path profile) throws Exception {
+    @Tier.Release
+    void browserSignInWorksWithEachProvider(Product product) throws Exception {
         try (var campus = new Campus(product.claims, product.scopes);
-                var browser = new Browser(profile, 390, 800)) {
+                var browser = new Browser(390, 800)) {
             campus.accounts.knows(product.idToken);
             campus.accounts.tells(product.userInfo, product == Product.SHIBBOLETH);
             browser.open(campus.node.uri("/"));

@@ -13,7 +13,7 @@ import dlsms.browser.Browser;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.UniversityClaims;
 import dlsms.integration.auth.UniversityClient;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.process.FreePorts;
 import dlsms.tier.Tier;
 import java.io.IOException;
@@ -78,8 +78,8 @@ class UniversitySignInIT {
     }
 
     @BeforeEach
-    void watch(@TempDir Path profile) {
-        browser = new Browser(profile, 390, 800);
+    void watch() {
+        browser = new Browser(390, 800);
         log.start();
         ours().addAppender(log);
         ours().setLevel(Level.INFO); // tests log only warnings by default
@@ -100,7 +100,7 @@ class UniversitySignInIT {
     void firstSignInCreatesAStudentAccount() {
         browser.open(node.uri("/"));
         browser.find("a[href^='/sign-in']");
-        browser.picture(StaffPagesTest.PICTURES.resolve("student-sign-in-university.png"));
+        browser.picture(Librarian.PICTURES.resolve("student-sign-in-university.png"));
         assertThat(browser.barriers()).isEmpty();
         signIn("s2026001");
         browser.find("nav a[aria-current=page]");
@@ -139,7 +139,7 @@ class UniversitySignInIT {
         browser.open(node.uri("/staff"));
         browser.press("a[href^='/sign-in']");
         browser.find("#username");
-        String first = browser.anotherTab();
+        int first = browser.anotherTab();
         browser.open(node.uri("/"));
         signIn("l7");
         browser.find("nav a[aria-current=page]");

@@ -9,6 +9,7 @@ import dlsms.integration.auth.UniversityClaims;
 import dlsms.integration.auth.UniversityClient;
 import dlsms.process.FreePorts;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -29,9 +30,6 @@ class UniversityVisitsTest {
 
     private StrictAccounts campus;
     private WebNode node;
-
-    @TempDir
-    private Path profile;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
@@ -131,9 +129,10 @@ class UniversityVisitsTest {
 
     @Test
     @NeedsBrowser
+    @Tier.Release
     void signOutAfterLinkingAnAccountAlsoSignsOutAtTheProvider() {
         campus.knows(Map.of("uid", "S2021001"));
-        try (var browser = new Browser(profile, 390, 800)) {
+        try (var browser = new Browser(390, 800)) {
             browser.open(node.uri("/"));
             browser.press("a[href^='/sign-in']");
             browser.fill("form.link input", "password123");
@@ -146,8 +145,9 @@ class UniversityVisitsTest {
 
     @Test
     @NeedsBrowser
+    @Tier.Release
     void pagePassesTheChoiceToStaySignedIn() {
-        try (var browser = new Browser(profile, 390, 844)) {
+        try (var browser = new Browser(390, 844)) {
             browser.open(node.uri("/"));
             browser.press(".stay input");
             browser.press(".university a[href$='stay=yes']");
@@ -216,7 +216,7 @@ class UniversityVisitsTest {
     @Test
     @NeedsBrowser
     void signOutButtonAlsoSignsOutAtTheProvider() {
-        try (var browser = new Browser(profile, 390, 800)) {
+        try (var browser = new Browser(390, 800)) {
             browser.open(node.uri("/"));
             browser.press("a[href^='/sign-in']");
             browser.press("nav a.to-me");
@@ -234,8 +234,9 @@ class UniversityVisitsTest {
 
     @Test
     @NeedsBrowser
+    @Tier.Release
     void usedSignInLinkShowsNoErrorToASignedInUser() {
-        try (var browser = new Browser(profile, 390, 800)) {
+        try (var browser = new Browser(390, 800)) {
             browser.open(node.uri("/"));
             browser.press("a[href^='/sign-in']");
             browser.find("nav a[aria-current=page]");
@@ -253,7 +254,7 @@ class UniversityVisitsTest {
     @Test
     @NeedsBrowser
     void kioskUseLeavesNoSessionBehind() {
-        try (var browser = new Browser(profile, 768, 1024)) {
+        try (var browser = new Browser(768, 1024)) {
             browser.open(node.uri("/hall?kiosk&branch=Science%20Library"));
             browser.press("a[href^='/sign-in']");
             browser.press(".free-seats button");
@@ -270,8 +271,9 @@ class UniversityVisitsTest {
 
     @Test
     @NeedsBrowser
+    @Tier.Release
     void hallScreenStaysSetUpAfterAReload() {
-        try (var browser = new Browser(profile, 1280, 720)) {
+        try (var browser = new Browser(1280, 720)) {
             browser.open(node.uri("/hall?branch=Science%20Library"));
             browser.press("button.main");
             browser.find(".area.free strong");

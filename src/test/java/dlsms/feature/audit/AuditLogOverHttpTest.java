@@ -9,7 +9,7 @@ import dlsms.browser.Browser;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
 import dlsms.integration.projection.PostgresUrl;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.servers.RealPostgres;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
@@ -51,7 +51,7 @@ class AuditLogOverHttpTest {
         var request = node.byStaff("/v1/users/" + ALICE)
                 .header("Content-Type", "application/json")
                 .method("PATCH", BodyPublishers.ofString(body));
-        assertThat(StaffPagesTest.ask(node, request).statusCode()).isEqualTo(200);
+        assertThat(Librarian.ask(node, request).statusCode()).isEqualTo(200);
     }
 
     @AfterAll
@@ -113,9 +113,9 @@ class AuditLogOverHttpTest {
 
     @Test
     @NeedsBrowser
-    void staffPageSearchesTheAuditLog(@TempDir Path folder) throws Exception {
-        try (var browser = new Browser(folder, 1280, 820)) {
-            StaffPagesTest.signIn(node, browser);
+    void staffPageSearchesTheAuditLog() throws Exception {
+        try (var browser = new Browser(1280, 820)) {
+            Librarian.signIn(node, browser);
             browser.open(node.uri("/icon.svg")); // otherwise the end of the sign-in would restart the search
             browser.open(node.uri("/staff#log"));
             // A search with several pages must not affect the next search.
@@ -126,7 +126,7 @@ class AuditLogOverHttpTest {
             browser.fill("#content input[name=who]", "S2021001");
             browser.press("#content form button");
             browser.await(".happened li:only-child", "somebody blocked Alice Johnson: Card lost");
-            browser.picture(StaffPagesTest.PICTURES.resolve("staff-log-search.png"));
+            browser.picture(Librarian.PICTURES.resolve("staff-log-search.png"));
             assertThat(browser.barriers()).isEmpty();
             browser.pressText("Show all");
             browser.await("#log-summary", "Latest ");

@@ -1,16 +1,17 @@
 package dlsms.feature.audit;
 
-import static dlsms.pages.StaffPagesTest.PICTURES;
+import static dlsms.pages.Librarian.PICTURES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.StateRecord;
 import dlsms.feature.loans.LoanStory;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,17 +25,16 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.openqa.selenium.Keys;
 
 /** Tests the activity log, seat history and translated place names on the staff pages, without PostgreSQL. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 900, librarian = true)
 class StaffHistoryTest {
 
     private static WebNode node;
@@ -43,10 +43,7 @@ class StaffHistoryTest {
     private static ZoneId zone;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1280, 900);
-        StaffPagesTest.signIn(node, browser);
+    static void start() throws Exception {
         history = new SeatHistory(node, (path, body) -> byLena("POST", path, body));
         byLena("PATCH", "/v1/branches/Lane", "{'name_de':'Gasse','name_zh':'小巷图书馆'}");
         byLena("PATCH", "/v1/seats/" + history.second, "{'power':true,'note':'<b>New</b> lamp'}");
@@ -76,12 +73,6 @@ class StaffHistoryTest {
         assertThat(browser.run(script, verb, path, body.replace('\'', '"')))
                 .as(path)
                 .isEqualTo("done");
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     private static void open(String page, String language) {

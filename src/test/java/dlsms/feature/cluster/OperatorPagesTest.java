@@ -3,59 +3,57 @@ package dlsms.feature.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Checks that operators see only the staff pages about running the cluster. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820)
 class OperatorPagesTest {
 
+    private WebNode node;
+    private Browser browser;
+
     @Test
-    void operatorsSeeOnlyTheClusterMessageAndLogPages(@TempDir Path folder) throws Exception {
-        try (var node = WebNode.withSampleData(folder.resolve("node"));
-                var browser = new Browser(folder.resolve("profile"), 1280, 820)) {
-            var operator = node.byStaff("/v1/users/student:S2021001")
-                    .header("Content-Type", "application/json")
-                    .method("PATCH", BodyPublishers.ofString("{\"role\":\"OPERATOR\"}"));
-            assertThat(StaffPagesTest.ask(node, operator).statusCode()).isEqualTo(200);
-            browser.open(node.uri("/staff"));
-            browser.fill("input[name=student_id]", "S2021001");
-            browser.fill("input[name=password]", "password123" + Keys.ENTER);
-            browser.await(".states", "The server is online");
-            assertThat(browser.ask("return [...document.querySelectorAll('nav a')].map(each => each.hash).join()"))
-                    .isEqualTo("#log,#messages,#cluster");
-            browser.await(".doctor .warning[open]", "No node reports a backup");
-            for (var finding : WebNode.json(StaffPagesTest.ask(node, node.byStaff("/v1/cluster/diagnosis")))
-                    .getAsJsonArray("findings")) {
-                String text = finding.getAsJsonObject()
-                        .get("text")
-                        .getAsString()
-                        .replaceFirst("^\\d+", ""); // free space varies
-                assertThat(browser.ask("return document.querySelector('.doctor').textContent"))
-                        .asString()
-                        .contains(text);
-            }
-            browser.picture(StaffPagesTest.PICTURES.resolve("staff-operator.png"));
-            assertThat(browser.barriers()).isEmpty();
-            browser.press("nav a[href='#messages']");
-            browser.await("main", "No messages are waiting to be sent.");
-            browser.press("nav a[href='#log']");
-            browser.await(".log", "S2021001");
-            browser.open(node.uri("/staff#people"));
-            browser.await(".states", "The server is online");
-            browser.pressText("Sign out");
-            browser.find("input[name=password]");
-            browser.open(node.uri("/staff?anew#log"));
-            browser.fill("input[name=student_id]", "S2021001");
-            browser.fill("input[name=password]", "password123" + Keys.ENTER);
-            browser.await(".log", "S2021001");
-            assertThat(browser.complaints()).isEmpty();
+    void operatorsSeeOnlyTheClusterMessageAndLogPages() throws Exception {
+        var operator = node.byStaff("/v1/users/student:S2021001")
+                .header("Content-Type", "application/json")
+                .method("PATCH", BodyPublishers.ofString("{\"role\":\"OPERATOR\"}"));
+        assertThat(Librarian.ask(node, operator).statusCode()).isEqualTo(200);
+        browser.open(node.uri("/staff"));
+        browser.fill("input[name=student_id]", "S2021001");
+        browser.fill("input[name=password]", "password123" + Keys.ENTER);
+        browser.await(".states", "The server is online");
+        assertThat(browser.ask("return [...document.querySelectorAll('nav a')].map(each => each.hash).join()"))
+                .isEqualTo("#log,#messages,#cluster");
+        browser.await(".doctor .warning[open]", "No node reports a backup");
+        for (var finding : WebNode.json(Librarian.ask(node, node.byStaff("/v1/cluster/diagnosis")))
+                .getAsJsonArray("findings")) {
+            String text =
+                    finding.getAsJsonObject().get("text").getAsString().replaceFirst("^\\d+", ""); // free space varies
+            assertThat(browser.ask("return document.querySelector('.doctor').textContent"))
+                    .asString()
+                    .contains(text);
         }
+        browser.picture(Librarian.PICTURES.resolve("staff-operator.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.press("nav a[href='#messages']");
+        browser.await("main", "No messages are waiting to be sent.");
+        browser.press("nav a[href='#log']");
+        browser.await(".log", "S2021001");
+        browser.open(node.uri("/staff#people"));
+        browser.await(".states", "The server is online");
+        browser.pressText("Sign out");
+        browser.find("input[name=password]");
+        browser.open(node.uri("/staff?anew#log"));
+        browser.fill("input[name=student_id]", "S2021001");
+        browser.fill("input[name=password]", "password123" + Keys.ENTER);
+        browser.await(".log", "S2021001");
+        assertThat(browser.complaints()).isEmpty();
     }
 }

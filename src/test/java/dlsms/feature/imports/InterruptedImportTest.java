@@ -3,9 +3,10 @@ package dlsms.feature.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that staff get the result of an import whose response was lost. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820, librarian = true)
+@Tier.Release
 class InterruptedImportTest {
 
     /** Lets the next write reach the node, and then fails or never answers. */
@@ -34,30 +37,29 @@ class InterruptedImportTest {
     @TempDir
     private Path folder;
 
+    private WebNode node;
+    private Browser browser;
+
     @Test
     void codesSurviveALostConnectionAndAReload() throws IOException {
-        try (WebNode node = WebNode.withSampleData(folder.resolve("node"));
-                var browser = new Browser(folder.resolve("profile"), 1280, 820)) {
-            StaffPagesTest.signIn(node, browser);
-            browser.open(node.uri("/staff#people"));
-            importLosingTheResponse(browser, "Ann", true);
-            browser.await(".codes", "Ann");
-            browser.pressText("Done");
+        browser.open(node.uri("/staff#people"));
+        importLosingTheResponse(browser, "Ann", true);
+        browser.await(".codes", "Ann");
+        browser.pressText("Done");
 
-            importLosingTheResponse(browser, "Ben", false);
-            browser.open(node.uri("/staff?again#people"));
-            browser.pressText("Import");
-            browser.await(".recent-imports > div:first-of-type", "1 new");
-            assertThat(browser.barriers()).isEmpty();
-            browser.pressText("Show codes");
-            browser.await(".codes li:only-child", "Ben");
-        }
+        importLosingTheResponse(browser, "Ben", false);
+        browser.open(node.uri("/staff?again#people"));
+        browser.pressText("Import");
+        browser.await(".recent-imports > div:first-of-type", "1 new");
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Show codes");
+        browser.await(".codes li:only-child", "Ben");
     }
 
     private void importLosingTheResponse(Browser browser, String name, boolean fails) throws IOException {
         Path file = Files.writeString(folder.resolve(name + ".csv"), "id,name\n" + name + "1," + name + "\n");
         browser.pressText("Import");
-        browser.find("#table").sendKeys(file.toString());
+        browser.find("#table").upload(file);
         browser.await(".preview", name);
         browser.run("window.isLost = false;" + LOSE_RESPONSE, fails);
         browser.pressText("Import");

@@ -3,50 +3,51 @@ package dlsms.feature.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 @NeedsBrowser
+@PageFixture(width = 1280, height = 1024, librarian = true)
 class MappingPageTest {
+
+    private WebNode node;
+    private Browser browser;
 
     @Test
     void staffMapColumnsValuesAndWordsAndSeeTheResultBeforeItIsStored(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("rooms.csv"), "Title,State\nR1,Repair\n");
-        try (WebNode node = WebNode.withSampleData(folder.resolve("node"));
-                var browser = new Browser(folder.resolve("profile"), 1280, 1024)) {
-            StaffPagesTest.signIn(node, browser);
-            browser.open(node.uri("/staff#seats"));
-            browser.pressText("Import");
-            browser.find("#table").sendKeys(file.toString());
-            browser.set("[name=column-Title]", "label");
-            browser.set("[name=column-State]", "active");
-            browser.set("[name=fixed-branch]", "Main Library");
-            browser.set("[name=fixed-area]", "Loft");
-            browser.await("dialog .hit", "neither yes nor no");
-            browser.set("[name=word-active-Repair]", "no");
-            browser.await("dialog .preview", "closed: yes");
-            browser.set("[name=add-fixed]", "power");
-            browser.set("[name=fixed-power]", "yes");
-            browser.await("dialog .preview", "power: yes");
+        browser.open(node.uri("/staff#seats"));
+        browser.pressText("Import");
+        browser.find("#table").upload(file);
+        browser.set("[name=column-Title]", "label");
+        browser.set("[name=column-State]", "active");
+        browser.set("[name=fixed-branch]", "Main Library");
+        browser.set("[name=fixed-area]", "Loft");
+        browser.await("dialog .hit", "neither yes nor no");
+        browser.set("[name=word-active-Repair]", "no");
+        browser.await("dialog .preview", "closed: yes");
+        browser.set("[name=add-fixed]", "power");
+        browser.set("[name=fixed-power]", "yes");
+        browser.await("dialog .preview", "power: yes");
 
-            browser.fill("[name=fixed-area]", "Attic");
-            browser.keys(Keys.ENTER);
-            browser.await("dialog .preview", "Main Library, Attic, R1");
-            browser.picture(StaffPagesTest.PICTURES.resolve("staff-mapping.png"));
-            assertThat(browser.barriers()).isEmpty();
-            assertThat(seats(node)).doesNotContain("R1");
+        browser.fill("[name=fixed-area]", "Attic");
+        browser.keys(Keys.ENTER);
+        browser.await("dialog .preview", "Main Library, Attic, R1");
+        browser.picture(Librarian.PICTURES.resolve("staff-mapping.png"));
+        assertThat(browser.barriers()).isEmpty();
+        assertThat(seats(node)).doesNotContain("R1");
 
-            browser.press("dialog footer .main");
-            browser.awaitNo("dialog");
-            assertThat(seats(node)).contains("Main Library,Attic,R1,yes,no,yes");
-        }
+        browser.press("dialog footer .main");
+        browser.awaitNo("dialog");
+        assertThat(seats(node)).contains("Main Library,Attic,R1,yes,no,yes");
     }
 
     private static String seats(WebNode node) {

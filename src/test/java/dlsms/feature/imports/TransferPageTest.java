@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves a library into an empty installation on the page "Import and export". */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 1024, sampleData = false, librarian = true)
 class TransferPageTest {
 
     @TempDir
@@ -33,16 +35,7 @@ class TransferPageTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = WebNode.empty(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1280, 1024);
-        StaffPagesTest.signIn(node, browser);
         browser.press("#content a[href='#import']");
-    }
-
-    @AfterEach
-    void stop() {
-        browser.close();
-        node.close();
     }
 
     @Test
@@ -109,11 +102,12 @@ class TransferPageTest {
         await().until(() -> saved.toFile().length() > 0);
 
         browser.press("[data-kind=reservations] button");
-        browser.find("#table").sendKeys(saved.toString());
+        browser.find("#table").upload(saved);
         browser.await("dialog", "1 unchanged");
     }
 
     @Test
+    @Tier.Release
     void newHolderOfALockerReplacesTheLoanFromTheRehearsal() throws IOException {
         choose(".next", "branch,area,label\nOak,Hall,A1\n");
         confirm("seats", "1 new");
@@ -146,8 +140,7 @@ class TransferPageTest {
 
     private void choose(String step, String table) throws IOException {
         browser.press(".transfer " + step + " button");
-        browser.find("#table")
-                .sendKeys(Files.writeString(folder.resolve("table.csv"), table).toString());
+        browser.find("#table").upload(Files.writeString(folder.resolve("table.csv"), table));
     }
 
     private void confirm(String kind, String result) {
@@ -157,7 +150,7 @@ class TransferPageTest {
     }
 
     private void look(String picture) {
-        browser.picture(StaffPagesTest.PICTURES.resolve(picture));
+        browser.picture(Librarian.PICTURES.resolve(picture));
         assertThat(browser.barriers()).isEmpty();
     }
 

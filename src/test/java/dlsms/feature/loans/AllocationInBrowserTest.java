@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -55,8 +57,8 @@ class AllocationInBrowserTest {
     private int allocation;
 
     @BeforeAll
-    static void start(@TempDir Path profile) {
-        browser = new Browser(profile, 1280, 900);
+    static void start() {
+        browser = new Browser(1280, 900);
     }
 
     @AfterAll
@@ -64,9 +66,15 @@ class AllocationInBrowserTest {
         browser.close();
     }
 
+    @Test
+    void applicantsSeeWhetherTheyWonMovedUpOrLost(@TempDir Path folder) throws Exception {
+        allocationWorksInEachLanguage(Language.EN, folder);
+    }
+
     @ParameterizedTest
-    @EnumSource
-    void applicantsSeeWhetherTheyWonMovedUpOrLost(Language spoken, @TempDir Path folder) throws Exception {
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EN")
+    @Tier.Release
+    void allocationWorksInEachLanguage(Language spoken, @TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
             language = spoken;
             library = new TermLibrary(node);

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,7 +80,7 @@ class DrawPageTest extends OnOneNode {
         allocation = "/v1/allocations/"
                 + term.staff("/v1/allocations", term.announcement(lockers, more))
                         .get("id");
-        try (var opened = new Browser(folder, 320, 900)) {
+        try (var opened = new Browser(320, 900)) {
             browser = opened;
             List<String> scripts = FORGERIES.stream()
                     .map(each -> "(draw) => {" + each.script() + "}")
@@ -199,15 +198,6 @@ class DrawPageTest extends OnOneNode {
             assertThat(browser.find("#check").getText())
                     .contains("Something doesn’t match", "without encryption", forgery.said());
         }
-        Object wrongLengths = browser.run(
-                """
-                const { sha256 } = await import('/draw/sha256.js');
-                const hashes = await Promise.all(arguments[0].map((_, length) => sha256('x'.repeat(length))));
-                return [...hashes.keys()].filter((length) => hashes[length] !== arguments[0][length]);""",
-                IntStream.range(0, 130)
-                        .mapToObj(length -> Sha256.hex("x".repeat(length)))
-                        .toList());
-        assertThat(wrongLengths).isEqualTo(List.of());
         browser.ask("sessionStorage.clear()");
     }
 

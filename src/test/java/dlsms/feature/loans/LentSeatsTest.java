@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Checks that the API, the pages and the reports show a seat on long loan as lent, not as free or broken. */
 class LentSeatsTest {
@@ -109,7 +109,7 @@ class LentSeatsTest {
             browser.await(".desk .state", "On loan until");
 
             browser.tell("Network.clearBrowserCookies", Map.of());
-            StaffPagesTest.signIn(alice.node, browser);
+            Librarian.signIn(alice.node, browser);
             staffSeeLoans(alice);
 
             alice.open("/hall?branch=" + StudentAtPage.BRANCH);

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.core.seat.value.Role;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,14 +18,13 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /**
  * Tests how staff add lockers, allocate them by a draw, and manage loans and keys. Most steps run with the rights of
  * one branch.
  */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 900)
 class StaffLoansTest {
 
     private static final String ALICE = "S2021001";
@@ -39,29 +39,24 @@ class StaffLoansTest {
     private int clerk;
 
     @Test
-    void staffManageLockersFromCreationToAnOverdueKey(@TempDir Path folder) throws Exception {
-        try (var started = WebNode.withSampleData(folder.resolve("node"));
-                var opened = new Browser(folder.resolve("profile"), 1280, 900)) {
-            node = started;
-            browser = opened;
-            library = new TermLibrary(node);
-            clerk = library.account("clerk", "Kim Clerk", Role.STUDENT);
-            String rights = "{\"staff_of\":{\"branches\":[\"Main Library\"]}}";
-            node.send(WebNode.patch(node.byStaff("/v1/users/" + clerk), rights));
-            staff = new StaffAtLoans(node, browser, clerk);
+    void staffManageLockersFromCreationToAnOverdueKey() throws Exception {
+        library = new TermLibrary(node);
+        clerk = library.account("clerk", "Kim Clerk", Role.STUDENT);
+        String rights = "{\"staff_of\":{\"branches\":[\"Main Library\"]}}";
+        node.send(WebNode.patch(node.byStaff("/v1/users/" + clerk), rights));
+        staff = new StaffAtLoans(node, browser, clerk);
 
-            addPlaces();
-            lendASeatThatIsReserved();
-            int allocation = announce();
-            enterNumbersThatDiffer(allocation);
-            enterTheSubstitute(allocation);
-            changeTheAllocation(allocation);
-            workAtTheDesk();
-            getAnOverdueKeyBack();
-            cancelInOtherLanguagesOnAPhone(allocation);
-            pageThroughManyLoans();
-            assertThat(browser.complaints()).singleElement().asString().contains("/v1/loans");
-        }
+        addPlaces();
+        lendASeatThatIsReserved();
+        int allocation = announce();
+        enterNumbersThatDiffer(allocation);
+        enterTheSubstitute(allocation);
+        changeTheAllocation(allocation);
+        workAtTheDesk();
+        getAnOverdueKeyBack();
+        cancelInOtherLanguagesOnAPhone(allocation);
+        pageThroughManyLoans();
+        assertThat(browser.complaints()).singleElement().asString().contains("/v1/loans");
     }
 
     private void addPlaces() {
@@ -72,7 +67,7 @@ class StaffLoansTest {
         browser.await("dialog", "10 free places, from Locker L890 to Locker L899");
         staff.confirm();
         browser.await("[role=status]", "No places found.");
-        browser.find(".search input").sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE);
+        browser.find(".search input").sendKeys(Keys.CONTROL + "a", Keys.DELETE);
         browser.press("[data-place=L010]");
         browser.press("dialog [data-does=break]");
         giveAPublicReason("The lock jams");
@@ -311,7 +306,7 @@ class StaffLoansTest {
     }
 
     private void checkLayout(String picture) {
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-loans-" + picture + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-loans-" + picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(picture).isFalse();
         assertThat(browser.text()).as(picture).doesNotContain("lending.");

@@ -7,20 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.DoubleTaps;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Alice chooses among 900 lockers on a narrow phone, then extends and returns her loans. */
 @NeedsBrowser
+@PageFixture(width = 320)
 class StudentLoansTest {
 
     private static final String LOAN =
@@ -34,21 +34,17 @@ class StudentLoansTest {
     private String allocation;
 
     @Test
-    void studentAppliesForALockerAndManagesHerLoans(@TempDir Path folder) throws Exception {
-        try (var opened = new StudentAtPage(folder, 320)) {
-            phone = opened;
-            browser = phone.browser;
-            alice = new StudentAtLoans(phone.node, browser);
-            library = new TermLibrary(phone.node);
-            aLibraryWithoutLoansShowsNothing();
-            aHintLeadsToTheAllocation();
-            sheChoosesAmongMany();
-            sheOrdersHerWishesByKeyboard();
-            sheWithdrawsAndTakesAnyPlace();
-            sheExtendsAndGivesBack();
-            theNumberIsLate();
-            herLoanOutlastsTheAllocation();
-        }
+    void studentAppliesForALockerAndManagesHerLoans() throws Exception {
+        alice = new StudentAtLoans(phone.node, browser);
+        library = new TermLibrary(phone.node);
+        aLibraryWithoutLoansShowsNothing();
+        aHintLeadsToTheAllocation();
+        sheChoosesAmongMany();
+        sheOrdersHerWishesByKeyboard();
+        sheWithdrawsAndTakesAnyPlace();
+        sheExtendsAndGivesBack();
+        theNumberIsLate();
+        herLoanOutlastsTheAllocation();
     }
 
     private void aLibraryWithoutLoansShowsNothing() {

@@ -9,6 +9,7 @@ import dlsms.core.seat.User;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.integration.language.Translations;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import jakarta.mail.Multipart;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Renders emails in a browser, and saves screenshots in target/pictures/mail. */
 @NeedsBrowser
+@Tier.Release
 class MailPicturesTest {
 
     private static final String REASON =
@@ -37,7 +39,7 @@ class MailPicturesTest {
 
     @Test
     void emailsFitAllScreenWidthsAndAreReadableInDarkMode(@TempDir Path folder) throws Exception {
-        try (var browser = new Browser(folder.resolve("profile"), 360, 480)) {
+        try (var browser = new Browser(360, 480)) {
             for (String colours : List.of("light", "dark")) {
                 for (String mail : BY_NAME.keySet()) {
                     browser.open(Files.writeString(folder.resolve(mail + ".html"), html(BY_NAME.get(mail)))

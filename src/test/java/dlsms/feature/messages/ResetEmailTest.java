@@ -42,7 +42,7 @@ class ResetEmailTest {
                 NodeOption.MAIL_SERVER, "smtp://127.0.0.1:" + mails.getSmtp().getPort() + "?tls=off",
                 NodeOption.MAIL_FROM, "seats@uni.example");
         try (var cluster = new EmbeddedCluster(folder, options);
-                var browser = new Browser(folder.resolve("profile"), 390, 844)) {
+                var browser = new Browser(390, 844)) {
             giveAliceAnAddress(cluster);
             browser.open(page(cluster, 0, "/staff"));
             browser.press(".forgot");

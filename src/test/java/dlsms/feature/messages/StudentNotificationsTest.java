@@ -34,7 +34,7 @@ class StudentNotificationsTest {
 
     @Test
     void waitingUserGetsAPushNotificationThatOpensTheSeat(@TempDir Path folder) throws Exception {
-        browser = Browser.withNotifications(folder.resolve("profile"), 390, 780);
+        browser = Browser.withNotifications(390, 780);
         alice = new StudentAtPage(folder, browser);
         alice.node.servePagesUnchanged();
         alice.othersTake(40, Duration.ofHours(1));

@@ -3,21 +3,21 @@ package dlsms.feature.presence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Prints the QR codes for the desks and decodes them again. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 900)
 class HallCodesTest {
 
     private static final Path PICTURES = Path.of("target/pictures");
@@ -31,18 +31,6 @@ class HallCodesTest {
 
     private WebNode node;
     private Browser browser;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1280, 900);
-    }
-
-    @AfterEach
-    void stop() {
-        browser.close();
-        node.close();
-    }
 
     private void checkLayout(String picture) {
         assertThat(browser.barriers()).isEmpty();
@@ -83,6 +71,7 @@ class HallCodesTest {
     }
 
     @Test
+    @Tier.Release
     void qrCodesAreGeneratedOnlyForSeatUrls() {
         for (String address : List.of("", "https://a.example/", "javascript:alert(1)/s/7", "https://a.example/s/7/x")) {
             String asked = "/code.svg?address=" + URLEncoder.encode(address, StandardCharsets.UTF_8);

@@ -4,17 +4,17 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests check-in at a public kiosk, in a real browser. */
 @NeedsBrowser
+@PageFixture(width = 768, height = 1024)
 class HallKioskTest {
 
     private static final Path PICTURES = Path.of("target/pictures");
@@ -45,18 +45,6 @@ class HallKioskTest {
 
     private WebNode node;
     private Browser browser;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 768, 1024);
-    }
-
-    @AfterEach
-    void stop() {
-        browser.close();
-        node.close();
-    }
 
     private void signInAsAlice(String password) {
         browser.find("input[name=student_id]").sendKeys("S2021001\n"); // as a card scanner types it
@@ -117,6 +105,7 @@ class HallKioskTest {
     }
 
     @Test
+    @Tier.Release
     void kioskEndsAnExistingSessionAndSetsNoSessionCookie() {
         browser.open(node.uri("/icon.svg"));
         assertThat(browser.run(SIGN_IN, "S2021002")).isEqualTo(200L);
@@ -136,6 +125,7 @@ class HallKioskTest {
     }
 
     @Test
+    @Tier.Release
     void idleKioskReturnsToTheDeviceLanguage() {
         browser.open(node.uri(PAGE));
         browser.press("button[lang=de]");

@@ -12,28 +12,28 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpServer;
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.PresenceCodes;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Browser tests for a library whose presence rule requires the code shown on a screen. */
 @NeedsBrowser
+@PageFixture
 class PresenceDayTest {
 
     private static final String BRANCH = "Engineering Library";
@@ -46,8 +46,7 @@ class PresenceDayTest {
     private String key;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        alice = new StudentAtPage(folder, 390);
+    void start() throws Exception {
         node = alice.node;
         browser = alice.browser;
         area = json(node.send(node.byStaff("/v1/seats/" + FIRST_SEAT)))
@@ -55,11 +54,6 @@ class PresenceDayTest {
                 .getAsString();
         alice.staff("/v1/bookingRules:set", "{\"presence\":\"code\",\"away_minutes\":20}");
         key = newKey(365);
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
     }
 
     @Test
@@ -107,6 +101,7 @@ class PresenceDayTest {
     }
 
     @Test
+    @Tier.Release
     void expiredForwardedCodeIsRefusedButStaffCanCheckTheUserIn() {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.signIn("/");
@@ -119,7 +114,7 @@ class PresenceDayTest {
         assertThat(reservation(id).get("status").getAsString()).isEqualTo("CONFIRMED");
 
         browser.tell("Network.clearBrowserCookies", Map.of());
-        StaffPagesTest.signIn(node, browser);
+        Librarian.signIn(node, browser);
         browser.resize(1280, 820);
         browser.set(".menu select.branch", BRANCH);
         browser.press(".todo button[aria-label='Check in: Alice Johnson']");
@@ -128,6 +123,7 @@ class PresenceDayTest {
     }
 
     @Test
+    @Tier.Release
     void scannedCodeIsValidInAnotherBrowserTab() {
         alice.signIn("/");
         alice.open("/#here/" + shown("scan_code"));
@@ -142,6 +138,7 @@ class PresenceDayTest {
     }
 
     @Test
+    @Tier.Release
     void movingFromAnAreaWithoutAPresenceRuleRequiresTheCode() {
         alice.staff("/v1/bookingRules:set", "{\"branch\":\"Main Library\",\"presence\":\"none\"}");
         reserve(ALICE, 1);
@@ -184,6 +181,7 @@ class PresenceDayTest {
     }
 
     @Test
+    @Tier.Release
     void kioskAsksForThePresenceCode() {
         int id = reserve(BOB, FIRST_SEAT);
         alice.open("/hall?kiosk");
@@ -201,6 +199,7 @@ class PresenceDayTest {
     }
 
     @Test
+    @Tier.Release
     void screenShowsKeyAndConnectionErrors() {
         alice.open("/hall/here.html");
         browser.fill("[name=key]", "no.key");

@@ -10,6 +10,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.command.MessagingCommand;
@@ -23,7 +24,7 @@ import dlsms.feature.messages.SentNotifications;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
 import dlsms.integration.projection.PostgresUrl;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.servers.RealPostgres;
 import dlsms.service.Call;
 import dlsms.service.Result;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Tests the personal data export for Alice, whose activity also involves other users. */
 @Tier.All
@@ -227,7 +227,7 @@ class MyDataTest {
     @Test
     @NeedsBrowser
     void userAndStaffCanDownloadTheExportFromTheirPages(@TempDir Path folder) throws Exception {
-        try (var browser = new Browser(folder.resolve("profile"), 390, 1500)) {
+        try (var browser = new Browser(390, 1500)) {
             browser.open(node.uri("/#me"));
             browser.fill("input[name=student_id]", "S2021001");
             browser.fill("input[name=password]", "password123\n");
@@ -268,13 +268,13 @@ class MyDataTest {
     }
 
     private static void staffSave(Browser browser, Path folder) throws Exception {
-        StaffPagesTest.signIn(node, browser);
+        Librarian.signIn(node, browser);
         browser.press("#menu-button");
         browser.press("nav a[href='#people']");
         browser.pressText("Alice Johnson");
         browser.find("dialog .seats-of li");
         assertThat(browser.barriers()).isEmpty();
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-person-data.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-person-data.png"));
         downloadsTo(browser, folder);
         browser.pressText("Download personal data");
         assertThat(column(saved(folder), "identities", "subject")).containsExactly("a-4711");

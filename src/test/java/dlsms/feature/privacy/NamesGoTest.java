@@ -18,7 +18,7 @@ import dlsms.integration.cache.AnswerCache;
 import dlsms.integration.cache.CacheSettings;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.integration.projection.PostgresUrl;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.server.DataTools;
 import dlsms.servers.RealPostgres;
 import dlsms.servers.RealRedis;
@@ -92,7 +92,7 @@ class NamesGoTest {
         var cache = new AnswerCache.Settings(Optional.of(RedisAddress.of(redis.uri(), Optional.empty())), patient);
         node = new WebNode(OneNode.withPostgres(folder.resolve("node"), PostgresUrl.parse(postgres.uri()), cache));
         lane = new LaneLibrary(node);
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
+        browser = new Browser(1280, 820);
     }
 
     @AfterEach
@@ -311,7 +311,7 @@ class NamesGoTest {
         assertThat(node.send(WebNode.patch(node.by(1, "/v1/settings"), "{\"keep_names_days\":1}"))
                         .statusCode())
                 .isEqualTo(403);
-        StaffPagesTest.signIn(node, browser);
+        Librarian.signIn(node, browser);
         browser.open(node.uri("/staff#cluster"));
         browser.await(".keep-names", "kept indefinitely");
         browser.fill("input[name=keep_names_days]", Integer.toString(DAYS));
@@ -351,6 +351,6 @@ class NamesGoTest {
 
     private void checkLayout(String name) {
         assertThat(browser.barriers()).isEmpty();
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-names-" + name + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-names-" + name + ".png"));
     }
 }

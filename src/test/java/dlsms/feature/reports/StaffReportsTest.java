@@ -4,32 +4,32 @@ import static dlsms.feature.reports.ReportHistory.ATTIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /**
  * Tests the staff's report page on a {@link ReportHistory}. The expected figures were derived from that scenario
  * independently of the report code.
  */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820)
 class StaffReportsTest {
 
     private static final String LOGO = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 10 10'>"
@@ -40,23 +40,15 @@ class StaffReportsTest {
     private static ReportHistory history;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
+    static void start() throws Exception {
         history = new ReportHistory(node);
         String logo = Base64.getEncoder().encodeToString(LOGO.getBytes(StandardCharsets.UTF_8));
         history.change("/v1/library", "{'name':'Arts & <Letters>','logo':'data:image/svg+xml;base64," + logo + "'}");
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
-        StaffPagesTest.signIn(node, browser);
+        Librarian.signIn(node, browser);
         browser.open(node.uri("/staff#reports"));
         browser.find(".all-figures");
         browser.set(".menu select.branch", "Lane");
         browser.await(".all-figures", ATTIC);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     @BeforeEach
@@ -186,7 +178,7 @@ class StaffReportsTest {
                 .formatted(history.monday, history.monday.plusDays(6), ending));
         Object file = browser.run("return (await import('/staff/parts.js')).inBase64(saved)");
         byte[] bytes = Base64.getDecoder().decode(file.toString());
-        Files.write(Files.createDirectories(StaffPagesTest.PICTURES).resolve("annual-report" + ending), bytes);
+        Files.write(Files.createDirectories(Librarian.PICTURES).resolve("annual-report" + ending), bytes);
         return bytes;
     }
 
@@ -215,6 +207,7 @@ class StaffReportsTest {
     }
 
     @Test
+    @Tier.Release
     void reportIsReadableInEachLanguageAndOnAPhone() {
         switchLanguage("de", "Berichte");
         assertThat(answer("away")).startsWith("Versäumt: 4 von 19 Reservierungen (21 %)");
@@ -242,7 +235,7 @@ class StaffReportsTest {
         assertThat(browser.complaints()).isEmpty();
         int width = ((Number) browser.ask("return innerWidth")).intValue();
         browser.resize(width, ((Number) browser.ask("return document.documentElement.scrollHeight")).intValue());
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-reports-" + name + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-reports-" + name + ".png"));
         browser.resize(width, 820);
     }
 }

@@ -5,34 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.net.http.HttpRequest;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Tests the staff's desk page in a real browser. Each test uses its own user and seat. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 820)
 class StaffDeskTest {
 
     private static WebNode node;
     private static Browser browser;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        StaffPagesTest.ask(node, post(node.byStaff("/v1/bookingRules:set"), "{\"away_minutes\":30}"));
-        browser = new Browser(folder.resolve("profile"), 1280, 820);
-        StaffPagesTest.signIn(node, browser);
+    static void start() throws Exception {
+        Librarian.ask(node, post(node.byStaff("/v1/bookingRules:set"), "{\"away_minutes\":30}"));
+        Librarian.signIn(node, browser);
         browser.set(".menu select.branch", "Main Library");
         browser.find("[data-seat='1']");
     }
@@ -44,12 +41,6 @@ class StaffDeskTest {
         browser.find("[data-seat='1']");
     }
 
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
-    }
-
     /** Reserves a seat for the next two hours, and returns the reservation's number. */
     private static int reserve(int user, int seat) {
         return reserve(user, seat, Duration.ofHours(2));
@@ -59,7 +50,7 @@ class StaffDeskTest {
         Instant now = node.one.clock.now().truncatedTo(ChronoUnit.MINUTES);
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(user, seat, now, now.plus(length));
-        var made = StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations"), body));
+        var made = Librarian.ask(node, post(node.byStaff("/v1/reservations"), body));
         assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
         int id = WebNode.json(made).get("id").getAsInt();
         browser.find(block(id));
@@ -82,7 +73,7 @@ class StaffDeskTest {
     }
 
     private static void change(int user, String body) {
-        var answer = StaffPagesTest.ask(
+        var answer = Librarian.ask(
                 node,
                 node.byStaff("/v1/users/" + user)
                         .header("Content-Type", "application/json")
@@ -94,23 +85,23 @@ class StaffDeskTest {
     void reportedSeatIsListedAndUnknownProblemsAreRefused() {
         int id = reserve(7, 17);
         String path = "/v1/reservations/" + id + ":reportProblem";
-        assertThat(StaffPagesTest.ask(node, post(node.byStaff(path), "{}")).statusCode())
+        assertThat(Librarian.ask(node, post(node.byStaff(path), "{}")).statusCode())
                 .isEqualTo(400);
-        JsonObject moved = WebNode.json(StaffPagesTest.ask(node, post(node.byStaff(path), "{\"kind\":\"BROKEN\"}")));
+        JsonObject moved = WebNode.json(Librarian.ask(node, post(node.byStaff(path), "{\"kind\":\"BROKEN\"}")));
         assertThat(moved.get("first_id").getAsInt()).isEqualTo(id);
         browser.await(".todo .problem", "Broken");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-problem.png"));
-        StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations/" + moved.get("id") + ":cancel"), "{}"));
+        browser.picture(Librarian.PICTURES.resolve("staff-problem.png"));
+        Librarian.ask(node, post(node.byStaff("/v1/reservations/" + moved.get("id") + ":cancel"), "{}"));
     }
 
     @Test
     void staffCheckInADueReservationWithOneClick() {
         int id = reserve(1, 1);
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-due.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-due.png"));
         browser.press(".todo button[aria-label='Check in: Alice Johnson']");
         browser.await(".said", "Alice Johnson is checked in at seat 1.");
         browser.find(block(id) + ".in");
-        StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations/" + id + ":stepAway"), "{}"));
+        Librarian.ask(node, post(node.byStaff("/v1/reservations/" + id + ":stepAway"), "{}"));
         browser.press(".todo button[aria-label='End break: Alice Johnson']");
         browser.find(block(id) + ".in");
     }
@@ -138,7 +129,7 @@ class StaffDeskTest {
         browser.pressText("Edit");
         browser.fill("dialog [name=email]", "frank@uni.example");
         browser.set("dialog [name=language]", "de");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-person.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-person.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.pressText("Save");
         browser.awaitNo("dialog");
@@ -195,7 +186,7 @@ class StaffDeskTest {
         int id = reserve(5, 6);
         browser.drag(block(id), 0, 39);
         browser.await("dialog h2", "Eve Adams");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-move.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-move.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.pressText("Change");
         browser.awaitNo("dialog");
@@ -227,8 +218,7 @@ class StaffDeskTest {
     @Test
     void staffAssignASeatToAUserOnTheWaitlist() {
         String wait = "{\"user\":\"7\",\"branch\":\"Main Library\"}";
-        assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/waitlist"), wait))
-                        .statusCode())
+        assertThat(Librarian.ask(node, post(node.byStaff("/v1/waitlist"), wait)).statusCode())
                 .isEqualTo(200);
         reserve(8, 9);
         browser.press(".todo button[aria-label='Assign seat: Grace Hopper']");
@@ -247,7 +237,7 @@ class StaffDeskTest {
                 .startsWith("<script>alert(1)</script> \"Ann\"");
         browser.press(block(id));
         browser.await("dialog h2", "<script>alert(1)</script> \"Ann\" & 'Bo' 👩‍🔬");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-long-name.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-long-name.png"));
         browser.keys(Keys.ESCAPE);
         browser.awaitNo("dialog");
         assertThat(browser.ask("return document.documentElement.scrollWidth <= innerWidth"))

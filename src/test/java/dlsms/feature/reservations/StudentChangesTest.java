@@ -6,24 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Tests how students change reservations and reserve for groups, and that the page always offers a next step. */
 @NeedsBrowser
+@PageFixture
 class StudentChangesTest {
 
     private static final String HALL = "Reading hall";
@@ -36,17 +36,10 @@ class StudentChangesTest {
     private LocalDate soon;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        alice = new StudentAtPage(folder, 390);
-        browser = alice.browser;
+    void start() throws Exception {
         alice.furnish(HALL);
         alice.changeArea(HALL, "{\"floor\":\"2\"}");
         soon = LocalDate.ofInstant(alice.node.one.clock.now(), ZoneOffset.UTC).plusDays(2);
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
     }
 
     private static Instant at(LocalDate day, int hour) {
@@ -100,6 +93,7 @@ class StudentChangesTest {
     }
 
     @Test
+    @Tier.Release
     void myRulesShowsLaterPeriodsAndACardSaysThatNoCheckInIsNeeded() {
         alice.staff("/v1/bookingRules:set", "{\"no_check_in\":true,\"minutes_max\":240,\"no_shows_max\":3}");
         alice.staff(
@@ -242,6 +236,7 @@ class StudentChangesTest {
     }
 
     @Test
+    @Tier.Release
     void pageSuggestsTheNextMorningWhenClosedAndDraggingSetsTheTime() {
         LocalDate day = soon.plusDays(2);
         alice.staff(
@@ -266,6 +261,7 @@ class StudentChangesTest {
 
     /** The time zone is chosen so that it is always around noon in the library. */
     @Test
+    @Tier.Release
     void studentReservesChangesAndUndoesWithTheKeyboard() {
         int fromNoon = alice.node.one.clock.now().atZone(ZoneOffset.UTC).getHour() - 12;
         String hours = "{\"time_zone\":\"Etc/GMT%+d\",\"week\":[{\"days\":%s,\"opens\":\"08:00\",\"closes\":\"%s\"}]}";

@@ -7,34 +7,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
-import java.nio.file.Path;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the student's page when offers and availability change while it is open. */
 @NeedsBrowser
+@PageFixture
+@Tier.Release
 class StudentOffersTest {
 
     private StudentAtPage alice;
     private Browser browser;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        alice = new StudentAtPage(folder, 390);
-        browser = alice.browser;
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
-    }
 
     /** Accepting reserves the offered seat and time, whichever branch and day the page is showing. */
     @Test

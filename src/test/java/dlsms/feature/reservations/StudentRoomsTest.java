@@ -7,24 +7,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLink;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Students reserve rooms with guests, choose among the times that the rules allow, and read those rules. */
 @NeedsBrowser
+@PageFixture
 class StudentRoomsTest {
 
     private static final int ROOM = FIRST_SEAT + 1;
@@ -34,16 +35,9 @@ class StudentRoomsTest {
     private Browser browser;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        alice = new StudentAtPage(folder, 390);
-        browser = alice.browser;
+    void start() throws Exception {
         alice.changeSeat(FIRST_SEAT, "{\"label\":\"G2\",\"people\":4,\"group_room\":true}");
         alice.changeSeat(ROOM, "{\"label\":\"G3\",\"people\":8,\"group_room\":true}");
-    }
-
-    @AfterEach
-    void stop() {
-        alice.close();
     }
 
     @Test
@@ -79,13 +73,13 @@ class StudentRoomsTest {
     }
 
     @Test
-    void staffAskAQuestionAndSeeTheAnswer(@TempDir Path profile) {
+    void staffAskAQuestionAndSeeTheAnswer() {
         String question = "What is the room for?";
         String answer = "Rehearsing our <b> talk for the seminar on medieval history";
         Path pictures = Path.of("target/pictures/staff");
         setRules("{\"approval_hours\":24}");
-        try (var desk = new Browser(profile, 1_280, 800)) {
-            StaffPagesTest.signIn(alice.node, desk);
+        try (var desk = new Browser(1_280, 800)) {
+            Librarian.signIn(alice.node, desk);
             desk.press("nav a[href='#rules']");
             desk.fill("#rule-search", "question");
             desk.fill("[name=room_question]", question);
@@ -119,6 +113,7 @@ class StudentRoomsTest {
     }
 
     @Test
+    @Tier.Release
     void calendarLinkOpensOnlyItsStayForHostAndGuestAfterAMove() {
         Instant start = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(60, ChronoUnit.HOURS);
         String room =
@@ -141,6 +136,7 @@ class StudentRoomsTest {
     }
 
     @Test
+    @Tier.Release
     void qrCodeOnARoomsDoorOpensItsReservationForm() {
         setRules("{\"approval_hours\":24}");
         alice.signIn("/s/" + ROOM);
@@ -153,6 +149,7 @@ class StudentRoomsTest {
     }
 
     @Test
+    @Tier.Release
     void userWithASeatCanMoveToASeatThatRequiresAReservation() {
         setRules("{\"reservation_needed\":true}");
         alice.signIn("/s/" + ROOM);
@@ -231,6 +228,7 @@ class StudentRoomsTest {
     }
 
     @Test
+    @Tier.Release
     void immediateOnlySeatsAreReservedAndExtendedInSteps() {
         setRules("{\"only_for_now\":true,\"length_step_minutes\":45}");
         alice.signIn("/");
@@ -253,6 +251,7 @@ class StudentRoomsTest {
     }
 
     @Test
+    @Tier.Release
     void rulesAreShownWithTheirDatesAndReason() {
         LocalDate today = LocalDate.ofInstant(now(), zone());
         setRules("""

@@ -9,9 +9,7 @@ import dlsms.http.OnOneNode;
 import dlsms.tier.NeedsBrowser;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,10 +60,10 @@ class LibraryOverHttpTest extends OnOneNode {
 
     @Test
     @NeedsBrowser
-    void pagesShowTheLibrarysNameAndLinks(@TempDir Path profile) {
+    void pagesShowTheLibrarysNameAndLinks() {
         change("{\"name\":\"University Library\",\"colour\":\"#1d4f91\",\"logo\":\"" + LOGO
                 + "\",\"privacy_url\":\"https://a.example/privacy\"}");
-        try (var browser = new Browser(profile, 390, 844)) {
+        try (var browser = new Browser(390, 844)) {
             for (String page : new String[] {"/", "/staff"}) {
                 browser.open(node.uri(page));
                 browser.await(".brand", "University Library");

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
+import dlsms.browser.PageFixture;
 import dlsms.core.seat.BookingRule;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -17,15 +20,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Staff edit booking rules in a browser. Each test starts without any rules. */
 @NeedsBrowser
+@PageFixture(width = 1440, height = 900, librarian = true)
 class RulesPageTest {
 
     private static final String SILENT = "#Silent Study Zone";
@@ -35,18 +36,9 @@ class RulesPageTest {
     private static Browser browser;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1440, 900);
-        StaffPagesTest.signIn(node, browser);
+    static void start() throws Exception {
         browser.set(".menu select.branch", "Main Library");
         browser.find("[data-seat='1']");
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     @BeforeEach
@@ -217,6 +209,7 @@ class RulesPageTest {
     }
 
     @Test
+    @Tier.Release
     void everyRuleHasALabelAndTheServersRangeAndFitsOnAPhone() {
         browser.pressText("Show all rules");
         assertThat(shownRules()).hasSize(BookingRule.values().length).noneMatch(label -> label.contains("rules."));
@@ -238,7 +231,7 @@ class RulesPageTest {
             checkLayout("phone");
             browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 32)));
             browser.ask("document.dir = 'rtl'; document.querySelector('.rule-topic').scrollIntoView()");
-            browser.picture(StaffPagesTest.PICTURES.resolve("staff-rules-large.png"));
+            browser.picture(Librarian.PICTURES.resolve("staff-rules-large.png"));
             assertThat(browser.isWiderThanWindow()).isFalse();
             browser.press(".rule-jump");
             browser.pressText("Discard");
@@ -317,13 +310,13 @@ class RulesPageTest {
     }
 
     private static JsonObject ask(HttpRequest.Builder request) {
-        HttpResponse<String> answer = StaffPagesTest.ask(node, request);
+        HttpResponse<String> answer = Librarian.ask(node, request);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return json(answer);
     }
 
     private static void checkLayout(String picture) {
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-rules-" + picture + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-rules-" + picture + ".png"));
         assertThat(browser.barriers()).isEmpty();
         assertThat(browser.isWiderThanWindow()).isFalse();
     }

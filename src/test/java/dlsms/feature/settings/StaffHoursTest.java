@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.DoubleTaps;
+import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the opening hours page keeps staff from closing or opening a whole branch by mistake. */
 @NeedsBrowser
+@PageFixture(width = 768, height = 1024, librarian = true)
 class StaffHoursTest {
 
     private static WebNode node;
@@ -33,9 +34,6 @@ class StaffHoursTest {
 
     @BeforeAll
     static void start() throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 768, 1024);
-        StaffPagesTest.signIn(node, browser);
         browser.set(".menu select.branch", "Main Library");
         browser.find("[data-seat='1']");
     }
@@ -43,12 +41,6 @@ class StaffHoursTest {
     @AfterEach
     void restoreTheWindow() {
         browser.resize(768, 1024);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     private static void open() {
@@ -84,7 +76,7 @@ class StaffHoursTest {
         browser.pressText("Save");
         assertThat(browser.ask("return document.querySelector('dialog form').checkValidity()"))
                 .isEqualTo(false);
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-week-without-times.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-week-without-times.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.press("dialog [value=closed]");
         browser.pressText("Save");
@@ -150,7 +142,7 @@ class StaffHoursTest {
         Files.writeString(table, "branch;day;Auf;Zu\nMain Library;%s;8:00;12:00\n".formatted(inDays(5)));
         open();
         browser.pressText("Import");
-        browser.find("#table").sendKeys(table.toString());
+        browser.find("#table").upload(table);
         browser.await("dialog .hit", "no column has a title for times");
         browser.await("dialog .alert b", "Match them above");
         choose("Auf", "opens");
@@ -158,7 +150,7 @@ class StaffHoursTest {
         browser.await("dialog .alert b", "Match them above");
         choose("Zu", "closes");
         browser.await("dialog .preview", "08:00-12:00");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-columns.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-columns.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.pressText("Import");
         browser.awaitNo("dialog");
@@ -171,7 +163,7 @@ class StaffHoursTest {
         Files.writeString(table, "day,opens,closes\nMonday,8:00,12:00\n");
         open();
         browser.pressText("Import");
-        browser.find("#table").sendKeys(table.toString());
+        browser.find("#table").upload(table);
         browser.await("dialog .preview b", "All libraries");
         browser.await("dialog .preview", "Mon 08:00-12:00, Tue closed");
     }
@@ -186,7 +178,7 @@ class StaffHoursTest {
         String cancels = "dialog [name=cancel_reservations]";
         open();
         browser.pressText("Import");
-        browser.find("#table").sendKeys(table.toString());
+        browser.find("#table").upload(table);
         browser.press(cancels);
         choose("Wann", "day");
         browser.await("dialog .preview", day + " closed");
@@ -207,7 +199,7 @@ class StaffHoursTest {
         Instant start = day.atTime(10, 0).toInstant(ZoneOffset.UTC);
         String body = "{\"user\":\"1\",\"seat_id\":1,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(start, start.plusSeconds(3_600));
-        var made = StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations"), body));
+        var made = Librarian.ask(node, post(node.byStaff("/v1/reservations"), body));
         assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
         return WebNode.json(made).get("id").getAsString();
     }
@@ -241,10 +233,10 @@ class StaffHoursTest {
                 inDays(7).toString().replace("-", ""), inDays(8).toString().replace("-", "")));
         open();
         browser.pressText("Holidays");
-        browser.find("#ics").sendKeys(calendar.toString());
+        browser.find("#ics").upload(calendar);
         browser.await(".holidays li", "Founders' Day");
         browser.await(".holidays li:last-child", "Not a public holiday");
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-holidays-ticked.png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-holidays-ticked.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.pressText("Import");
         browser.awaitNo("dialog");

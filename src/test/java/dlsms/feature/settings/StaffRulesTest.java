@@ -6,25 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.http.WebNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.service.Call;
 import dlsms.tier.NeedsBrowser;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Staff require proof of presence, create a screen's key and approve reservations. Each test uses its own area. */
 @NeedsBrowser
+@PageFixture(width = 1280, height = 900, librarian = true)
 class StaffRulesTest {
 
     private static final String MAIN = "/v1/branches/Main%20Library";
@@ -34,18 +33,9 @@ class StaffRulesTest {
     private static Browser browser;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = WebNode.withSampleData(folder.resolve("node"));
-        browser = new Browser(folder.resolve("profile"), 1280, 900);
-        StaffPagesTest.signIn(node, browser);
+    static void start() throws Exception {
         browser.set(".menu select.branch", "Main Library");
         browser.find("[data-seat='1']");
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     @Test
@@ -99,7 +89,7 @@ class StaffRulesTest {
         browser.pressText("Sign out on all devices");
         browser.await(".said", "has been signed out");
         var request = post(node.request("/v1/presence:code"), "{\"key\":\"%s\"}".formatted(key));
-        assertThat(StaffPagesTest.ask(node, request).body()).contains("DEVICE_KEY_INVALID");
+        assertThat(Librarian.ask(node, request).body()).contains("DEVICE_KEY_INVALID");
     }
 
     private static String makeScreenKey() {
@@ -200,11 +190,11 @@ class StaffRulesTest {
     }
 
     private static JsonObject call(HttpRequest.Builder request, String body) {
-        return accepted(StaffPagesTest.ask(node, post(request, body.replace('\'', '"'))));
+        return accepted(Librarian.ask(node, post(request, body.replace('\'', '"'))));
     }
 
     private static JsonObject get(String path) {
-        return accepted(StaffPagesTest.ask(node, node.byStaff(path)));
+        return accepted(Librarian.ask(node, node.byStaff(path)));
     }
 
     private static JsonObject accepted(HttpResponse<String> answer) {
@@ -239,7 +229,7 @@ class StaffRulesTest {
     }
 
     private static void checkLayout(String picture) {
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-" + picture + ".png"));
+        browser.picture(Librarian.PICTURES.resolve("staff-" + picture + ".png"));
         assertThat(browser.barriers()).isEqualTo(List.of());
         assertThat(browser.isWiderThanWindow()).isFalse();
     }

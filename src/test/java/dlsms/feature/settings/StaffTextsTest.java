@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.browser.Browser;
 import dlsms.http.JsonCalls;
 import dlsms.http.OnOneNode;
-import dlsms.pages.StaffPagesTest;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +23,8 @@ class StaffTextsTest extends OnOneNode {
 
     @Test
     void staffChangeTextsAndAddALanguage() throws Exception {
-        try (var browser = new Browser(folder.resolve("profile"), 1280, 900)) {
-            StaffPagesTest.signIn(node, browser);
+        try (var browser = new Browser(1280, 900)) {
+            Librarian.signIn(node, browser);
             browser.open(node.uri("/staff#texts"));
             browser.pressText("Edit paragraph");
             save(browser, "Questions?\nAsk at the <b>desk</b>.");
@@ -43,8 +43,7 @@ class StaffTextsTest extends OnOneNode {
             browser.pressText("Add a language");
             browser.fill("dialog [name=tag]", "cy");
             browser.find("dialog [type=file]")
-                    .sendKeys(Files.writeString(folder.resolve("cy.json"), TextsOverHttpTest.WELSH)
-                            .toString());
+                    .upload(Files.writeString(folder.resolve("cy.json"), TextsOverHttpTest.WELSH));
             browser.press("dialog .main");
             browser.await(".coverage", "still in English");
             browser.await(".own-texts li:first-child", "Not in use");

@@ -13,6 +13,7 @@ import dlsms.integration.auth.AccountFault;
 import dlsms.integration.auth.PasswordUse;
 import dlsms.net.tls.Authority;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -95,11 +96,12 @@ class DirectoryEncryptionTest {
     @ParameterizedTest
     @EnumSource(names = {"ACTIVE_DIRECTORY", "FREEIPA", "DS_389"})
     @NeedsBrowser
+    @Tier.Release
     void browserSignInSucceedsOrShowsThatTheAccountIsLocked(DirectoryProduct product) throws Exception {
         var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
         try (var campus = new CampusDirectory(product, secure);
                 var node = library(settings(campus, "ldaps", Optional.of(authority), false));
-                var browser = new Browser(folder.resolve("profile"), 390, 800)) {
+                var browser = new Browser(390, 800)) {
             campus.add("s77", "Ada");
             campus.add("s66", "Eve");
             campus.close(campus.entry("s66", "Eve"), AccountFault.LOCKED);
