@@ -68,7 +68,7 @@ final class ProxySignIn {
 
     private String beginSignOut(RoutingContext context, String page) {
         // Below level 3, the next request may reach a node of an earlier release, which lacks the route.
-        if (proxy.signOut().isEmpty() || !sessions.isAtLevelThree()) {
+        if (proxy.signOut().isEmpty() || !sessions.hasProxySignOutRoute()) {
             return signOutUrl(page);
         }
         SignInCookie.LEAVING.set(context);

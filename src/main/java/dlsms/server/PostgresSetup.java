@@ -1,7 +1,7 @@
 package dlsms.server;
 
 import dlsms.core.seat.Cluster;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.storage.ConsistentView;
 import dlsms.core.storage.Outbox;
 import dlsms.engine.node.Node;
@@ -53,7 +53,7 @@ final class PostgresSetup {
                 () -> ConsistentView.open(store.database()),
                 () -> store.cluster()
                         .map(Cluster::tokenSecret)
-                        .filter(any -> store.machine().level() != Level.ZERO));
+                        .filter(any -> store.machine().level().has(Behaviour.SEALED_AUDIT_LOG)));
         var projection = new Projection(url, source, ProjectionLimits.DEFAULT, committed);
         store.machine().whenChanged(projection::wake);
         return projection;

@@ -1,7 +1,7 @@
 package dlsms.service;
 
 import dlsms.core.seat.command.PrivacyCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.UserId;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,8 +30,7 @@ public final class Exports {
 
     private static <T> CompletableFuture<Result<T>> recorded(
             Gateway gateway, Call call, PrivacyCommand.NoteExport note, Result<T> export) {
-        if (note.user().equals(Optional.of(call.actor().user()))
-                || gateway.tooNew(Level.THREE).isPresent()) {
+        if (note.user().equals(Optional.of(call.actor().user())) || !gateway.has(Behaviour.AUDITED_EXPORTS)) {
             return CompletableFuture.completedFuture(export);
         }
         // The request id lets the gateway retry the write while a new leader is elected.

@@ -9,6 +9,7 @@ import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.TextRule;
@@ -80,7 +81,7 @@ public final class Gateway implements AutoCloseable {
         return Inputs.check(
                         Inputs.text(TextRule.REQUEST_ID, call.requestId()),
                         Inputs.text(TextRule.REASON, reason),
-                        tooNew(reason.isEmpty() ? Level.ZERO : Level.ONE),
+                        reason.isEmpty() ? Optional.empty() : tooNew(Behaviour.CHANGE_REASONS),
                         tooNew(command.since()))
                 .then(valid -> {
                     byte[] bytes = CommandCodec.encode(
@@ -90,10 +91,20 @@ public final class Gateway implements AutoCloseable {
                 });
     }
 
+    /** Returns whether the cluster's level has the behaviour. */
+    public boolean has(Behaviour behaviour) {
+        return machine.level().has(behaviour);
+    }
+
+    /** Returns a failure if the cluster's level doesn't have the behaviour yet. */
+    public Optional<Failure> tooNew(Behaviour needed) {
+        return tooNew(needed.level());
+    }
+
     /** Returns a failure if the cluster has not been upgraded to the needed level yet. */
     public Optional<Failure> tooNew(Level needed) {
         Level now = machine.level();
-        return now.compareTo(needed) >= 0
+        return now.supports(needed)
                 ? Optional.empty()
                 : Optional.of(new Failure.UpgradeUnderWay(now.number(), needed.number()));
     }

@@ -3,7 +3,7 @@ package dlsms.service;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.TokenStatus;
@@ -34,18 +34,19 @@ public final class Sessions {
      * releases would accept the long tokens without checking the limit or the account's permissions.
      */
     public int stayDays() {
-        return isAtLevelThree() ? (int) tokens.stayMax().toDays() : 0;
+        return gateway.has(Behaviour.STAY_SIGNED_IN) ? (int) tokens.stayMax().toDays() : 0;
     }
 
-    /** Returns whether all nodes support the session handling of level 3. */
-    public boolean isAtLevelThree() {
-        return gateway.machine().level().compareTo(Level.THREE) >= 0;
+    /** Returns whether all nodes have the route that completes a sign-out behind a proxy. */
+    public boolean hasProxySignOutRoute() {
+        return gateway.has(Behaviour.PROXY_SIGN_OUT_ROUTE);
     }
 
     /** Revokes the session that began at {@code signIn}. Below level 3, signs the user out everywhere instead. */
     public CompletableFuture<Result<User>> end(Call call, UserId user, Instant signIn) {
-        SeatCommand command =
-                isAtLevelThree() ? new PrivacyCommand.EndSession(user, signIn) : new SeatCommand.SignOut(user);
+        SeatCommand command = gateway.has(Behaviour.INDIVIDUAL_REVOCATION)
+                ? new PrivacyCommand.EndSession(user, signIn)
+                : new SeatCommand.SignOut(user);
         return gateway.change(call, command, User.class);
     }
 

@@ -12,7 +12,6 @@ import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Slot;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -65,7 +64,7 @@ final class ChangeTexts {
                 .add(
                         "as",
                         change.assignment()
-                                .filter(given -> given.since() == Level.THREE)
+                                .filter(given -> given.needsStaffRoles())
                                 .map(given -> given.role().field()))
                 .add("student ID", change.studentId())
                 .add("unlink", Optional.of(true).filter(any -> change.unlink()))

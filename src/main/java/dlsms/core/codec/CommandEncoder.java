@@ -4,6 +4,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.LendingCommand;
 import dlsms.core.seat.command.MessagingCommand;
@@ -96,7 +97,8 @@ final class CommandEncoder {
             case ImportReservations list -> target.setImportReservations(ReservationCodec.encode(list));
             case PrivacyCommand privacy -> UserCodec.put(target, privacy);
             case AccountCommand accounts -> AccountEndCodec.put(target, accounts);
-            case SeatCommand.SinceThree newer -> WishCodec.put(target, newer);
+            case SeatCommand.ReserveAny any -> target.setReserveAny(WishCodec.encode(any));
+            case DrawCommand draw -> WishCodec.put(target, draw);
             case LendingCommand lending -> target.setLending(LendingCodec.encode(lending));
             case SeatCommand.SignOut(UserId user) ->
                 target.setSignOut(SetPassword.newBuilder().setUserId(user.value()));

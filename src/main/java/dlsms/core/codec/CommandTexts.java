@@ -119,7 +119,7 @@ final class CommandTexts {
             case MessagingCommand messages -> describe(messages);
             case ImportReservations list ->
                 "import " + list.rows().size()
-                        + (list.since() == Level.TWO
+                        + (list.isPlainHistory()
                                 ? " past reservations"
                                 : " reservations, withdraw " + list.withdrawn().size());
             case PrivacyCommand.RenewCalendar(UserId user) -> "renew the calendar address of user " + user;

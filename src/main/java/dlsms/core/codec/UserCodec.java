@@ -11,7 +11,6 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
@@ -82,7 +81,7 @@ public final class UserCodec {
                 .ifPresent(accepted ->
                         record.setTermsVersion(accepted.version()).setTermsAccepted(Micros.of(accepted.time())));
         Assignment assignment = standing.access().assignment();
-        if (assignment.since() == Level.THREE) {
+        if (assignment.needsStaffRoles()) {
             record.setAssignment(encode(assignment));
         } else {
             record.addAllBranches(assignment.branches());

@@ -26,13 +26,16 @@ final class WishCodec {
 
     private WishCodec() {}
 
-    static void put(Command.Builder target, SeatCommand.SinceThree command) {
+    static ReserveAny encode(SeatCommand.ReserveAny command) {
+        return ReserveAny.newBuilder()
+                .setWish(encode(command.wish()))
+                .setTogether(command.together())
+                .setOrWait(command.orWait())
+                .build();
+    }
+
+    static void put(Command.Builder target, DrawCommand command) {
         switch (command) {
-            case SeatCommand.ReserveAny(SeatWish wish, int together, boolean orWait) ->
-                target.setReserveAny(ReserveAny.newBuilder()
-                        .setWish(encode(wish))
-                        .setTogether(together)
-                        .setOrWait(orWait));
             case DrawCommand.EnterDraw(SeatWish wish, List<DayOfWeek> weekdays) ->
                 target.setEnterDraw(entry(wish, weekdays));
             case DrawCommand.LeaveDraw(int entry) -> target.setLeaveDraw(entry);

@@ -14,7 +14,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
@@ -85,7 +85,7 @@ final class ArrivalRules {
 
     /** Returns the room reservations in the scanned area that the user may check in to as a guest. */
     private static Stream<Reservation> meetings(RuleContext context, PresenceCommand.Arrive scan) {
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.GUEST_CHECK_IN)
                 ? context.state()
                         .parties()
                         .confirmedBy(scan.user())
@@ -177,7 +177,7 @@ final class ArrivalRules {
                     if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {
                         Optional<Reservation> again = givenAgain(context, arrival, each, givenAgain);
                         again.ifPresent(givenAgain::add);
-                        if (context.isFrom(Level.THREE)) {
+                        if (context.has(Behaviour.NO_SHOW_WITHDRAWAL)) {
                             Reservation excused = each.with(Status.CANCELLED);
                             events.add(SeatEvent.Changed.updated(
                                     Cause.NO_SHOW_WITHDRAWN,
@@ -238,7 +238,9 @@ final class ArrivalRules {
      * passage ensures that passages are applied in order.
      */
     private static Instant presentSince(RuleContext context, Arrival arrival, Reservation reservation) {
-        return context.isFrom(Level.THREE) && arrival.proof() == Proof.GATE && reservation.isCheckedInByGate()
+        return context.has(Behaviour.DELAYED_GATE_REPORTS)
+                        && arrival.proof() == Proof.GATE
+                        && reservation.isCheckedInByGate()
                 ? Instant.EPOCH
                 : reservation.checkedIn().orElseThrow();
     }
@@ -265,11 +267,11 @@ final class ArrivalRules {
         var request = new SeatRequest(BookingPath.RESTORE, missed.user(), rest)
                 .with(missed.party().wish())
                 .after(made);
-        boolean isDue = context.isFrom(Level.THREE)
+        boolean isDue = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
                 ? context.now().isBefore(missed.slot().end())
                 : isInTime(context, arrival, missed);
         // Below level 3 the rules for users did not apply.
-        RuleContext asker = context.isFrom(Level.THREE)
+        RuleContext asker = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
                 ? context.by(missed.user())
                 : new RuleContext(context.state(), Actor.SYSTEM, context.now());
         boolean isPossible = isDue
@@ -303,7 +305,7 @@ final class ArrivalRules {
 
     /** Returns whether a delayed report of a gate entry checked in a user who had already left before the start. */
     private static boolean neverCame(RuleContext context, Reservation there, Instant left) {
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.DELAYED_GATE_REPORTS)
                 && there.isCheckedInByGate()
                 && left.isBefore(there.staySlot().start())
                 && !context.now().isBefore(there.slot().start());

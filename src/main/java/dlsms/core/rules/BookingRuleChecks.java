@@ -16,7 +16,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.LiveReservation;
 import dlsms.core.seat.state.RuleBook;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Rights;
@@ -45,7 +45,7 @@ public final class BookingRuleChecks {
         Optional<BookingRules> before = book.get(scope, command.terms().days());
         return book.numberFor(scope, command.terms().days())
                 .map(number -> new BookingRules(number, scope, command.values(), command.terms(), new TreeMap<>()))
-                .map(after -> context.isFrom(Level.TWO) ? after.replacing(before, context.now()) : after)
+                .map(after -> context.has(Behaviour.RULE_TERMS) ? after.replacing(before, context.now()) : after)
                 .map(after -> Decision.set(Cause.BOOKING_RULES_SET, before, after, after.isEmpty()))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
     }
@@ -134,7 +134,7 @@ public final class BookingRuleChecks {
         }
         int step = rules.get(BookingRule.START_STEP_MINUTES);
         // Below level 2 the steps were counted from midnight in UTC.
-        Instant next = state.level().compareTo(Level.TWO) >= 0
+        Instant next = state.has(Behaviour.LOCAL_START_STEPS)
                 ? calendar.nextStep(slot.start(), step)
                 : nextStepOfUtc(slot.start(), step);
         return next.equals(slot.start())
@@ -161,7 +161,7 @@ public final class BookingRuleChecks {
      * @param slot the whole time of the request, or the time that it adds to a reservation
      */
     static Optional<Outcome.Rejected> hasSeatThen(RuledRequest asked, Slot slot) {
-        if (asked.context().isFrom(Level.TWO)) {
+        if (asked.context().has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)) {
             return SeatsAtATime.refused(asked, slot);
         }
         return asked.rules().value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {

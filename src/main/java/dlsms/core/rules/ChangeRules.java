@@ -10,7 +10,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.time.Instant;
@@ -180,7 +180,7 @@ final class ChangeRules {
                 ? made.checkedInAt(context.now())
                 : made.withCheckInDeadline(checkInDeadline(context, from, made));
         boolean isUncounted = from.details().uncounted() && context.rules(there).isOn(BookingRule.SITTING_DOWN_IS_FREE);
-        if (!context.isFrom(Level.TWO)) {
+        if (!context.has(Behaviour.MOVES_CONTINUE_STAYS)) {
             return there;
         }
         Reservation next = Stays.continuing(context, from, there);
@@ -195,7 +195,7 @@ final class ChangeRules {
         if (from.slot().start().isAfter(context.now())) {
             return made.checkInDeadline();
         }
-        if (!context.isFrom(Level.THREE)) {
+        if (!context.has(Behaviour.CHECK_IN_DEADLINE_OF_NEW_SEAT)) {
             return policy.releasedAt(from);
         }
         return context.actor().staff()

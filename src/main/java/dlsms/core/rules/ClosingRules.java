@@ -14,7 +14,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Capacity;
 import dlsms.core.seat.state.LoanBook;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.time.Instant;
@@ -73,7 +73,7 @@ final class ClosingRules {
     }
 
     static Seat changed(RuleContext context, Seat before, SeatChange change) {
-        return context.isFrom(Level.THREE) ? change.of(before, context.now()) : change.of(before);
+        return context.has(Behaviour.MULTIPLE_CLOSURES) ? change.of(before, context.now()) : change.of(before);
     }
 
     /** Returns a refusal if the change of the seat is not allowed. The seat's reservations are not considered. */
@@ -101,7 +101,8 @@ final class ClosingRules {
         LoanBook book = context.state().loans();
         return after
                 .closureAddedTo(before)
-                .filter(closure -> context.isFrom(Level.THREE) && closure.end().isAfter(context.now()))
+                .filter(closure -> context.has(Behaviour.LOAN_CLOSURE_NOTICES)
+                        && closure.end().isAfter(context.now()))
                 .map(context::rest)
                 .filter(closure -> after.lentIn(closure).isPresent())
                 .stream()
@@ -133,7 +134,7 @@ final class ClosingRules {
 
     /** Withdraws the offers of a seat that has been closed. Their users keep their positions on the waitlist. */
     static List<SeatEvent> waitOn(RuleContext context, Seat changed) {
-        boolean hasOtherHours = context.isFrom(Level.THREE)
+        boolean hasOtherHours = context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS)
                 && context.state()
                         .seat(changed.id())
                         .filter(old -> context.calendar(old) != context.calendar(changed))

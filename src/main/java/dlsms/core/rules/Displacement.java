@@ -5,7 +5,7 @@ import dlsms.core.seat.Cause;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ final class Displacement {
 
     /** Adds the reservations that a change of their seat affects. Another area may have other opening hours. */
     Displacement seatChanges(Seat before, Seat after) {
-        Calendar hours = context.calendar(context.isFrom(Level.THREE) ? after : before);
+        Calendar hours = context.calendar(context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS) ? after : before);
         return add(before, after, hours);
     }
 
@@ -84,7 +84,7 @@ final class Displacement {
         if (after.isOpen(slot.start(), slot.end())) {
             return false;
         }
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.PARTIAL_DISPLACEMENT)
                 ? OpeningRules.openParts(before, slot).stream()
                         .anyMatch(part -> !after.isOpen(part.start(), part.end()))
                 : before.isOpen(slot.start(), slot.end());
@@ -136,7 +136,8 @@ final class Displacement {
     private Optional<Slot> remainder(Affected each) {
         Instant from = context.fromNow(each.reservation().slot().start());
         return each.open().stream()
-                .filter(part -> context.isFrom(Level.THREE) && part.length().compareTo(USABLE_MIN) >= 0)
+                .filter(part -> context.has(Behaviour.PARTIAL_DISPLACEMENT)
+                        && part.length().compareTo(USABLE_MIN) >= 0)
                 .filter(part -> !isSeated(each.reservation()) || part.start().equals(from))
                 .reduce((best, next) -> next.micros() > best.micros() ? next : best);
     }
@@ -158,6 +159,6 @@ final class Displacement {
     }
 
     private Reservation interrupted(Reservation reservation) {
-        return reservation.with(reservation.details().withInterrupted(context.isFrom(Level.THREE)));
+        return reservation.with(reservation.details().withInterrupted(context.has(Behaviour.PARTIAL_DISPLACEMENT)));
     }
 }

@@ -7,7 +7,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.Seat;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ final class ExtensionRules {
         return context.state().waitlist().all().stream()
                 .filter(entry -> entry.notified().isEmpty() && !entry.user().equals(asked.user()))
                 .filter(entry -> entry.seat().map(seat.id()::equals).orElseGet(() -> entry.isForPlaceOf(seat)))
-                .filter(entry -> !context.isFrom(Level.THREE)
+                .filter(entry -> !context.has(Behaviour.EXTENSIONS_IGNORE_BARRED_WAITERS)
                         || UserRules.refused(context, entry.user(), seat).isEmpty())
                 .anyMatch(entry -> entry.span()
                         .map(added::overlaps)
@@ -70,7 +70,7 @@ final class ExtensionRules {
      * because the user could reserve the longer time instead.
      */
     private static boolean counts(RuleContext context, Reservation old) {
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.COUNTED_EXTENSIONS)
                 && !context.actor().staff()
                 && !context.now().isBefore(old.slot().start());
     }

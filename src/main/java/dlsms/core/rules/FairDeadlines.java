@@ -7,7 +7,7 @@ import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class FairDeadlines {
 
     /** Returns the reservation with its deadlines postponed where necessary. */
     Reservation extended(RuleContext context, Reservation reservation) {
-        if (!context.isFrom(Level.THREE)) {
+        if (!context.has(Behaviour.FAIR_DEADLINES)) {
             return reservation;
         }
         if (reservation.isAway()) {
@@ -60,7 +60,7 @@ final class FairDeadlines {
 
     /** Returns whether the reservation ended before its user had a full check-in window. */
     boolean wasCutShort(RuleContext context, Reservation reservation) {
-        if (!context.isFrom(Level.THREE)) {
+        if (!context.has(Behaviour.FAIR_DEADLINES)) {
             return false;
         }
         Instant deadline = policy.releasedAt(reservation).orElseThrow();
@@ -93,7 +93,7 @@ final class FairDeadlines {
     }
 
     private static boolean hasStarted(RuleContext context, Reservation reservation) {
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.FAIR_DEADLINES)
                 && context.now().isAfter(reservation.staySlot().start());
     }
 

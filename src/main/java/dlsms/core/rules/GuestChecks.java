@@ -10,7 +10,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.UserId;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +37,9 @@ final class GuestChecks {
 
     private static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request) {
         // Below level 3 the rules for users did not apply to guests.
-        RuleContext asker =
-                context.isFrom(Level.THREE) ? context : new RuleContext(context.state(), Actor.SYSTEM, context.now());
+        RuleContext asker = context.has(Behaviour.RULES_BIND_GUESTS)
+                ? context
+                : new RuleContext(context.state(), Actor.SYSTEM, context.now());
         return Eligibility.refused(asker, seat, request);
     }
 
@@ -71,7 +72,7 @@ final class GuestChecks {
         Stream<Reservation> hosted = state.reservationsOf(asked.user()).stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty());
         return Stream.concat(meetings(asked), hosted)
-                .filter(each -> asked.context().isFrom(Level.THREE)
+                .filter(each -> asked.context().has(Behaviour.RULES_BIND_GUESTS)
                         ? !asked.request().isSameStay(each)
                         : !each.user().equals(asked.old().user()))
                 .map(Reservation::slot)
@@ -94,7 +95,7 @@ final class GuestChecks {
      * Staff are exempt.
      */
     static boolean releasesNeededGuest(RuleContext context, Reservation room, Party after) {
-        if (!context.isFrom(Level.THREE)
+        if (!context.has(Behaviour.BINDING_GUEST_CONFIRMATIONS)
                 || context.actor().staff()
                 || confirmations(after) >= confirmations(room.party())) {
             return false;

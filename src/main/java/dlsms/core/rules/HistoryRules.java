@@ -8,7 +8,7 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Retention;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.ReservationId;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ final class HistoryRules {
             next += 1;
         }
         List<SeatEvent> events = new ArrayList<>();
-        if (context.isFrom(Level.TWO)) {
+        if (context.has(Behaviour.ANONYMOUS_TOTALS)) {
             NamesRules.totals(context, dropped, List.of()).ifPresent(events::add);
         }
         if (next != retention.next()) {

@@ -13,7 +13,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.seat.value.WaitlistId;
@@ -44,7 +44,7 @@ final class HopelessWaits {
     /** Records which entries can be satisfied before the events are applied. Does nothing below level 2. */
     static HopelessWaits before(RuleContext context, List<SeatEvent> events) {
         var waits = new HopelessWaits(context);
-        if (context.isFrom(Level.TWO)
+        if (context.has(Behaviour.UNSATISFIABLE_WAIT_NOTICES)
                 && context.state().waitlistEntries() > 0
                 && events.stream().anyMatch(HopelessWaits::mayClose)) {
             var look = new Look(context);

@@ -17,7 +17,7 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.ImportLoans;
 import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.state.LoanBook;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
@@ -133,7 +133,7 @@ final class LoanRules {
                 .loansAt(loan.place())
                 .filter(each -> each.key().isOut())
                 .findFirst();
-        boolean hasItAlready = draft.context().isFrom(Level.THREE)
+        boolean hasItAlready = draft.context().has(Behaviour.HANDOVER_OF_KEPT_KEY)
                 && holding.filter(old -> old.user().equals(loan.user()) && old.isOver(draft.now()))
                         .isPresent();
         if (holding.isPresent() && !hasItAlready) {

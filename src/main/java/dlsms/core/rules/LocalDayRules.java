@@ -8,7 +8,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.LiveReservation;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class LocalDayRules {
      * reserve a day early by starting on the day before.
      */
     static Optional<Outcome.Rejected> tooEarlyToAsk(RuledRequest asked) {
-        Instant last = asked.context().isFrom(Level.TWO)
+        Instant last = asked.context().has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
                 ? asked.slot().end().minusNanos(1_000)
                 : asked.slot().start();
         return tooEarlyToAsk(asked.context(), asked.rules(), asked.calendar(), last);
@@ -71,7 +71,9 @@ final class LocalDayRules {
             return Optional.empty();
         }
         int days = rules.get(BookingRule.AHEAD_DAYS_MAX);
-        LocalDate day = context.isFrom(Level.TWO) ? calendar.openingDay(moment) : calendar.day(moment);
+        LocalDate day = context.has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
+                ? calendar.openingDay(moment)
+                : calendar.day(moment);
         Instant opens = rules.release(calendar, day).orElseThrow();
         return context.now().isBefore(opens)
                 ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).from(opens))
@@ -109,7 +111,7 @@ final class LocalDayRules {
         Stream<LiveReservation> then = asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX).stream()
                 .filter(each ->
                         each.overlaps(Micros.of(day.start()), Micros.of(day.end())) && counts(each, asked.now()));
-        if (!asked.context().isFrom(Level.THREE)) {
+        if (!asked.context().has(Behaviour.LINKED_STAYS)) {
             return then.filter(
                             each -> !asked.context().hasMovedOn(each.reservation(), BookingRule.DAY_RESERVATIONS_MAX))
                     .count();

@@ -11,7 +11,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.time.Duration;
@@ -56,7 +56,8 @@ final class NoShowRules {
 
     /** Returns whether the reservation was created after its own check-in deadline. */
     private static boolean wasMadeTooLate(RuleContext context, Reservation reservation) {
-        return context.isFrom(Level.TWO) && context.state().policy().isLost(reservation, reservation.created());
+        return context.has(Behaviour.LATE_RESERVATIONS_REFUSED)
+                && context.state().policy().isLost(reservation, reservation.created());
     }
 
     /** Counts a no-show, if the rules limit their number. */
@@ -163,7 +164,8 @@ final class NoShowRules {
         var pauses = new ArrayList<>(before.pauses());
         pauses.removeIf(each -> !each.end().plus(PAUSE_COUNTS).isAfter(context.now()));
         Instant until = context.now().plus(pause(rules, pauses.size()));
-        if (context.isFrom(Level.THREE) && before.suspension(until).isPresent()) {
+        if (context.has(Behaviour.LONGER_SUSPENSION_STAYS)
+                && before.suspension(until).isPresent()) {
             return before;
         }
         if (rules.text(BookingRule.FURTHER_PAUSE_DAYS).isPresent()) {
@@ -174,7 +176,7 @@ final class NoShowRules {
                 List.of(),
                 Optional.of(until),
                 pauses,
-                context.isFrom(Level.TWO) ? before.noShows() : List.of());
+                context.has(Behaviour.SUSPENSION_KEEPS_ITS_NO_SHOWS) ? before.noShows() : List.of());
     }
 
     /**

@@ -5,7 +5,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class OfferChecks {
      * @param free the time that would be offered
      */
     static boolean canTake(RuleContext asked, Seat seat, WaitlistEntry entry, Slot free, DoneSoFar done) {
-        if (!asked.isFrom(Level.THREE)) {
+        if (!asked.has(Behaviour.OFFERS_RESPECT_LIMITS)) {
             return true;
         }
         RuleContext context = asked.by(entry.user());
@@ -57,7 +57,7 @@ final class OfferChecks {
      * reservation keeps all its time, and before its start it also gains the requested time.
      */
     static Optional<SeatCommand.Move> asMove(RuleContext context, SeatCommand.Reserve command) {
-        if (!context.isFrom(Level.THREE)
+        if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
                 || context.state().offersOf(command.seat()).isEmpty()) {
             return Optional.empty();
         }

@@ -12,7 +12,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -38,8 +38,8 @@ final class OfferRules {
     /** Offers the remaining time of a released reservation to the oldest matching waitlist entry. */
     static List<SeatEvent> seatFreed(RuleContext context, Reservation given, DoneSoFar done) {
         // Skip the user who has just given up the seat, except at level 0.
-        Predicate<WaitlistEntry> others =
-                entry -> context.state().level() == Level.ZERO || !entry.user().equals(given.user());
+        Predicate<WaitlistEntry> others = entry ->
+                !context.has(Behaviour.NO_OFFER_OF_OWN_SEAT) || !entry.user().equals(given.user());
         return tellNext(context, new Free(given.seat(), given.slot()), others, done);
     }
 

@@ -13,7 +13,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.state.RuleBook;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,7 +83,9 @@ final class PartyRules {
         var named = new LinkedHashSet<Guest>();
         return wish.guests().stream()
                 // Below level 3 a user may have only one entry.
-                .map(guest -> context.isFrom(Level.THREE) ? guest.unanswered() : Guest.invited(guest.user(), false))
+                .map(guest -> context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
+                        ? guest.unanswered()
+                        : Guest.invited(guest.user(), false))
                 .filter(guest -> guest.user().equals(host)
                         || !named.add(guest)
                         || context.state().user(guest.user()).isEmpty())
@@ -162,7 +164,7 @@ final class PartyRules {
 
     /** Returns whether the actor is a confirmed guest, who may check in on behalf of the host. */
     static boolean isByGuest(RuleContext context, Reservation room) {
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.GUEST_CHECK_IN)
                 && room.party().isConfirmedBy(context.actor().user());
     }
 
@@ -202,7 +204,7 @@ final class PartyRules {
 
     /** Keeps a guest's answer. From level 3 on, it does not carry over to another identifier of the same user. */
     private static Guest withKnownAnswer(RuleContext context, Party known, Guest named) {
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
                 ? known.entry(named).orElse(named.unanswered())
                 : known.guest(named.user()).orElse(named);
     }

@@ -18,7 +18,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.LiveReservation;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -218,7 +218,7 @@ final class PeriodRules {
 
     /** Returns whether the reservation and its continuation count as one under the limit. */
     private static boolean goesOn(RuleContext context, BookingRule limit, Reservation left, Decision decision) {
-        return !context.isFrom(Level.TWO)
+        return !context.has(Behaviour.LIMITS_PER_PLACE)
                 || decision.events().stream()
                         .flatMap(event -> event.changed().stream())
                         .filter(changed -> changed.before().isEmpty() && changed.record() instanceof Reservation)
@@ -242,7 +242,7 @@ final class PeriodRules {
             boolean goesOn = cause == Cause.MOVED && goesOn(context, kind.reservationsMax(), over, decision);
             PeriodUse.Amount counted = goesOn || over.details().interrupted() ? amount.goingOn() : amount;
             return Stream.of(
-                    context.isFrom(Level.TWO)
+                    context.has(Behaviour.LIMITS_PER_PLACE)
                             ? PeriodUse.at(Scope.of(seat), kind, first, counted)
                             : PeriodUse.somewhere(first, counted));
         });

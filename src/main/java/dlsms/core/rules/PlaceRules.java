@@ -7,7 +7,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.PlaceTable;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import java.util.Optional;
 
 /** Changes the names and details of the library, its branches and its areas. */
@@ -19,7 +19,7 @@ final class PlaceRules {
         return context.at(
                 command.scope(),
                 // Below level 2 only branches and areas have details.
-                scope -> scope.branch().isEmpty() && !context.isFrom(Level.TWO)
+                scope -> scope.branch().isEmpty() && !context.has(Behaviour.LIBRARY_DETAILS)
                         ? Decision.of(Refusal.BRANCH_UNKNOWN.rejected())
                         : change(context, Cause.PLACE_CHANGED, command.change(), scope));
     }

@@ -11,7 +11,7 @@ import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
@@ -59,7 +59,7 @@ final class ReservationRules {
 
     /** Refuses a reservation whose check-in deadline has already passed. */
     Optional<Outcome.Rejected> lost(RuleContext context, Reservation made) {
-        return context.isFrom(Level.TWO) && policy.isLost(made, context.now())
+        return context.has(Behaviour.LATE_RESERVATIONS_REFUSED) && policy.isLost(made, context.now())
                 ? Optional.of(Refusal.STARTED_TOO_LONG_AGO
                         .rejected(policy.noShowGrace().toMinutes())
                         .from(context.now()))
@@ -85,7 +85,7 @@ final class ReservationRules {
             }
             made.add(PartyRules.with(context, next, command.party()));
         }
-        if (context.isFrom(Level.THREE) && made.size() > 1) {
+        if (context.has(Behaviour.RESERVATION_SERIES) && made.size() > 1) {
             Optional<ReservationId> series = Optional.of(made.getFirst().id());
             made.replaceAll(each -> each.with(each.details().withSeries(series)));
         }
@@ -150,12 +150,12 @@ final class ReservationRules {
             if (found.isAway()) {
                 return comeBack(context, found, command.proof());
             }
-            if (context.isFrom(Level.THREE)
+            if (context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
                     && found.status() == Status.CHECKED_IN
                     && (found.isCheckedInByGate() || found.details().noCheckIn())) {
                 return Decision.of(new Outcome.CheckedIn(found)); // the user can't know of an automatic check-in
             }
-            if (context.isFrom(Level.THREE)
+            if (context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
                     && found.status() == Status.CHECKED_IN
                     && !found.party().confirmedGuests().isEmpty()) {
                 return Decision.of(new Outcome.CheckedIn(found)); // another member of the group has checked in
@@ -186,7 +186,7 @@ final class ReservationRules {
         Instant from = BookingRuleChecks.checkInFrom(context, reservation);
         if (context.now().isBefore(from)) {
             var early = Refusal.TOO_EARLY_TO_CHECK_IN.rejected();
-            return Decision.of(context.state().level() == Level.ZERO ? early : early.from(from));
+            return Decision.of(context.has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? early.from(from) : early);
         }
         if (!context.now().isBefore(reservation.slot().end())) {
             return Decision.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected());

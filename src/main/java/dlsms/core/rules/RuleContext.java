@@ -13,7 +13,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.LiveReservation;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -55,15 +55,16 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
     BookingRules binding(Reservation reservation) {
         return actor.staff() ? BookingRules.NONE : rules(reservation);
     }
-    /** Returns whether the cluster has reached the level. */
-    boolean isFrom(Level level) {
-        return state.level().compareTo(level) >= 0;
+    /** Returns whether the cluster has the behaviour. */
+    boolean has(Behaviour behaviour) {
+        return state.has(behaviour);
     }
 
     /** Returns whether the user exists. Below level 3 an erased account counts as existing. */
     boolean hasAccount(UserId id) {
         Optional<User> user = state.user(id);
-        return user.isPresent() && !(isFrom(Level.THREE) && user.get().isErased());
+        return user.isPresent()
+                && !(has(Behaviour.ERASED_ACCOUNTS_ARE_UNKNOWN) && user.get().isErased());
     }
 
     /** Returns the user with all sessions ended. */
@@ -101,7 +102,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
 
     /** Returns whether both seats take their value for a limit from the same scope. Always true below level 2. */
     boolean isSameLimit(BookingRule limit, UserId user, SeatId one, SeatId other) {
-        return !isFrom(Level.TWO) || setFor(limit, one, user).equals(setFor(limit, other, user));
+        return !has(Behaviour.LIMITS_PER_PLACE) || setFor(limit, one, user).equals(setFor(limit, other, user));
     }
 
     private Optional<Scope> setFor(BookingRule limit, SeatId seat, UserId user) {
@@ -129,7 +130,9 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
      * excluding areas with their own value. Below level 2 all reservations count.
      */
     List<LiveReservation> countedWith(BookingRule limit, Seat seat, UserId user, List<LiveReservation> others) {
-        if (others.isEmpty() || !isFrom(Level.TWO) || !state.rules().dependsOnPlace(limit)) {
+        if (others.isEmpty()
+                || !has(Behaviour.LIMITS_PER_PLACE)
+                || !state.rules().dependsOnPlace(limit)) {
             return others;
         }
         Optional<Scope> place = setFor(limit, Scope.of(seat), user);
@@ -153,17 +156,17 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
      */
     Optional<Outcome.Rejected> refuses(Policy policy, Seat seat, Slot slot) {
         return policy.refuses(slot, calendar(seat), now)
-                .map(refused -> state.level() == Level.ZERO ? refused.from(Optional.empty()) : refused);
+                .map(refused -> has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? refused : refused.from(Optional.empty()));
     }
 
     /** Returns the stored spelling of a branch name. Level 0 uses names as typed. */
     String branch(String typed) {
-        return state.level() == Level.ZERO ? typed : state.places().branch(typed);
+        return has(Behaviour.STORED_PLACE_SPELLING) ? state.places().branch(typed) : typed;
     }
 
     /** Returns the stored spelling of an area name. Level 0 uses names as typed. */
     String area(String typed) {
-        return state.level() == Level.ZERO ? typed : state.places().area(typed);
+        return has(Behaviour.STORED_PLACE_SPELLING) ? state.places().area(typed) : typed;
     }
 
     /**
@@ -171,7 +174,9 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
      * start at the full minute, and the previous user may have left within that minute.
      */
     Slot sinceFree(SeatId seat, Slot slot) {
-        if (!isFrom(Level.TWO) || !slot.start().isBefore(now) || !slot.end().isAfter(now)) {
+        if (!has(Behaviour.STARTED_SLOTS_ADJUSTED)
+                || !slot.start().isBefore(now)
+                || !slot.end().isAfter(now)) {
             return slot;
         }
         Optional<Instant> left =
@@ -181,7 +186,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
 
     /** Returns the slot as it is compared with length limits: seconds are ignored if it has begun. */
     Slot inMinutes(Slot slot) {
-        return !isFrom(Level.TWO) || slot.start().isAfter(now) ? slot : slot.inMinutes();
+        return !has(Behaviour.STARTED_SLOTS_ADJUSTED) || slot.start().isAfter(now) ? slot : slot.inMinutes();
     }
 
     /** Returns the part of a slot that is not in the past. */

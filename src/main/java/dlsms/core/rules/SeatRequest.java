@@ -6,7 +6,7 @@ import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.LiveReservation;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.util.List;
@@ -47,8 +47,8 @@ record SeatRequest(
 
     /** Returns the reservation that this request continues, if it has started. Always empty below level 3. */
     Optional<Reservation> startedStay(RuleContext context) {
-        return instead.filter(
-                old -> context.isFrom(Level.THREE) && !old.slot().start().isAfter(context.now()));
+        return instead.filter(old ->
+                context.has(Behaviour.LINKED_STAYS) && !old.slot().start().isAfter(context.now()));
     }
 
     /** Returns whether the reservation belongs to the stay that the request continues. */
@@ -76,7 +76,8 @@ record SeatRequest(
         boolean isCounted = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
                 || LocalDayRules.limitsUse(rules)
-                || context.isFrom(Level.TWO) && context.state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX);
+                || context.has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)
+                        && context.state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX);
         return isCounted ? others(context.state()) : List.of();
     }
 

@@ -155,9 +155,6 @@ public final class SeatRules {
             case SeatCommand.ReserveSeveral several ->
                 reservations.reserveSeveral(context, BookingPath.RESERVE, several);
             case SeatCommand.ReserveAny any -> anySeat.reserve(context, any);
-            case DrawCommand.EnterDraw enter -> DrawEntryRules.enter(context, enter);
-            case DrawCommand.LeaveDraw leave -> DrawEntryRules.leave(context, leave);
-            case DrawCommand.ServeDraw _ -> Decision.of(new Outcome.Done()); // see apply
             case SeatCommand.JoinWaitlist join -> waitlist.join(context, join);
             case SeatCommand.LeaveWaitlist leave -> waitlist.leave(context, leave);
             case SeatCommand.Notify notify -> waitlist.notify(context, notify);
@@ -183,13 +180,13 @@ public final class SeatRules {
             case SeatCommand.SetTexts set -> OwnTextRules.set(context, set);
             case SeatCommand.ChangePlace change -> PlaceRules.change(context, change);
             case SeatCommand.RenewTimeZone renew -> OpeningRules.renew(context, renew);
-            case SeatCommand.SinceTwo newer -> decide(context, newer);
+            case SeatCommand.OfFeature feature -> decide(context, feature);
             case SeatCommand.SetTimeBack back -> TimeRules.setBack(context, back);
             case SeatCommand.RaiseLevel raise -> LevelRules.raise(context, raise);
         };
     }
 
-    private Decision decide(RuleContext context, SeatCommand.SinceTwo command) {
+    private Decision decide(RuleContext context, SeatCommand.OfFeature command) {
         return switch (command) {
             case SeatCommand.OwnMessages own -> UserRules.decide(context, own);
             case NamesCommand old -> names.decide(context, old);
@@ -201,6 +198,9 @@ public final class SeatRules {
             case AccountCommand accounts -> AccountEndRules.decide(context, accounts);
             case LoanCommand loan -> loans.decide(context, loan);
             case AllocationCommand allocation -> allocations.decide(context, allocation);
+            case DrawCommand.EnterDraw enter -> DrawEntryRules.enter(context, enter);
+            case DrawCommand.LeaveDraw leave -> DrawEntryRules.leave(context, leave);
+            case DrawCommand.ServeDraw _ -> Decision.of(new Outcome.Done()); // see apply
         };
     }
 }

@@ -6,7 +6,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.LiveReservation;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
 import java.time.Instant;
@@ -41,7 +41,7 @@ final class SeatsAtATime {
                 held.add(new Held(then.slot(), max(asked.context().rules(then))));
             }
         }
-        if (asked.context().isFrom(Level.THREE)
+        if (asked.context().has(Behaviour.RULES_BIND_GUESTS)
                 && asked.context().state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX)) {
             held.addAll(meetings(asked, slot));
         }

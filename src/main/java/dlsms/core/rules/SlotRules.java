@@ -10,7 +10,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.RuleText;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -76,7 +76,7 @@ public final class SlotRules {
      */
     private static List<Slot> slots(SeatState state, String text, Calendar calendar, Instant moment) {
         List<Slot> whole = around(text, calendar, moment);
-        return state.level().compareTo(Level.THREE) < 0
+        return !state.has(Behaviour.PARTLY_OPEN_FIXED_SLOTS)
                 ? whole
                 : whole.stream()
                         .flatMap(

@@ -19,7 +19,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.state.SeatIndex;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -199,7 +199,7 @@ final class SpanOffers {
 
     /** Reconsiders the entries of users whose reservation or offer has ended, because they may now take a free seat. */
     private void reconsiderLeavers() {
-        if (context.isFrom(Level.THREE)) {
+        if (context.has(Behaviour.WAITLIST_REVIEW)) {
             leaving.values().stream()
                     .flatMap(SortedSet::stream)
                     .flatMap(user -> context.state().waitlistOf(user).stream())

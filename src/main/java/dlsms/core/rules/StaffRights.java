@@ -23,7 +23,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.LoanBook;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Rights;
@@ -68,7 +68,7 @@ final class StaffRights {
      * received while the command was on its way to the log.
      */
     private static Rights rights(SeatState state, User user) {
-        return state.level().compareTo(Level.THREE) >= 0 ? user.rights() : Rights.of(Role.STUDENT, user.assignment());
+        return state.has(Behaviour.RIGHTS_FOLLOW_ACCOUNT) ? user.rights() : Rights.of(Role.STUDENT, user.assignment());
     }
 
     /** Returns whether a command about a branch goes beyond the work at its desk. */

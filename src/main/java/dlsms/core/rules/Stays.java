@@ -4,7 +4,7 @@ import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Stay;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import java.time.Instant;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class Stays {
     }
 
     private static Reservation with(RuleContext context, Reservation reservation, Stay stay) {
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.LINKED_STAYS)
                 ? reservation.with(reservation.details().with(stay))
                 : reservation;
     }

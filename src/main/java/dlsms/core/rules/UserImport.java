@@ -12,7 +12,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.Capacity;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TypedText;
@@ -79,7 +79,7 @@ final class UserImport {
     /** Takes the card that a row gives to the user from whoever had it, because the university's list is decisive. */
     private void takeCard(User user, UserChange change) {
         String card = change.texts().getOrDefault(ProfileField.CARD, "");
-        if (!context.isFrom(Level.THREE)
+        if (!context.has(Behaviour.UNIQUE_CARDS)
                 || TypedText.key(card).isEmpty()
                 || TypedText.same(card, user.standing().card())) {
             return;

@@ -14,7 +14,7 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
@@ -78,10 +78,11 @@ final class UserRules {
      * block and its rights before.
      */
     static User applied(RuleContext context, UserChange change, User before) {
-        User after = (context.isFrom(Level.THREE) ? withStoredNames(context, change) : change).of(before);
+        User after = (context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS) ? withStoredNames(context, change) : change)
+                .of(before);
         boolean isOldBlock =
                 isBlockedStaff(before) && !before.standing().access().rightsBlocked();
-        boolean withholds = context.isFrom(Level.THREE) && isBlockedStaff(after) && !isOldBlock;
+        boolean withholds = context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS) && isBlockedStaff(after) && !isOldBlock;
         AccountAccess access = countedChanges(context, before, after)
                 .withRightsBlocked(withholds)
                 .withEmailUntrusted(before.standing().access().emailUntrusted() && haveSameEmail(before, after));
@@ -102,7 +103,7 @@ final class UserRules {
         boolean ofId = !TypedText.same(before.studentId(), after.studentId());
         boolean ofEmail = !email.isEmpty()
                 && !TypedText.same(email, after.standing().profile().get(ProfileField.EMAIL));
-        return context.isFrom(Level.THREE) ? access.withChangesCounted(ofId, ofEmail) : access;
+        return context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER) ? access.withChangesCounted(ofId, ofEmail) : access;
     }
 
     private static UserChange withStoredNames(RuleContext context, UserChange change) {
@@ -117,7 +118,7 @@ final class UserRules {
     /** Returns the other accounts that have the card which the change gives to the user. Empty below level 3. */
     static List<User> holdersOfNewCard(RuleContext context, User user, UserChange change) {
         String card = change.texts().getOrDefault(ProfileField.CARD, "");
-        return context.isFrom(Level.THREE)
+        return context.has(Behaviour.UNIQUE_CARDS)
                         && !TypedText.same(card, user.standing().card())
                 ? context.state().accounts().withCard(card)
                 : List.of();

@@ -8,7 +8,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class WaitlistReview {
      * @return the further events that were applied
      */
     static List<SeatEvent> apply(RuleContext context, List<SeatEvent> events, Consumer<SeatEvent> happens) {
-        if (!context.isFrom(Level.THREE) || context.state().waitlistEntries() == 0) {
+        if (!context.has(Behaviour.WAITLIST_REVIEW) || context.state().waitlistEntries() == 0) {
             return List.of();
         }
         var review = new WaitlistReview(context, happens);

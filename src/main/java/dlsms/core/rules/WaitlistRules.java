@@ -12,7 +12,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.seat.value.WaitlistId;
@@ -83,7 +83,7 @@ final class WaitlistRules {
 
     /** Returns the existing entry if the user joins again with the same request. */
     private static Optional<Outcome> waitsAlready(SeatState state, WaitlistEntry entry) {
-        return state.level() == Level.ZERO
+        return !state.has(Behaviour.IDEMPOTENT_WAITLIST_JOIN)
                 ? Optional.empty()
                 : state.waitlistOf(entry.user()).stream()
                         .filter(other -> other.notified().isEmpty() && other.isLike(entry))

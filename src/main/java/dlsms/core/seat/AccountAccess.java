@@ -1,7 +1,6 @@
 package dlsms.core.seat;
 
 import dlsms.core.seat.value.Assignment;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.StableHash;
 import java.time.Instant;
@@ -98,7 +97,7 @@ public record AccountAccess(
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
     public void hashInto(StableHash hash) {
         assignment.branches().forEach(hash::add);
-        if (assignment.since() == Level.THREE) {
+        if (assignment.needsStaffRoles()) {
             hash.add(assignment.role().name()).add(assignment.everywhere());
         }
         if (rightsBlocked) {

@@ -1,6 +1,6 @@
 package dlsms.core.seat;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.VersionedField;
 import java.util.List;
 import java.util.Locale;
@@ -11,20 +11,20 @@ import java.util.Locale;
  */
 public enum AccountFlag implements VersionedField {
     /** Staff have blocked the user from reserving. */
-    BLOCKED(Level.ONE);
+    BLOCKED(Behaviour.ACCOUNT_MANAGEMENT);
 
     /** The flags added after level 1. Older releases don't hash them, and exports put their columns last. */
-    public static final List<AccountFlag> ADDED = VersionedField.added(values());
+    public static final List<AccountFlag> ADDED = VersionedField.addedAfter(Behaviour.ACCOUNT_MANAGEMENT, values());
 
-    private final Level since;
+    private final Behaviour behaviour;
 
-    AccountFlag(Level since) {
-        this.since = since;
+    AccountFlag(Behaviour behaviour) {
+        this.behaviour = behaviour;
     }
 
     @Override
-    public Level since() {
-        return since;
+    public Behaviour behaviour() {
+        return behaviour;
     }
 
     @Override

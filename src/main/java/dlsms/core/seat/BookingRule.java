@@ -1,5 +1,6 @@
 package dlsms.core.seat;
 
+import dlsms.core.seat.value.Behaviour;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -143,7 +144,7 @@ public enum BookingRule {
     ROOM_QUESTION(RuleText.QUESTION);
 
     private static final int DAY_MINUTES = 1_440;
-    private static final int LEVEL_ONE_STEP_MINUTES_MAX = 60;
+    private static final int BASIC_STEP_MINUTES_MAX = 60;
 
     private final Kind kind;
     private final int min;
@@ -179,14 +180,14 @@ public enum BookingRule {
         this.text = text;
     }
 
-    /** Returns whether a cluster at level 1 supports all of these rules and values. */
-    public static boolean areOfLevelOne(Map<BookingRule, Integer> values) {
+    /** Returns whether all of these rules and values need only {@link Behaviour#BOOKING_RULES}. */
+    public static boolean areBasic(Map<BookingRule, Integer> values) {
         return values.keySet().stream().allMatch(rule -> rule.compareTo(HOLD_MINUTES) <= 0)
-                && values.getOrDefault(START_STEP_MINUTES, 1) <= LEVEL_ONE_STEP_MINUTES_MAX;
+                && values.getOrDefault(START_STEP_MINUTES, 1) <= BASIC_STEP_MINUTES_MAX;
     }
 
-    /** Returns whether any of these rules needs level 3. */
-    public static boolean needLevelThree(Map<BookingRule, ?> values) {
+    /** Returns whether any of these rules needs {@link Behaviour#FURTHER_BOOKING_RULES}. */
+    public static boolean includeFurtherRules(Map<BookingRule, ?> values) {
         return values.keySet().stream().anyMatch(rule -> rule.compareTo(GAP_MINUTES) >= 0);
     }
 

@@ -1,8 +1,6 @@
 package dlsms.core.seat;
 
-import dlsms.core.seat.value.Level;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The number of people and the guests requested for a reservation.
@@ -26,14 +24,6 @@ public record PartyWish(int people, List<Guest> guests, String roomAnswer) {
 
     public PartyWish(int people, List<Guest> guests) {
         this(people, guests, "");
-    }
-
-    /** Returns the level that a command needs because of this wish, if any. */
-    public Optional<Level> since() {
-        if (!roomAnswer.isEmpty()) {
-            return Optional.of(Level.THREE);
-        }
-        return isAlone() ? Optional.empty() : Optional.of(Level.TWO);
     }
 
     public boolean isAlone() {

@@ -1,5 +1,6 @@
 package dlsms.core.seat;
 
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.MessagePriority;
 import dlsms.core.seat.value.NoticeId;
 import dlsms.core.seat.value.ReservationId;
@@ -316,8 +317,8 @@ public record PersonalNotice(
             };
         }
 
-        /** Returns whether only nodes of level 3 know the kind. */
-        public boolean needsLevelThree() {
+        /** Returns whether the kind needs {@link Behaviour#EXTENDED_NOTICES}. */
+        public boolean isExtended() {
             return isOptional() || isOnlyForWebhooks() || this == OWN_ACCEPTED || this == OWN_DECLINED;
         }
 

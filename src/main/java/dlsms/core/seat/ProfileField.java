@@ -1,6 +1,6 @@
 package dlsms.core.seat;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.TextField;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.TypedText;
@@ -16,24 +16,24 @@ import java.util.regex.Pattern;
  */
 public enum ProfileField implements TextField {
     /** The user's group, such as doctoral, which can have its own booking rules. Case-insensitive. */
-    GROUP(TextRule.GROUP, Level.ONE),
+    GROUP(TextRule.GROUP, Behaviour.ACCOUNT_MANAGEMENT),
     /** The number of the library card. */
-    CARD(TextRule.CARD, Level.ONE),
+    CARD(TextRule.CARD, Behaviour.ACCOUNT_MANAGEMENT),
     EMAIL(
             TextRule.EMAIL,
-            Level.TWO,
+            Behaviour.MESSAGES,
             "[^\\s@<>,;:\"()]+@[^\\s@<>,;:\"()]+",
             "email must be one address, such as ann@uni.example"),
     /** The user's preferred language for messages. */
     LANGUAGE(
             TextRule.LANGUAGE,
-            Level.TWO,
+            Behaviour.MESSAGES,
             "[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8})*",
             "language must be a code, such as en, de or zh-Hant"),
     /** The user's choice of message channels, in the format of {@link MessageChoices}. */
     MESSAGES(
             TextRule.MESSAGES,
-            Level.TWO,
+            Behaviour.MESSAGES,
             MessageChoices.FORM,
             "messages must be choices such as 'offers:mail+phone reminders:none', each group once");
 
@@ -41,27 +41,27 @@ public enum ProfileField implements TextField {
      * The fields added after level 1. Older nodes hash a user without them, and exports put their columns last for
      * programs that read columns by position.
      */
-    public static final List<ProfileField> ADDED = VersionedField.added(values());
+    public static final List<ProfileField> ADDED = VersionedField.addedAfter(Behaviour.ACCOUNT_MANAGEMENT, values());
 
     /** The fields that control messages to a user. Users may change these fields themselves. */
     public static final List<ProfileField> WRITING = List.of(EMAIL, LANGUAGE, MESSAGES);
 
     private final TextRule rule;
-    private final Level since;
+    private final Behaviour behaviour;
     private final Pattern form;
     private final String formatError;
 
-    ProfileField(TextRule rule, Level since) {
-        this(rule, since, ".*", "");
+    ProfileField(TextRule rule, Behaviour behaviour) {
+        this(rule, behaviour, ".*", "");
     }
 
     /**
      * @param form a regular expression that valid values match
      * @param formatError the error message for a value that doesn't match
      */
-    ProfileField(TextRule rule, Level since, String form, String formatError) {
+    ProfileField(TextRule rule, Behaviour behaviour, String form, String formatError) {
         this.rule = rule;
-        this.since = since;
+        this.behaviour = behaviour;
         this.form = Pattern.compile(form);
         this.formatError = formatError;
     }
@@ -85,8 +85,8 @@ public enum ProfileField implements TextField {
     }
 
     @Override
-    public Level since() {
-        return since;
+    public Behaviour behaviour() {
+        return behaviour;
     }
 
     /** Normalizes user input for storage. */

@@ -1,6 +1,6 @@
 package dlsms.core.seat;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.StableHash;
@@ -135,7 +135,7 @@ public record SeatDetails(
         texts.forEach((field, text) -> hash.add(field.name()).add(text));
         lent.forEach(slot -> hash.add("lent").add(Micros.of(slot.start())).add(Micros.of(slot.end())));
         quantities.forEach((field, value) -> {
-            if (field.since() != Level.ONE) {
+            if (field.behaviour() != Behaviour.SEAT_DETAILS) {
                 hash.add(field.name()).add(value);
             }
         });

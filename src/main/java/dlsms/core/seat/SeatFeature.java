@@ -1,6 +1,6 @@
 package dlsms.core.seat;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.VersionedField;
 import java.util.Arrays;
 import java.util.Locale;
@@ -20,8 +20,8 @@ public enum SeatFeature implements VersionedField {
     GROUP_ROOM;
 
     @Override
-    public Level since() {
-        return this == GROUP_ROOM ? Level.TWO : Level.ONE;
+    public Behaviour behaviour() {
+        return this == GROUP_ROOM ? Behaviour.GROUP_ROOMS : Behaviour.SEAT_DETAILS;
     }
 
     @Override

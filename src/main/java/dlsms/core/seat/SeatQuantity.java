@@ -1,6 +1,6 @@
 package dlsms.core.seat;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.VersionedField;
 import java.util.Locale;
 
@@ -10,16 +10,16 @@ import java.util.Locale;
  */
 public enum SeatQuantity implements VersionedField {
     /** The number of people who fit at the seat, such as in a group room. */
-    PEOPLE(1, 1_000, Level.ONE);
+    PEOPLE(1, 1_000, Behaviour.SEAT_DETAILS);
 
     private final int usual;
     private final int max;
-    private final Level since;
+    private final Behaviour behaviour;
 
-    SeatQuantity(int usual, int max, Level since) {
+    SeatQuantity(int usual, int max, Behaviour behaviour) {
         this.usual = usual;
         this.max = max;
-        this.since = since;
+        this.behaviour = behaviour;
     }
 
     /** Returns the default value. */
@@ -33,8 +33,8 @@ public enum SeatQuantity implements VersionedField {
     }
 
     @Override
-    public Level since() {
-        return since;
+    public Behaviour behaviour() {
+        return behaviour;
     }
 
     @Override

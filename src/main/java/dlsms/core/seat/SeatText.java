@@ -1,6 +1,6 @@
 package dlsms.core.seat;
 
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.TextField;
 import dlsms.core.seat.value.TextRule;
 
@@ -24,7 +24,7 @@ public enum SeatText implements TextField {
     }
 
     @Override
-    public Level since() {
-        return Level.TWO;
+    public Behaviour behaviour() {
+        return Behaviour.SEAT_NOTES;
     }
 }

@@ -4,7 +4,7 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.state.UnusedAccounts;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.UserId;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -48,8 +48,7 @@ public final class AccountWatch {
 
     void publish(SeatState state) {
         countsUse = state.accounts().ending() > 0 || UnusedAccounts.of(state).isPresent();
-        needsReview =
-                countsUse || state.accounts().erased() > 0 && state.level().compareTo(Level.TWO) >= 0;
+        needsReview = countsUse || state.accounts().erased() > 0 && state.has(Behaviour.ACCOUNT_REMOVAL);
     }
 
     /** Returns whether an account with this number existed and has been removed. */

@@ -5,6 +5,7 @@ import dlsms.core.seat.KeptNames;
 import dlsms.core.seat.UpgradeHold;
 import dlsms.core.seat.state.LastIds;
 import dlsms.core.seat.state.Retention;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.engine.raft.LogPosition;
@@ -55,9 +56,10 @@ final class AppliedRecords {
      * otherwise ignore the level and diverge from the other nodes.
      */
     static byte[] framed(AppliedRecord record) {
-        return record.getLevel() == Level.ZERO.number()
-                ? Frame.wrap(MetaKey.APPLIED, record.toByteArray())
-                : Frame.wrapBeyondFirstRelease(MetaKey.APPLIED, record.toByteArray());
+        // A level that this release doesn't know is above 0 too.
+        return Level.of(record.getLevel()).orElse(Level.NEWEST).has(Behaviour.STORED_LEVEL)
+                ? Frame.wrapBeyondFirstRelease(MetaKey.APPLIED, record.toByteArray())
+                : Frame.wrap(MetaKey.APPLIED, record.toByteArray());
     }
 
     static byte[] framed(AppliedState applied) {

@@ -43,7 +43,7 @@ public record AppliedState(
                 eventsHash,
                 lastIds,
                 retention,
-                Level.ZERO,
+                Level.OLDEST,
                 UpgradeHold.NONE,
                 LatestTimeReset.NEVER,
                 Instant.EPOCH,

@@ -4,7 +4,7 @@ import dlsms.core.codec.UserCodec;
 import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.User;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.wire.command.WebhookRecord;
 import dlsms.wire.command.WebhookRecords;
@@ -73,7 +73,7 @@ final class KeyWithdrawals {
     }
 
     private AccountStanding standing(User user) {
-        if (user.isErased() || !isFrom(Level.ONE)) { // level 0 has neither keys nor sign-outs
+        if (user.isErased() || !has(Behaviour.SIGN_OUT_EVERYWHERE)) { // level 0 has neither keys nor sign-outs
             return user.standing();
         }
         if (withdrawsAll) {
@@ -99,7 +99,8 @@ final class KeyWithdrawals {
         boolean isRestricted = !later.rights().include(user.rights())
                 || later.standing().blocked() && !user.standing().blocked();
         return OwnIds.isProgram(user.studentId()) && isRestricted
-                || !isFrom(Level.THREE) && later.standing().access().calendarRenewals() > 0;
+                || !has(Behaviour.INDIVIDUAL_REVOCATION)
+                        && later.standing().access().calendarRenewals() > 0;
     }
 
     // Keys are bound to the exact time of the last sign-out, so copying it also keeps their replacements valid.
@@ -117,7 +118,7 @@ final class KeyWithdrawals {
     }
 
     private AccountAccess limitedTo(AccountAccess access, AccountAccess later) {
-        if (!isFrom(Level.THREE) || access.equals(later)) {
+        if (!has(Behaviour.INDIVIDUAL_REVOCATION) || access.equals(later)) {
             return access;
         }
         AccountAccess limited =
@@ -143,8 +144,8 @@ final class KeyWithdrawals {
                         || user.standing().blocked() != later.standing().blocked());
     }
 
-    private boolean isFrom(Level level) {
-        return backup.applied().level().compareTo(level) >= 0;
+    private boolean has(Behaviour behaviour) {
+        return backup.applied().level().has(behaviour);
     }
 
     private Stream<User> newerUsers() {

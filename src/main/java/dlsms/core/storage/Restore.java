@@ -3,7 +3,7 @@ package dlsms.core.storage;
 import com.google.protobuf.ByteString;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.ValueCodec;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.engine.node.DiskException;
 import dlsms.engine.raft.HardState;
@@ -166,7 +166,7 @@ public final class Restore {
                 .setTokenSecret(ByteString.copyFrom(newSecret()))
                 .setFirstClusterId(ValueCodec.decode(old.cluster()).firstId());
         // A backup of level 0 has no keys, and can't record that later ones were withdrawn.
-        if (renew || old.applied().level() == Level.ZERO) {
+        if (renew || !old.applied().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
             return cluster.build();
         }
         cluster.addAllPredecessors(old.cluster().getPredecessorsList())

@@ -21,7 +21,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.state.LastIds;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.EventsRecord;
@@ -53,7 +53,7 @@ final class StateVerification {
         try {
             AppliedState read = AppliedRecords.read(folder);
             lastIds = read.lastIds();
-            removesUsers = read.level().compareTo(Level.TWO) >= 0;
+            removesUsers = read.level().has(Behaviour.ACCOUNT_REMOVAL);
             applied = read.position().index();
         } catch (CorruptDataException e) {
             return; // MetaVerification reports this problem; the remaining checks are impossible

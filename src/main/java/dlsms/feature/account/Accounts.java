@@ -8,8 +8,8 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Assignment;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Role;
@@ -76,7 +76,7 @@ public final class Accounts {
 
     /** Checks that the cluster can store the assignment, and returns it with the stored names of its branches. */
     CompletableFuture<Result<Assignment>> validated(Call call, Assignment typed) {
-        return Inputs.check(gateway.tooNew(typed.since()))
+        return Inputs.check(gateway.tooNew(typed.behaviour()))
                 .then(valid -> gateway.read(
                         call,
                         state -> Result.each(
@@ -94,12 +94,12 @@ public final class Accounts {
 
     /** Returns whether the university may assign staff roles. */
     boolean canAssign() {
-        return gateway.tooNew(Level.THREE).isEmpty();
+        return gateway.has(Behaviour.STAFF_ROLES);
     }
 
     /** Returns whether accounts can be linked to university identities. Nodes below level 2 would lose the link. */
     boolean canLink() {
-        return gateway.machine().level().compareTo(Level.TWO) >= 0;
+        return gateway.has(Behaviour.UNIVERSITY_IDENTITIES);
     }
 
     /** Finds the user who is linked to a person at the university. */

@@ -1,7 +1,7 @@
 package dlsms.feature.account;
 
 import dlsms.core.seat.User;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.TextRule;
 import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.ResetCodes;
@@ -41,7 +41,7 @@ public final class PasswordResets {
         }
         return sender.isEmpty()
                 ? Optional.of(new Failure.SwitchedOff(Failure.Feature.MAIL))
-                : gateway.tooNew(Level.THREE);
+                : gateway.tooNew(Behaviour.PASSWORD_RESETS);
     }
 
     /** Sends a code if the account can have one. The result doesn't depend on the account or wait for the email. */

@@ -36,7 +36,7 @@ public final class LevelRaiser implements AutoCloseable {
 
     private final Gateway gateway;
     private final Supplier<SortedMap<String, StateReport>> others;
-    private Level seen = Level.ZERO;
+    private Level seen = Level.OLDEST;
 
     /** Whether this node is still waiting for a new cluster's level to be raised. */
     private volatile boolean isAwaited;
@@ -125,7 +125,7 @@ public final class LevelRaiser implements AutoCloseable {
                 .filter(id -> !id.equals(node.self()))
                 .mapToInt(id -> reports.getOrDefault(id, StateReport.NONE).levelKnown())
                 .reduce(Level.NEWEST.number(), Math::min);
-        return Level.of(lowest).orElse(Level.ZERO);
+        return Level.of(lowest).orElse(Level.OLDEST);
     }
 
     /**

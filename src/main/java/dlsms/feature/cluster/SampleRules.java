@@ -6,7 +6,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.feature.settings.TimeZones;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -60,7 +60,7 @@ public final class SampleRules {
 
     /** Proposes the missing sample rules if this node is the leader. Must be called periodically. */
     public void proposeMissing() {
-        if (done || !gateway.node().leads() || gateway.machine().level() == Level.ZERO) {
+        if (done || !gateway.node().leads() || !gateway.has(Behaviour.BOOKING_RULES)) {
             return;
         }
         gateway.read(Call.bySystem("", TIMEOUT), this::missing).thenAccept(result -> {

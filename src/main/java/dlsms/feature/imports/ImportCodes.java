@@ -1,7 +1,7 @@
 package dlsms.feature.imports;
 
 import dlsms.core.seat.User;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.OneTimeCodes;
 import dlsms.service.Gateway;
@@ -21,7 +21,7 @@ final class ImportCodes {
     ImportCodes(Gateway gateway, UserId importer, String importId) {
         this.codes = new OneTimeCodes(gateway.clusterSecret());
         // Older releases use only the id, and an import that began on such a node may be retried on this one.
-        this.seed = gateway.tooNew(Level.THREE).isPresent() ? importId : importer.value() + "\n" + importId;
+        this.seed = gateway.has(Behaviour.IMPORT_CODES_PER_IMPORTER) ? importer.value() + "\n" + importId : importId;
     }
 
     /** Returns the hash to store in a new account. */

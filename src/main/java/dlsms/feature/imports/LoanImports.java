@@ -5,7 +5,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.command.ImportLoans;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.feature.imports.LoanTable.PlaceChange;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
@@ -31,7 +31,7 @@ record LoanImports(Gateway gateway, ImportQueue queue) {
     CompletableFuture<Result<ImportReport>> take(
             Call call, Upload upload, boolean validateOnly, boolean removeMissing) {
         TableSource source = LoanColumns.SOURCE;
-        return Inputs.check(gateway.tooNew(Level.THREE))
+        return Inputs.check(gateway.tooNew(Behaviour.LOAN_IMPORTS))
                 .then(valid -> queue.submit(
                         call,
                         source.kind(),

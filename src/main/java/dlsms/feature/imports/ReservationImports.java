@@ -6,7 +6,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.integration.sheet.SheetFile;
@@ -112,11 +112,11 @@ public final class ReservationImports {
         List<SeatSchedule> seats = known.seats().seats();
         var names = new KnownNames(
                 known.users(), seats.stream().map(SeatSchedule::seat).toList(), cells);
-        boolean isLevelThree = gateway.tooNew(Level.THREE).isEmpty();
+        boolean isFullImport = gateway.has(Behaviour.FULL_RESERVATION_IMPORTS);
         Optional<ReservationPeople> people =
-                isLevelThree ? Optional.of(new ReservationPeople(known.users(), names, cells)) : Optional.empty();
+                isFullImport ? Optional.of(new ReservationPeople(known.users(), names, cells)) : Optional.empty();
         var reader = new ReservationTable(table, names, people, known.calendars(), now, cells);
-        if (reader.isOwnExport() && !isLevelThree) {
+        if (reader.isOwnExport() && !isFullImport) {
             cells.problem("an export of reservations can be imported only after the upgrade is complete");
         }
         List<ReservationRow> read = read(job, table, reader);
@@ -128,7 +128,7 @@ public final class ReservationImports {
                 .toList();
         var rows = new NewReservations(
                 uncounted,
-                isLevelThree,
+                isFullImport,
                 reader.hasStatus(),
                 reader.isOwnExport() ? Optional.of(new ExportedRows(known.users())) : Optional.empty());
         List<StoredReservation> missing = compare(rows, known, totals, now, choices.removeMissing());

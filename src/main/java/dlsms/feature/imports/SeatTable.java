@@ -11,7 +11,7 @@ import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.TextRule;
@@ -96,9 +96,9 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                             Stream.of(BRANCH, AREA, LABEL, NUMBER, POWER, MONITOR, CLOSED, RETIRED),
                             QUANTITIES.values().stream(),
                             Stream.of(X, Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
-                            features(Level.ONE).values().stream(),
+                            features(Behaviour.SEAT_DETAILS).values().stream(),
                             TEXTS.values().stream(),
-                            features(Level.TWO).values().stream(),
+                            features(Behaviour.GROUP_ROOMS).values().stream(),
                             Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE))
                     .flatMap(columns -> columns)
                     .toList(),
@@ -425,20 +425,20 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                 CLOSED_REASON.name(), closing.map(SeatDetails.Closing::reason).orElse("")));
         BiConsumer<SeatFeature, Column> addFeature = (feature, column) ->
                 cells.add(new Cell(column.name(), seat.details().features().contains(feature) ? "yes" : "no"));
-        features(Level.ONE).forEach(addFeature);
+        features(Behaviour.SEAT_DETAILS).forEach(addFeature);
         TEXTS.forEach((field, column) ->
                 cells.add(new Cell(column.name(), seat.details().texts().getOrDefault(field, ""))));
-        features(Level.TWO).forEach(addFeature);
+        features(Behaviour.GROUP_ROOMS).forEach(addFeature);
         cells.add(new Cell(
                 CLOSED_ZONE.name(),
                 closing.map(any -> calendars.at(seat).zone().zone()).orElse("")));
         return cells;
     }
 
-    /** Returns the feature columns introduced at a level. New columns go last, for programs that read by position. */
-    private static SortedMap<SeatFeature, Column> features(Level since) {
+    /** Returns the feature columns of a behaviour. New columns go last, for programs that read by position. */
+    private static SortedMap<SeatFeature, Column> features(Behaviour behaviour) {
         var some = new TreeMap<>(FEATURES);
-        some.keySet().removeIf(feature -> feature.since() != since);
+        some.keySet().removeIf(feature -> feature.behaviour() != behaviour);
         return some;
     }
 }

@@ -2,7 +2,7 @@ package dlsms.feature.messages;
 
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import jakarta.mail.AuthenticationFailedException;
@@ -66,7 +66,7 @@ public final class BounceReader implements AutoCloseable {
     /** Polls the mailbox once if this node is the leader. Returns the delay before the next poll. */
     Duration pollMailbox() {
         try {
-            if (gateway.node().leads() && gateway.machine().level().compareTo(Level.TWO) >= 0) {
+            if (gateway.node().leads() && gateway.has(Behaviour.MESSAGES)) {
                 mailbox.read(report -> counts.accept(handle(report)));
             } else {
                 mailbox.close();

@@ -8,7 +8,7 @@ import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.MessageQueue;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.NoticeId;
 import dlsms.core.seat.value.Slot;
@@ -112,7 +112,7 @@ public final class Courier implements AutoCloseable {
     }
 
     private boolean leads() {
-        return gateway.node().leads() && gateway.machine().level().compareTo(Level.TWO) >= 0;
+        return gateway.node().leads() && gateway.has(Behaviour.MESSAGES);
     }
 
     /** Runs one step and logs any failure, so that queued messages are sent even if creating new ones fails. */

@@ -10,6 +10,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.state.MessageQueue;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.Permission;
@@ -82,7 +83,7 @@ final class MessageMaker {
      */
     Stream<QueuedMessage> of(PersonalNotice derived, String numbered) {
         PersonalNotice notice = storable(derived, state.level());
-        if (notice.kind().needsLevelThree() && state.level().compareTo(Level.THREE) < 0) {
+        if (notice.kind().isExtended() && !state.has(Behaviour.EXTENDED_NOTICES)) {
             return Stream.empty();
         }
         String id = idIn(state.cluster(), numbered);
@@ -97,7 +98,7 @@ final class MessageMaker {
 
     /** Returns the notice without the fields that nodes of this level would lose. */
     static PersonalNotice storable(PersonalNotice notice, Level level) {
-        return level.compareTo(Level.THREE) < 0 ? notice.replacing(Optional.empty()) : notice;
+        return level.has(Behaviour.EXTENDED_NOTICES) ? notice : notice.replacing(Optional.empty());
     }
 
     private Stream<QueuedMessage> toStaff(PersonalNotice notice, String id) {

@@ -6,7 +6,7 @@ import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.TypedText;
@@ -111,9 +111,7 @@ public final class MessageSettings {
         var command = new SeatCommand.ChooseMessages(
                 user,
                 new TreeMap<>(Map.of(ProfileField.EMAIL, address)),
-                !knowsPassword
-                        && !address.isEmpty()
-                        && gateway.tooNew(Level.THREE).isEmpty());
+                !knowsPassword && !address.isEmpty() && gateway.has(Behaviour.PASSWORD_RESETS));
         return Inputs.check(
                         requireOwn(call, user),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),

@@ -2,6 +2,7 @@ package dlsms.feature.messages;
 
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Webhook;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.service.Failure;
 import java.security.SecureRandom;
@@ -70,7 +71,7 @@ record WebhookRequest(
                 OPTIONAL_KINDS.stream()
                         .filter(kind -> extraKinds.stream().anyMatch(kind.name()::equalsIgnoreCase))
                         .toList(),
-                ownActions.or(() -> replaced.map(Webhook::ownActions)).orElse(level.compareTo(Level.THREE) >= 0),
+                ownActions.or(() -> replaced.map(Webhook::ownActions)).orElse(level.has(Behaviour.WEBHOOK_OPTIONS)),
                 token.or(() -> replaced.filter(old -> old.url().equals(url)).map(Webhook::token))
                         .orElse(""));
     }

@@ -10,7 +10,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TextRule;
@@ -126,8 +126,7 @@ public final class Gates {
         if (!newest.stream().allMatch(passage::isNewerThan)) {
             return done(Effect.OUTDATED);
         }
-        boolean countsLater = found.needsGate()
-                || passage.entered() && gateway.tooNew(Level.THREE).isEmpty();
+        boolean countsLater = found.needsGate() || passage.entered() && gateway.has(Behaviour.CHECK_IN_WHILE_INSIDE);
         return gateway.runAsync(() -> Proofs.recent(gateway, user.id(), found.live(), report.time()).stream()
                         .filter(each -> found.seats().seat(each.seat()).stream()
                                 .anyMatch(there -> found.gate().place().has(there.seat())))

@@ -3,7 +3,7 @@ package dlsms.feature.presence;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.TextRule;
 import dlsms.integration.auth.DeviceKeys;
@@ -34,7 +34,7 @@ final class RoomKeys {
                         Inputs.required(TextRule.BRANCH, place.branch()),
                         Inputs.unless(place.area().isEmpty(), "area", "area must be empty: this key belongs to a room"),
                         Inputs.unless(seat > 0, "seat_id", "seat_id must be the number of the room"),
-                        gateway.tooNew(Level.THREE))
+                        gateway.tooNew(Behaviour.ROOM_DEVICES))
                 .then(valid -> gateway.readBranch(
                         call,
                         place.branch(),

@@ -9,7 +9,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.UserId;
@@ -72,7 +72,7 @@ public final class Screens {
         return Inputs.check(
                         Inputs.required(TextRule.BRANCH, typed.branch()),
                         Inputs.place(typed),
-                        gateway.tooNew(Level.TWO))
+                        gateway.tooNew(Behaviour.PRESENCE_PROOFS))
                 .then(fine -> gateway.read(
                         call,
                         state -> Result.of(state.places().find(typed), Refusal.BRANCH_UNKNOWN)

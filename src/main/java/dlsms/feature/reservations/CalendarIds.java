@@ -4,7 +4,7 @@ import dlsms.core.seat.Cluster;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
 import dlsms.integration.sheet.CalendarFile;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ public record CalendarIds(String installation, int lastNumbered) {
     public static final CalendarIds NUMBERED = new CalendarIds("", Integer.MAX_VALUE);
 
     public static CalendarIds in(SeatState state) {
-        return state.level().compareTo(Level.THREE) < 0
+        return !state.has(Behaviour.CALENDAR_IDS_PER_STAY)
                 ? NUMBERED
                 : new CalendarIds(
                         state.cluster().map(Cluster::firstId).orElse(""), state.lastReservationBelowLevelThree());

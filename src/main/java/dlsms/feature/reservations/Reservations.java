@@ -14,7 +14,7 @@ import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.state.Timetable;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
@@ -83,8 +83,8 @@ public final class Reservations {
                 .then(slot -> {
                     // Below cluster level 2, the {@code late} flag does not exist and late reservations are always
                     // allowed.
-                    boolean late = slot.start().isBefore(gateway.now())
-                            && gateway.tooNew(Level.TWO).isEmpty();
+                    boolean late =
+                            slot.start().isBefore(gateway.now()) && gateway.has(Behaviour.LATE_RESERVATIONS_REFUSED);
                     return reserve(call, new SeatCommand.Reserve(user, seat, slot, late));
                 });
     }

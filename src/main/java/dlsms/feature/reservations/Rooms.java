@@ -10,7 +10,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
@@ -122,7 +122,7 @@ public final class Rooms {
     /** Returns the entries of the new guest list. Below level 3 a user has only one, which keeps its identifier. */
     private List<Guest> entries(List<Named> found, Party before) {
         List<Guest> guests = found.stream().map(Named::guest).toList();
-        return gateway.tooNew(Level.THREE).isEmpty()
+        return gateway.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
                 ? guests
                 : distinct(guests, Guest::user).stream()
                         .map(guest -> before.guest(guest.user()).orElse(guest).unanswered())
@@ -155,7 +155,7 @@ public final class Rooms {
     private CompletableFuture<Result<List<Named>>> guests(Call call, UserId host, Form form) {
         return Inputs.check(
                         Inputs.text(TextRule.ROOM_ANSWER, form.roomAnswer()),
-                        form.roomAnswer().isEmpty() ? Optional.empty() : gateway.tooNew(Level.THREE))
+                        form.roomAnswer().isEmpty() ? Optional.empty() : gateway.tooNew(Behaviour.ROOM_QUESTIONS))
                 .then(valid -> guests(call, host, form.people(), form.guests(), Party.NONE));
     }
 

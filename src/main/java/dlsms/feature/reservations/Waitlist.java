@@ -8,7 +8,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.TextRule;
 import dlsms.core.seat.value.UserId;
@@ -194,7 +194,7 @@ public final class Waitlist {
                     Failure.Flaw.BAD_VALUE, "desired_time", "desired_time must be given where desired_end_time is"));
         }
         // Until the upgrade to level 2 is complete, ignore the area and wait for the whole branch.
-        String area = gateway.tooNew(Level.TWO).isEmpty() ? wish.area() : "";
+        String area = gateway.has(Behaviour.WAITLIST_FOR_AREAS) ? wish.area() : "";
         return time("desired_time", wish.desiredTime())
                 .flatMap(from -> time("desired_end_time", wish.endTime())
                         .map(to -> new SeatCommand.JoinWaitlist(user, wish.seat(), wish.branch(), from, to, area)));

@@ -16,7 +16,7 @@ import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.state.PlaceNames;
 import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.TextRule;
@@ -354,7 +354,7 @@ public final class Seats {
                 validate(change),
                 change.closing()
                         .filter(closing -> closing.isRemoval() && !closing.removesAll())
-                        .flatMap(any -> gateway.tooNew(Level.THREE)));
+                        .flatMap(any -> gateway.tooNew(Behaviour.MULTIPLE_CLOSURES)));
     }
 
     private static Optional<Failure> validate(SeatChange change) {

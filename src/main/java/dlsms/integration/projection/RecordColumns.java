@@ -30,7 +30,6 @@ import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
@@ -68,7 +67,7 @@ final class RecordColumns {
             // Empty for managers of single branches, whose rows older releases write too.
             text(
                     "staff_role",
-                    user -> user.assignment().since() == Level.THREE
+                    user -> user.assignment().needsStaffRoles()
                             ? user.assignment().role().field()
                             : ""),
             flag("staff_everywhere", user -> user.assignment().everywhere())));

@@ -16,6 +16,7 @@ import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.Stay;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.LendingCommand;
 import dlsms.core.seat.command.MessagingCommand;
@@ -113,7 +114,7 @@ final class NaiveLibrary {
                         .orElseGet(() -> reserving.reserve(actor, now, reserve));
             case SeatCommand.CheckIn checkIn -> reserving.checkIn(actor, now, checkIn);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
-            case SeatCommand.SinceThree any -> throw new IllegalArgumentException("DailyDrawProperties checks " + any);
+            case SeatCommand.ReserveAny any -> throw new IllegalArgumentException("DailyDrawProperties checks " + any);
             case SeatCommand.ReportProblem report -> closing.relocate(actor, now, report);
             case SeatCommand.Undo undo -> changes.undo(actor, now, undo);
             case SeatCommand.Move move -> changes.move(actor, now, move);
@@ -145,12 +146,12 @@ final class NaiveLibrary {
             case SeatCommand.ChangeUser(UserId user, UserChange change) -> stays.changeUser(actor, now, user, change);
             case SeatCommand.SetOpeningHours set -> hours.set(actor, now, set);
             case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> hours.renew(actor, zone);
-            case SeatCommand.SinceTwo newer -> decideNewer(actor, now, newer);
+            case SeatCommand.OfFeature feature -> decideFeature(actor, now, feature);
             case SeatCommand.RaiseLevel raise -> raiseLevel(actor, raise.level());
         };
     }
 
-    private Outcome decideNewer(Actor actor, Instant now, SeatCommand.SinceTwo command) {
+    private Outcome decideFeature(Actor actor, Instant now, SeatCommand.OfFeature command) {
         return switch (command) {
             case SeatCommand.OwnMessages own -> accounts.messages(actor, now, own);
             case MessagingCommand messages -> actor.staff() ? new Outcome.Done() : Refusal.NOT_ALLOWED.rejected();
@@ -162,6 +163,7 @@ final class NaiveLibrary {
             case PrivacyCommand.AcceptTerms accept -> terms.accept(actor, now, accept);
             case PrivacyCommand privacy -> new NaiveAccounts(this).privacy(actor, now, privacy);
             case AccountCommand ends -> new NaiveAccountEnds(this, now).decide(actor, ends);
+            case DrawCommand draw -> throw new IllegalArgumentException("DailyDrawProperties checks " + draw);
             case LendingCommand lending -> throw new IllegalArgumentException("LendingProperties checks " + lending);
         };
     }

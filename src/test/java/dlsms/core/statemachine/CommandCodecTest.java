@@ -13,6 +13,8 @@ import dlsms.core.rules.SeatCommands;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.SeatPreference;
+import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -49,6 +51,14 @@ class CommandCodecTest {
                                     new UserId(-1), new SeatId(Integer.MIN_VALUE), new Slot(NOON, Instant.EPOCH)),
                             new SeatCommand.Reserve(
                                     USER, SEAT, new Slot(NOON, NOON), false, new PartyWish(1, List.of(), "研讨")),
+                            new SeatCommand.ReserveAny(
+                                    new SeatWish(
+                                            USER,
+                                            new Slot(NOON, NOON),
+                                            List.of(SeatPreference.of(SEAT)),
+                                            PartyWish.ALONE),
+                                    2,
+                                    true),
                             new SeatCommand.Cancel(new ReservationId(0)),
                             new SeatCommand.JoinWaitlist(USER, Optional.of(SEAT), "", Optional.of(Instant.EPOCH)),
                             new SeatCommand.JoinWaitlist(USER, Optional.empty(), "Main", Optional.empty()),
@@ -59,7 +69,7 @@ class CommandCodecTest {
 
     @Test
     void examplesCoverEveryCommandType() {
-        var kinds = Stream.of(SeatCommand.class, SeatCommand.SinceOne.class, PresenceCommand.class, PartyCommand.class)
+        var kinds = Stream.of(SeatCommand.class, PresenceCommand.class, PartyCommand.class)
                 .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
                 .filter(type -> !type.isInterface());
         assertThat(COMMANDS).extracting(Object::getClass).contains(kinds.toArray(Class[]::new));

@@ -4,7 +4,7 @@ import dlsms.core.seat.value.UserId;
 import java.util.List;
 
 /** A command about the expiry of accounts. */
-public sealed interface AccountCommand extends SeatCommand.SinceTwo, SeatCommand.ForStaff {
+public sealed interface AccountCommand extends SeatCommand.OfFeature, SeatCommand.ForStaff {
 
     /** The maximum number of accounts in one command. */
     int ACCOUNTS_MAX = 200;

@@ -5,7 +5,7 @@ import java.time.DayOfWeek;
 import java.util.List;
 
 /** A command of the daily draw. */
-public sealed interface DrawCommand extends SeatCommand.SinceThree {
+public sealed interface DrawCommand extends SeatCommand.OfFeature {
 
     /**
      * Enters the draw for the day of the wish, replacing the user's earlier entry for that day.

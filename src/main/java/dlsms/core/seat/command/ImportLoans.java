@@ -3,7 +3,6 @@ package dlsms.core.seat.command;
 import dlsms.core.seat.LoanKey;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.RuleTerms;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.UserId;
 import java.util.List;
 import java.util.Optional;
@@ -44,10 +43,5 @@ public record ImportLoans(List<Item> items) implements LoanCommand, SeatCommand.
         public static Optional<Key> of(LoanKey key) {
             return key.isOut() ? Optional.of(new Key(key.name(), key.isCode())) : Optional.empty();
         }
-    }
-
-    @Override
-    public Level since() {
-        return Level.THREE;
     }
 }

@@ -5,7 +5,6 @@ import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Stay;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
@@ -23,7 +22,7 @@ import java.util.Optional;
  * @param withdrawn imported reservations that are deleted first. Those that no longer exist are skipped
  */
 public record ImportReservations(List<Row> rows, int comparedUpTo, List<ReservationId> withdrawn)
-        implements SeatCommand.SinceTwo, SeatCommand.ForStaff {
+        implements SeatCommand.OfFeature, SeatCommand.ForStaff {
 
     /** The rules read at most this many reservations after {@code comparedUpTo}. */
     public static final int UNCOMPARED_MAX = 5_000;
@@ -37,14 +36,12 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
         this(rows, comparedUpTo, List.of());
     }
 
-    @Override
-    public Level since() {
+    /** Returns whether the import only adds past reservations, without their sources or any extras. */
+    public boolean isPlainHistory() {
         return withdrawn.isEmpty()
-                        && rows.stream()
-                                .allMatch(row ->
-                                        row.sourceId().isEmpty() && row.extras().equals(Extras.NONE))
-                ? Level.TWO
-                : Level.THREE;
+                && rows.stream()
+                        .allMatch(
+                                row -> row.sourceId().isEmpty() && row.extras().equals(Extras.NONE));
     }
 
     /**

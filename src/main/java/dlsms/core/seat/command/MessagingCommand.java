@@ -4,14 +4,13 @@ import dlsms.core.seat.Announcement;
 import dlsms.core.seat.MessageProgress;
 import dlsms.core.seat.QueuedMessage;
 import dlsms.core.seat.Webhook;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.NoticeId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** A command about the queue of outgoing messages, or about webhooks. */
-public sealed interface MessagingCommand extends SeatCommand.SinceTwo, SeatCommand.ForOperators {
+public sealed interface MessagingCommand extends SeatCommand.OfFeature, SeatCommand.ForOperators {
 
     /**
      * Queues the messages for the notices that follow position {@code after}.
@@ -43,17 +42,7 @@ public sealed interface MessagingCommand extends SeatCommand.SinceTwo, SeatComma
             implements MessagingCommand {}
 
     /** Adds a webhook, or replaces the one with the same name. */
-    record SetWebhook(Webhook webhook) implements MessagingCommand {
-
-        @Override
-        public Level since() {
-            return webhook.extraKinds().isEmpty()
-                            && !webhook.ownActions()
-                            && webhook.token().isEmpty()
-                    ? Level.TWO
-                    : Level.THREE;
-        }
-    }
+    record SetWebhook(Webhook webhook) implements MessagingCommand {}
 
     /** Removes a webhook and its queued messages. */
     record RemoveWebhook(String name) implements MessagingCommand {}

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** A command about the retention of names, that is, how long the cluster stores who sat where. */
-public sealed interface NamesCommand extends SeatCommand.SinceTwo {
+public sealed interface NamesCommand extends SeatCommand.OfFeature {
 
     /**
      * Sets {@code keep_names_days}.

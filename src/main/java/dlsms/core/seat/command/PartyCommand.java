@@ -1,12 +1,11 @@
 package dlsms.core.seat.command;
 
 import dlsms.core.seat.PartyWish;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.UserId;
 
 /** A command about the guests or the approval of a reservation. */
-public sealed interface PartyCommand extends SeatCommand.SinceTwo, SeatCommand.OfReservation {
+public sealed interface PartyCommand extends SeatCommand.OfFeature, SeatCommand.OfReservation {
 
     /** Replaces the number of people and the guests. */
     record ChangeParty(ReservationId reservation, PartyWish party) implements PartyCommand {}
@@ -22,11 +21,6 @@ public sealed interface PartyCommand extends SeatCommand.SinceTwo, SeatCommand.O
         public AnswerInvitation(ReservationId reservation, UserId guest, boolean accepted) {
             this(reservation, guest, accepted, false);
         }
-
-        @Override
-        public Level since() {
-            return wholeSeries ? Level.THREE : Level.TWO;
-        }
     }
 
     /**
@@ -39,11 +33,6 @@ public sealed interface PartyCommand extends SeatCommand.SinceTwo, SeatCommand.O
 
         public DecideApproval(ReservationId reservation, boolean approved) {
             this(reservation, approved, false);
-        }
-
-        @Override
-        public Level since() {
-            return wholeSeries ? Level.THREE : Level.TWO;
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A command about proof of presence. The node that received the request has already verified the code or key. */
-public sealed interface PresenceCommand extends SeatCommand.SinceTwo {
+public sealed interface PresenceCommand extends SeatCommand.OfFeature {
 
     /**
      * Reports that the user scanned a screen's code.

@@ -1,17 +1,11 @@
 package dlsms.core.seat.command;
 
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
 
 /** A command about who can see a user's data, or about the terms to which users agree. */
-public sealed interface PrivacyCommand extends SeatCommand.SinceTwo {
-
-    @Override
-    default Level since() {
-        return Level.THREE;
-    }
+public sealed interface PrivacyCommand extends SeatCommand.OfFeature {
 
     /** Gives the user's calendar a new secret address, which invalidates the old one. */
     record RenewCalendar(UserId user) implements PrivacyCommand {}

@@ -5,6 +5,7 @@ import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.TypedText;
@@ -75,9 +76,11 @@ public record SeatChange(
 
     /** Returns the lowest level at which a cluster can store the whole change. */
     public Level since() {
-        return VersionedField.since(Stream.of(features.keySet(), quantities.keySet(), texts.keySet())
-                .<VersionedField>flatMap(Set::stream)
-                .toList());
+        return VersionedField.since(
+                Behaviour.SEAT_DETAILS,
+                Stream.of(features.keySet(), quantities.keySet(), texts.keySet())
+                        .<VersionedField>flatMap(Set::stream)
+                        .toList());
     }
 
     /** Returns the part of the change that a cluster at this level can store. */

@@ -5,7 +5,6 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cluster;
-import dlsms.core.seat.LocalName;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.ProfileField;
@@ -35,11 +34,10 @@ import java.util.SortedSet;
 public sealed interface SeatCommand {
 
     /**
-     * Returns the level that the cluster must have before this command may be proposed. The oldest release supports
-     * only the commands of {@link Level#ZERO}.
+     * Returns the level that the cluster must have before this command may be proposed.
      */
     default Level since() {
-        return Level.ZERO;
+        return CommandLevels.of(this);
     }
 
     /**
@@ -50,17 +48,8 @@ public sealed interface SeatCommand {
         return this;
     }
 
-    /** A command that needs {@link Level#ONE}. */
-    sealed interface SinceOne extends SeatCommand {
-
-        @Override
-        default Level since() {
-            return Level.ONE;
-        }
-    }
-
-    /** A command that needs {@link Level#TWO}. */
-    sealed interface SinceTwo extends SinceOne
+    /** A command that belongs to the sealed group of one feature. */
+    sealed interface OfFeature extends SeatCommand
             permits OwnMessages,
                     MessagingCommand,
                     PresenceCommand,
@@ -69,22 +58,8 @@ public sealed interface SeatCommand {
                     NamesCommand,
                     AccountCommand,
                     PrivacyCommand,
-                    LendingCommand {
-
-        @Override
-        default Level since() {
-            return Level.TWO;
-        }
-    }
-
-    /** A command that needs {@link Level#THREE}. */
-    sealed interface SinceThree extends SeatCommand permits ReserveAny, DrawCommand {
-
-        @Override
-        default Level since() {
-            return Level.THREE;
-        }
-    }
+                    LendingCommand,
+                    DrawCommand {}
 
     /** A command that only staff may issue. */
     interface ForStaff {}
@@ -123,15 +98,10 @@ public sealed interface SeatCommand {
         public Reserve(UserId user, SeatId seat, Slot slot) {
             this(user, seat, slot, false);
         }
-
-        @Override
-        public Level since() {
-            return party.since().orElse(late ? Level.TWO : Level.ZERO);
-        }
     }
 
     /** Makes several reservations for one user atomically. */
-    record ReserveSeveral(UserId user, List<SeatTime> wanted, PartyWish party) implements SinceOne {
+    record ReserveSeveral(UserId user, List<SeatTime> wanted, PartyWish party) implements SeatCommand {
 
         /** The maximum number of reservations in one command. */
         public static final int MAX = 100;
@@ -143,11 +113,6 @@ public sealed interface SeatCommand {
         public ReserveSeveral(UserId user, List<SeatTime> wanted) {
             this(user, wanted, PartyWish.ALONE);
         }
-
-        @Override
-        public Level since() {
-            return party.since().orElse(Level.ONE);
-        }
     }
 
     /**
@@ -156,7 +121,7 @@ public sealed interface SeatCommand {
      * @param together the number of adjacent seats
      * @param orWait true to join the waitlist if no single seat fits
      */
-    record ReserveAny(SeatWish wish, int together, boolean orWait) implements SinceThree {
+    record ReserveAny(SeatWish wish, int together, boolean orWait) implements SeatCommand {
 
         public static final int TOGETHER_MAX = 12;
     }
@@ -165,15 +130,10 @@ public sealed interface SeatCommand {
     record SeatTime(SeatId seat, Slot slot) {}
 
     /** Reserves a free seat from now until {@code end}, and checks the user in. */
-    record SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) implements SinceOne, OfSeat {
+    record SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) implements SeatCommand, OfSeat {
 
         public SitDown(UserId user, SeatId seat, Instant end) {
             this(user, seat, end, Optional.empty());
-        }
-
-        @Override
-        public Level since() {
-            return proof.isPresent() ? Level.TWO : Level.ONE;
         }
     }
 
@@ -183,65 +143,43 @@ public sealed interface SeatCommand {
         public CheckIn(ReservationId reservation) {
             this(reservation, Optional.empty());
         }
-
-        @Override
-        public Level since() {
-            return proof.isPresent() ? Level.TWO : Level.ZERO;
-        }
     }
 
     /** Begins a break, during which the user keeps the seat. {@link CheckIn} ends the break. */
-    record StepAway(ReservationId reservation) implements SinceOne, OfReservation {}
+    record StepAway(ReservationId reservation) implements SeatCommand, OfReservation {}
 
     /**
      * Extends or shortens a reservation.
      *
      * @param end the new end
      */
-    record ChangeEnd(ReservationId reservation, Instant end) implements SinceOne, OfReservation {}
+    record ChangeEnd(ReservationId reservation, Instant end) implements SeatCommand, OfReservation {}
 
     /** Moves the rest of a reservation to another seat, or the reservation to another {@code time}. */
     record Move(ReservationId reservation, SeatId seat, Optional<Proof> proof, Optional<Slot> time)
-            implements SinceOne, OfReservation {
+            implements SeatCommand, OfReservation {
 
         public Move(ReservationId reservation, SeatId seat) {
             this(reservation, seat, Optional.empty(), Optional.empty());
         }
-
-        @Override
-        public Level since() {
-            return proof.isPresent() || time.isPresent() ? Level.TWO : Level.ONE;
-        }
     }
 
     /** Checks the user out and frees the seat. */
-    record End(ReservationId reservation) implements SinceOne, OfReservation {}
+    record End(ReservationId reservation) implements SeatCommand, OfReservation {}
 
     /**
      * Reports that the reserved seat can't be used. It checks the user in, and moves them to an equivalent seat if one
      * is free.
      */
     record ReportProblem(ReservationId reservation, SeatProblem.Kind kind, Optional<Proof> proof)
-            implements SeatCommand, OfReservation {
-
-        @Override
-        public Level since() {
-            return Level.THREE;
-        }
-    }
+            implements SeatCommand, OfReservation {}
 
     /**
      * Undoes the user's own cancellation or check-out: a new reservation continues the stay until its planned end.
      *
      * @param proof needed if the user had checked in, and the place requires a proof of presence
      */
-    record Undo(ReservationId reservation, Optional<Proof> proof) implements SeatCommand, OfReservation {
-
-        @Override
-        public Level since() {
-            return Level.THREE;
-        }
-    }
+    record Undo(ReservationId reservation, Optional<Proof> proof) implements SeatCommand, OfReservation {}
 
     /** Cancels a reservation. */
     record Cancel(ReservationId reservation) implements SeatCommand, OfReservation {}
@@ -275,14 +213,6 @@ public sealed interface SeatCommand {
                 UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired, Optional<Instant> end) {
             this(user, seat, branch, desired, end, "");
         }
-
-        @Override
-        public Level since() {
-            if (!area.isEmpty()) {
-                return Level.TWO;
-            }
-            return end.isPresent() ? Level.ONE : Level.ZERO;
-        }
     }
 
     /** Removes an entry from the waitlist. */
@@ -310,13 +240,7 @@ public sealed interface SeatCommand {
      *
      * @param reserved how to handle the seat's reservations if the change closes the seat
      */
-    record ChangeSeat(SeatId seat, SeatChange change, WhenReserved reserved) implements SinceOne, OfSeat, ForStaff {
-
-        @Override
-        public Level since() {
-            return change.since();
-        }
-    }
+    record ChangeSeat(SeatId seat, SeatChange change, WhenReserved reserved) implements SeatCommand, OfSeat, ForStaff {}
 
     /** How to handle a seat's reservations when the seat is closed. */
     enum WhenReserved {
@@ -329,7 +253,7 @@ public sealed interface SeatCommand {
     }
 
     /** Adds and updates seats atomically. */
-    record ImportSeats(List<SeatRow> seats) implements SinceOne, ForStaff {
+    record ImportSeats(List<SeatRow> seats) implements SeatCommand, ForStaff {
 
         public ImportSeats {
             seats = List.copyOf(seats);
@@ -360,18 +284,10 @@ public sealed interface SeatCommand {
      * @param values the rules to set; the others are inherited from the enclosing scope
      */
     record SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values, RuleTerms terms)
-            implements SinceOne, ForStaff {
+            implements SeatCommand, ForStaff {
 
         public SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values) {
             this(scope, values, RuleTerms.NONE);
-        }
-
-        @Override
-        public Level since() {
-            if (BookingRule.needLevelThree(values) || BookingRule.needLevelThree(terms.texts())) {
-                return Level.THREE;
-            }
-            return terms.equals(RuleTerms.NONE) && BookingRule.areOfLevelOne(values) ? Level.ONE : Level.TWO;
         }
     }
 
@@ -389,7 +305,7 @@ public sealed interface SeatCommand {
             SortedMap<LocalDate, SpecialDay> special,
             SortedSet<LocalDate> usualAgain,
             boolean cancelReservations)
-            implements SinceOne, ForStaff {}
+            implements SeatCommand, ForStaff {}
 
     /**
      * The regular opening hours and the time zone of a scope.
@@ -400,20 +316,10 @@ public sealed interface SeatCommand {
     record UsualHours(Optional<ZoneOffsets> zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
 
     /** Updates the stored offsets of a time zone from a node's more recent time zone data. */
-    record RenewTimeZone(ZoneOffsets zone) implements SinceOne, ForStaff {}
+    record RenewTimeZone(ZoneOffsets zone) implements SeatCommand, ForStaff {}
 
     /** Changes the details of a branch, an area or the library. */
-    record ChangePlace(Scope scope, PlaceDetails.Change change) implements SinceOne, ForStaff {
-
-        /** Library-wide details and translated names need level 2, and names in further languages level 3. */
-        @Override
-        public Level since() {
-            if (!LocalName.others(change.localNames()).isEmpty()) {
-                return Level.THREE;
-            }
-            return scope.branch().isEmpty() || !change.localNames().isEmpty() ? Level.TWO : Level.ONE;
-        }
-    }
+    record ChangePlace(Scope scope, PlaceDetails.Change change) implements SeatCommand, ForStaff {}
 
     /**
      * Changes the library's own texts in a language. They are validated outside the state machine, because
@@ -423,13 +329,7 @@ public sealed interface SeatCommand {
      * @param replace true to remove all other texts of the language
      */
     record SetTexts(String language, SortedMap<String, String> texts, boolean replace)
-            implements SeatCommand, ForStaff {
-
-        @Override
-        public Level since() {
-            return Level.THREE;
-        }
-    }
+            implements SeatCommand, ForStaff {}
 
     // --- Accounts
 
@@ -450,45 +350,33 @@ public sealed interface SeatCommand {
      * @param proof the hash of the account's password or code if the person entered it, otherwise empty
      */
     record LinkPerson(ExternalIdentity identity, String studentId, String name, UserChange told, String proof)
-            implements SinceOne, ForStaff {
-
-        @Override
-        public Level since() {
-            return told.assignment().isPresent() ? Level.THREE : Level.TWO;
-        }
-    }
+            implements SeatCommand, ForStaff {}
 
     /** Changes an account. */
-    record ChangeUser(UserId user, UserChange change) implements SinceOne, ForStaff, OfAccount {
-
-        @Override
-        public Level since() {
-            return change.since();
-        }
-    }
+    record ChangeUser(UserId user, UserChange change) implements SeatCommand, ForStaff, OfAccount {}
 
     /**
      * Sets a user's password.
      *
      * @param passwordHash the bcrypt hash of the password
      */
-    record SetPassword(UserId user, String passwordHash) implements SinceOne, OfAccount {}
+    record SetPassword(UserId user, String passwordHash) implements SeatCommand, OfAccount {}
 
     /** Issues a one-time code with which the user can set a password, valid for the given number of days. */
-    record SetCode(UserId user, String codeHash, int days) implements SinceOne, ForStaff, OfAccount {}
+    record SetCode(UserId user, String codeHash, int days) implements SeatCommand, ForStaff, OfAccount {}
 
     /** Invalidates all tokens of the user. */
-    record SignOut(UserId user) implements SinceOne, OfAccount {}
+    record SignOut(UserId user) implements SeatCommand, OfAccount {}
 
     /** Erases a user's personal data. The user's reservations still count in reports. */
-    record EraseUser(UserId user) implements SinceOne, ForStaff, OfAccount {}
+    record EraseUser(UserId user) implements SeatCommand, ForStaff, OfAccount {}
 
     /**
      * Creates and updates accounts atomically.
      *
      * @param codeDays how many days the one-time codes of new accounts are valid
      */
-    record ImportUsers(List<UserRow> users, int codeDays) implements SinceOne, ForStaff {
+    record ImportUsers(List<UserRow> users, int codeDays) implements SeatCommand, ForStaff {
 
         public ImportUsers {
             users = List.copyOf(users);
@@ -514,7 +402,7 @@ public sealed interface SeatCommand {
     record UserRow(String studentId, UserChange change, String codeHash) {}
 
     /** A command that changes a user's own message settings. */
-    sealed interface OwnMessages extends SinceTwo {}
+    sealed interface OwnMessages extends OfFeature {}
 
     /**
      * Changes a user's email address, language or preferred message channels.
@@ -528,11 +416,6 @@ public sealed interface SeatCommand {
 
         public ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) {
             this(user, texts, false);
-        }
-
-        @Override
-        public Level since() {
-            return withoutPassword ? Level.THREE : Level.TWO;
         }
     }
 
@@ -569,7 +452,7 @@ public sealed interface SeatCommand {
     record DropHistory() implements SeatCommand, ForStaff {}
 
     /** Resets the state's time to {@code now}, after a wrong clock has moved it into the future. */
-    record SetTimeBack(Instant now) implements SinceOne, ForOperators {}
+    record SetTimeBack(Instant now) implements SeatCommand, ForOperators {}
 
     /** An operator's test command. It changes nothing and returns its position in the log. */
     record Operation(String text, String sourceId) implements SeatCommand, ForOperators {}

@@ -5,6 +5,7 @@ import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Assignment;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.VersionedField;
@@ -111,18 +112,20 @@ public record UserChange(
     UserChange storedAt(Level level) {
         return with(VersionedField.storedAt(level, texts))
                 .withFlags(VersionedField.storedAt(level, flags))
-                .assigned(assignment.filter(next -> next.since().compareTo(level) <= 0));
+                .assigned(assignment.filter(next -> level.has(next.behaviour())));
     }
 
     /** Returns the lowest level at which a cluster can store the whole change. */
     Level since() {
-        if (assignment.filter(next -> next.since() == Level.THREE).isPresent()) {
-            return Level.THREE;
+        if (assignment.filter(Assignment::needsStaffRoles).isPresent()) {
+            return Behaviour.STAFF_ROLES.level();
         }
         return unlink
-                ? Level.TWO
-                : VersionedField.since(Stream.<VersionedField>concat(texts.keySet().stream(), flags.keySet().stream())
-                        .toList());
+                ? Behaviour.UNIVERSITY_IDENTITIES.level()
+                : VersionedField.since(
+                        Behaviour.ACCOUNT_MANAGEMENT,
+                        Stream.<VersionedField>concat(texts.keySet().stream(), flags.keySet().stream())
+                                .toList());
     }
 
     public User of(User user) {

@@ -3,7 +3,7 @@ package dlsms.core.seat.state;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
-import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Behaviour;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -48,7 +48,7 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
     }
 
     private static boolean countsAll(SeatState state) {
-        return state.level().compareTo(Level.TWO) < 0;
+        return !state.has(Behaviour.CAPACITY_COUNTS_ACTIVE_RECORDS);
     }
 
     /**

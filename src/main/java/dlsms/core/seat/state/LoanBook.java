@@ -9,6 +9,7 @@ import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
@@ -50,10 +51,10 @@ public final class LoanBook {
     private final SortedSet<Integer> changedAllocations = new TreeSet<>(); // their chores must be recomputed
     private final SortedMap<Integer, LoanChore> loanChores = new TreeMap<>();
     private final SortedSet<Integer> changedPlaces = new TreeSet<>(); // their loans' chores must be recomputed
-    private Settings settings = new Settings(0, Level.ZERO, Calendars.NONE);
+    private Settings settings = new Settings(0, false, Calendars.NONE);
 
     /** What the chores depend on besides the records. */
-    private record Settings(int namesKeptDays, Level level, Calendars calendars) {}
+    private record Settings(int namesKeptDays, boolean watchesKeys, Calendars calendars) {}
 
     void apply(SeatEvent.Changed changed) {
         if (changed.after().isPresent()) {
@@ -146,8 +147,11 @@ public final class LoanBook {
 
     /** Returns the scheduled steps, earliest first. Each loan and each allocation has at most one. */
     SortedSet<LoanChore> chores(KeptNames names, Level level, Calendars calendars) {
-        if (names.days() != settings.namesKeptDays || level != settings.level || calendars != settings.calendars) {
-            settings = new Settings(names.days(), level, calendars);
+        boolean watchesKeys = level.has(Behaviour.SCHEDULED_KEY_HANDLING);
+        if (names.days() != settings.namesKeptDays
+                || watchesKeys != settings.watchesKeys
+                || calendars != settings.calendars) {
+            settings = new Settings(names.days(), watchesKeys, calendars);
             changedPlaces.addAll(loansByPlace.keySet());
             changedAllocations.addAll(byAllocation.keySet());
         }
@@ -168,7 +172,7 @@ public final class LoanBook {
 
     private void schedule(Loan loan, KeptNames names) {
         Optional.ofNullable(loanChores.remove(loan.number())).ifPresent(chores::remove);
-        boolean isKeyWatched = loan.key().isOut() && settings.level.compareTo(Level.THREE) >= 0;
+        boolean isKeyWatched = loan.key().isOut() && settings.watchesKeys;
         Calendar calendar = place(loan.place())
                 .filter(any -> isKeyWatched)
                 .map(place -> settings.calendars.at(new Scope(place.branch(), "")))

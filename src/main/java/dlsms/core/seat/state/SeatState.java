@@ -22,6 +22,7 @@ import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.UpgradeHold;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Passage;
@@ -63,7 +64,7 @@ public final class SeatState {
     private Optional<Cluster> cluster = Optional.empty();
     private Retention retention = Retention.FOR_EVER;
     private LastIds lastIds = new LastIds(0, 0, 0, 0);
-    private Level level = Level.ZERO;
+    private Level level = Level.OLDEST;
     private UpgradeHold upgradeHold = UpgradeHold.NONE;
     private Instant outageEnd = Instant.EPOCH;
     private int lastReservationBelowLevelThree;
@@ -98,7 +99,7 @@ public final class SeatState {
             case SeatEvent.HistoryDropped dropped -> retention = retention.after(dropped, reservations);
             case NamesEvent names -> retention = retention.after(names, reservations, waitlist);
             case SeatEvent.LevelRaised(Level before, Level raised) -> {
-                if (before.compareTo(Level.THREE) < 0 && raised.compareTo(Level.THREE) >= 0) {
+                if (!before.has(Behaviour.CALENDAR_IDS_PER_STAY) && raised.has(Behaviour.CALENDAR_IDS_PER_STAY)) {
                     lastReservationBelowLevelThree = lastIds().reservation();
                 }
                 restore(raised);
@@ -279,7 +280,7 @@ public final class SeatState {
 
     /** Returns whether an overdue loan can still be extended. */
     public boolean canExtendLate(Loan loan, Instant now) {
-        return level.compareTo(Level.THREE) >= 0
+        return has(Behaviour.LATE_LOAN_EXTENSIONS)
                 && loan.canBeExtendedLate(now)
                 && !users.orErased(loan.user()).isErased();
     }
@@ -359,7 +360,7 @@ public final class SeatState {
     public boolean isUserInside(Reservation reservation) {
         return user(reservation.user())
                 .flatMap(SeatState::passage)
-                .filter(passage -> level.compareTo(Level.THREE) >= 0
+                .filter(passage -> has(Behaviour.CHECK_IN_WHILE_INSIDE)
                         && reservation.status() == Reservation.Status.CONFIRMED
                         && !reservation.isPending()
                         && passage.time().isBefore(reservation.slot().end())
@@ -446,7 +447,7 @@ public final class SeatState {
      * offer is open, or a deadline has passed. Empty below level 3, which doesn't detect outages.
      */
     public Optional<Instant> neededSince() {
-        if (level.compareTo(Level.THREE) < 0) {
+        if (!has(Behaviour.FAIR_DEADLINES)) {
             return Optional.empty();
         }
         return waitlist.nextOfferOver().isPresent()
@@ -492,7 +493,12 @@ public final class SeatState {
         retention = remembered;
     }
 
-    /** Returns the cluster's level. Rules of a higher level must not be applied yet. */
+    /** Returns whether the cluster's level has the behaviour. */
+    public boolean has(Behaviour behaviour) {
+        return level.has(behaviour);
+    }
+
+    /** Returns the cluster's level. Rules ask {@link #has} instead. */
     public Level level() {
         return level;
     }

@@ -22,6 +22,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.Webhook;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Role;
@@ -41,7 +42,7 @@ final class StateHash {
     private final boolean hashesTexts;
 
     private StateHash(Level level) {
-        hashesTexts = level.compareTo(Level.THREE) < 0;
+        hashesTexts = !level.has(Behaviour.FIELD_BASED_HASH);
     }
 
     static long of(SeatState state, Collection<LiveReservation> reservations, Collection<WaitlistEntry> waitlist) {
@@ -140,7 +141,7 @@ final class StateHash {
 
     // Hashed only if set: the oldest release lacks this data and must compute the same hash.
     private void add(Level level) {
-        if (level != Level.ZERO) {
+        if (level.has(Behaviour.STORED_LEVEL)) {
             hash.add(level.number());
         }
     }

@@ -2,6 +2,7 @@ package dlsms.core.seat.state;
 
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.CardNumber;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.Level;
@@ -89,7 +90,8 @@ public final class UserTable {
     boolean isTaken(String studentId, UserId own, Level level) {
         return alike(studentId).stream()
                 .filter(user -> !user.id().equals(own))
-                .anyMatch(user -> level != Level.ZERO || user.studentId().equals(studentId));
+                .anyMatch(user -> level.has(Behaviour.NORMALIZED_STUDENT_IDS)
+                        || user.studentId().equals(studentId));
     }
 
     private void unindex(User before) {

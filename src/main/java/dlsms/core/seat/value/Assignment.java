@@ -41,8 +41,13 @@ public record Assignment(StaffRole role, List<String> branches, boolean everywhe
                 role, branches.stream().map(name).distinct().sorted().toList(), everywhere);
     }
 
-    /** Returns the lowest level at which a cluster can store the assignment. */
-    public Level since() {
-        return role == StaffRole.MANAGER && !everywhere ? Level.ONE : Level.THREE;
+    /** Returns whether the assignment needs {@link Behaviour#STAFF_ROLES}, unlike a manager of single branches. */
+    public boolean needsStaffRoles() {
+        return role != StaffRole.MANAGER || everywhere;
+    }
+
+    /** Returns the behaviour that a cluster needs to store the assignment. */
+    public Behaviour behaviour() {
+        return needsStaffRoles() ? Behaviour.STAFF_ROLES : Behaviour.ACCOUNT_MANAGEMENT;
     }
 }

@@ -10,28 +10,28 @@ import java.util.stream.Stream;
 /** A field that requires a minimum cluster level. */
 public interface VersionedField extends NamedField {
 
-    /** Returns the lowest level at which the field can be set. Nodes of lower levels don't know the field. */
-    Level since();
+    /** Returns the behaviour that introduces the field. Nodes of lower levels don't know the field. */
+    Behaviour behaviour();
 
-    /** Returns the lowest level at which a cluster can store all of these fields. */
-    static Level since(Collection<? extends VersionedField> fields) {
-        return fields.stream()
-                .map(VersionedField::since)
+    /** Returns the lowest level at which a cluster has the {@code base} behaviour and can store all of the fields. */
+    static Level since(Behaviour base, Collection<? extends VersionedField> fields) {
+        return Stream.concat(Stream.of(base), fields.stream().map(VersionedField::behaviour))
+                .map(Behaviour::level)
                 .max(Comparator.naturalOrder())
-                .orElse(Level.ONE);
+                .orElseThrow();
     }
 
-    /** Returns the fields that were added after level 1. */
-    static <F extends VersionedField> List<F> added(F[] fields) {
+    /** Returns the fields that were added at a later level than the {@code base} behaviour. */
+    static <F extends VersionedField> List<F> addedAfter(Behaviour base, F[] fields) {
         return Stream.of(fields)
-                .filter(field -> field.since().compareTo(Level.ONE) > 0)
+                .filter(field -> !base.level().has(field.behaviour()))
                 .toList();
     }
 
     /** Returns only the values that a cluster at this level can store. */
     static <F extends VersionedField, V> SortedMap<F, V> storedAt(Level level, SortedMap<F, V> values) {
         var known = new TreeMap<>(values);
-        known.keySet().removeIf(field -> field.since().compareTo(level) > 0);
+        known.keySet().removeIf(field -> !level.has(field.behaviour()));
         return known;
     }
 }
