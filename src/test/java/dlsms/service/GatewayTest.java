@@ -6,6 +6,7 @@ import dlsms.core.seat.Policy;
 import dlsms.core.statemachine.SeatMachine;
 import dlsms.core.storage.MemoryLogStore;
 import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.NewestLevel;
 import dlsms.engine.node.HeldIo;
 import dlsms.engine.node.NoDisk;
 import dlsms.engine.node.Node;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GatewayTest {
 
     private final HeldIo io = new HeldIo();
-    private final SeatMachine machine = new SeatMachine(new MemorySeatRecords(), Policy.DEFAULT);
+    private final SeatMachine machine = new SeatMachine(NewestLevel.in(new MemorySeatRecords()), Policy.DEFAULT);
     private final NodeId self = new NodeId("n1");
     private final Node node = Node.simulated(
             NodeSettings.of(new RaftSettings(self, new TreeSet<>(List.of(self)), 4, 1, RaftSettings.Limits.DEFAULT)),

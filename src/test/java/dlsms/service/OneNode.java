@@ -251,14 +251,14 @@ public final class OneNode implements AutoCloseable {
         var place = new Setup(folder, log -> new SlowLog(log, pace), limits, Optional.empty());
         var node = new OneNode(place, List.of("n1"), SAMPLE, new NobodyElse(), IN_MEMORY);
         node.bootstrap.done().join();
-        return node;
+        return raised(node);
     }
 
     /** Starts a leader with the sample data and the given cache settings. */
     public static OneNode cached(Path folder, AnswerCache.Settings place) {
         var node = new OneNode(Setup.at(folder), List.of("n1"), SAMPLE, new NobodyElse(), place);
         node.bootstrap.done().join();
-        return node;
+        return raised(node);
     }
 
     /** Returns a cache that stores nothing, so that every answer is computed. */

@@ -30,13 +30,7 @@ class AccountEndsTest {
     private static final UserId ANN = new UserId(1);
     private static final UserId BEN = new UserId(2);
 
-    private Library library = open(Policy.DEFAULT);
-
-    private static Library open(Policy policy) {
-        Library library = Library.open(policy);
-        library.raiseLevel();
-        return library;
-    }
+    private Library library = Library.open();
 
     private void reviewAfter(int days) {
         library.later(Duration.ofDays(days));
@@ -150,7 +144,7 @@ class AccountEndsTest {
 
     @Test
     void expiredAccountsFreeCapacityForNewStudents() {
-        library = open(Limits.users(100));
+        library = Library.open(Limits.users(100));
         IntStream.rangeClosed(3, 100).forEach(number -> register("S" + number));
         assertThat(register("N0")).isEqualTo(Refusal.limitReached("usersMax", 100));
         library.does(new AccountCommand.EndAccounts(all().subList(0, 30), 30));
@@ -167,13 +161,12 @@ class AccountEndsTest {
     /** Released versions keep erased accounts, so neither raising the level nor restarting may remove them. */
     @Test
     void accountErasedAtLevelOneIsRemovedOnlyByAReview() {
-        library = Library.open(Limits.users(2));
-        library.raiseLevel(Level.ONE);
+        library = Library.openAt(Level.ONE, Limits.users(2));
         library.does(new SeatCommand.EraseUser(ANN));
         library.later(Duration.ofDays(9));
         assertThat(register("S3")).isEqualTo(Refusal.limitReached("usersMax", 2));
         assertThat(new AccountCommand.ReviewAccounts(all()).since()).isEqualTo(Level.TWO);
-        library.raiseLevel();
+        library.upgrade();
         assertThat(library.restarted(Limits.users(2)).state.user(ANN)).isPresent();
         assertThat(register("S3")).isInstanceOf(Outcome.Registered.class);
         reviewAfter(0);
@@ -182,12 +175,11 @@ class AccountEndsTest {
 
     @Test
     void retiredSeatsCountTowardsTheLimitOnlyBelowLevelTwo() {
-        library = Library.open(Limits.seats(2));
-        library.raiseLevel(Level.ONE);
+        library = Library.openAt(Level.ONE, Limits.seats(2));
         var add = new SeatCommand.AddSeat("Main", "Silent", false, false, false);
         retire(true);
         assertThat(library.does(add)).isEqualTo(Refusal.limitReached("seatsMax", 2));
-        library.raiseLevel();
+        library.upgrade();
         assertThat(library.does(add)).isInstanceOf(Outcome.SeatAdded.class);
         assertThat(retire(false)).isEqualTo(Refusal.limitReached("seatsMax", 2));
     }
@@ -200,7 +192,7 @@ class AccountEndsTest {
     @Test
     void capacityWarningComesBeforeTheNextStudentIntake() {
         Policy policy = Limits.users(100);
-        library = open(policy);
+        library = Library.open(policy);
         IntStream.rangeClosed(3, 45).forEach(number -> register("S" + number));
         assertThat(Capacity.of(library.state, policy, library.now()).usersExpected())
                 .isZero();

@@ -29,7 +29,6 @@ class AnySeatSpeed {
     @CsvSource({"1, false", "10, false", "100, false", "100, true"})
     void measure(int areas, boolean hasLastSeat) {
         var library = new Library(Policy.DEFAULT);
-        library.raiseLevel();
         for (int at = 0; at < SEATS; at++) {
             library.does(new SeatCommand.Register("S" + at, "Student", "", Role.STUDENT));
             library.does(new SeatCommand.AddSeat("Main", "Room " + at * areas / SEATS, false, false, false));

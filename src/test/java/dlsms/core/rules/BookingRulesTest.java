@@ -8,6 +8,7 @@ import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.RuleBook;
@@ -66,8 +67,12 @@ class BookingRulesTest {
         set("Main", "", Map.of(BookingRule.MINUTES_MIN, 30));
         set("main ", "", Map.of(BookingRule.MINUTES_MAX, 60));
         assertThat(library.state.rules().all())
-                .containsExactly(
-                        new BookingRules(1, new Scope("Main", ""), new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60))));
+                .containsExactly(new BookingRules(
+                        1,
+                        new Scope("Main", ""),
+                        new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60)),
+                        RuleTerms.NONE,
+                        new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, library.now()))));
 
         set("Main", "", Map.of());
         assertThat(library.state.rules().all()).isEmpty();
@@ -104,7 +109,7 @@ class BookingRulesTest {
     void simultaneousSeatLimitRefusesOverlappingReservations() {
         set(BookingRule.SEATS_AT_A_TIME_MAX, 1);
         reserve(1, slot(0, 60));
-        assertThat(reserve(2, slot(30, 90))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(slot(0, 60)));
+        assertThat(reserve(2, slot(30, 90))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(slot(0, 60), 1));
         assertThat(reserve(2, slot(60, 90))).isInstanceOf(Outcome.Reserved.class);
     }
 
@@ -135,7 +140,6 @@ class BookingRulesTest {
 
     @Test
     void earlyCheckInIsAllowedWithinTheConfiguredMinutes() {
-        library.raiseLevel();
         set(BookingRule.CHECK_IN_EARLY_MINUTES, 10);
         var reservation = ((Outcome.Reserved) reserve(1, slot(11, 60))).reservation();
         assertThat(library.checkIn(reservation))

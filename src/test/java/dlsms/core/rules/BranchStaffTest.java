@@ -12,6 +12,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.Assignment;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import java.util.List;
@@ -31,7 +32,6 @@ class BranchStaffTest {
 
     @BeforeEach
     void open() {
-        library.raiseLevel();
         library.does(new SeatCommand.AddSeat("Science", "Silent", true, false, false));
         assertThat(worksAt(List.of("main "))).isInstanceOf(Outcome.Changed.class);
     }
@@ -77,10 +77,10 @@ class BranchStaffTest {
 
     @Test
     void staffCannotBeAssignedToABlankBranchName() {
-        var first = Library.open();
+        var first = Library.openAt(Level.ZERO);
         // the first release allowed an empty branch name
         first.does(new SeatCommand.AddSeat("", "Silent", true, false, false));
-        first.raiseLevel();
+        first.upgrade();
         for (String typed : List.of("", " ")) {
             assertThat(first.does(new SeatCommand.ChangeUser(
                             BEN, UserChange.NONE.assigned(Optional.of(Assignment.managerOf(List.of(typed)))))))

@@ -51,7 +51,6 @@ final class Campus {
     final Student eli = registered("Eli");
 
     Campus() {
-        library.raiseLevel();
         Stream.of("Groups", "Groups", "Rooms", "Rooms", "Doctoral").forEach(area -> addSeat("Main", area));
         Stream.of("Hall", "Hall").forEach(area -> addSeat("Annex", area));
         Stream.of(ROOM, OTHER_ROOM, ANNEX_ROOM)

@@ -24,7 +24,7 @@ class CardsAndBlocksTest {
     private static final UserId ANN = new UserId(1);
     private static final UserId BEN = new UserId(2);
 
-    private final Library library = Library.open();
+    private Library library = Library.open();
 
     private static UserChange card(String number) {
         return UserChange.NONE.with(ProfileField.CARD, Optional.of(number));
@@ -44,10 +44,10 @@ class CardsAndBlocksTest {
 
     @Test
     void cardOfAnotherAccountIsRefusedButOldDuplicatesRemain() {
-        library.raiseLevel(Level.TWO);
+        library = Library.openAt(Level.TWO);
         change(ANN, card("4711"));
         change(BEN, card("4711"));
-        library.raiseLevel();
+        library.upgrade();
 
         assertThat(change(BEN, card("4711"))).isInstanceOf(Outcome.Changed.class);
         change(BEN, card("4712"));
@@ -57,7 +57,6 @@ class CardsAndBlocksTest {
 
     @Test
     void importTakesACardFromItsPreviousHolder() {
-        library.raiseLevel();
         change(ANN, card("1"));
         change(BEN, card("2"));
         library.does(new SeatCommand.ImportUsers(
@@ -74,7 +73,6 @@ class CardsAndBlocksTest {
 
     @Test
     void cardIsFoundHoweverAReaderWritesItAndAnExactMatchWins() {
-        library.raiseLevel();
         change(ANN, card("04A21B"));
         assertThat(Stream.of("04:a2:1b", "04 A2 1B", "4a21b", "00-04-A2-1B").map(this::holder))
                 .containsOnly(Optional.of(ANN));
@@ -87,9 +85,9 @@ class CardsAndBlocksTest {
     @Test
     void blockFromBeforeLevelThreeLeavesTheRights() {
         UserChange block = UserChange.NONE.blocked(Optional.of(true));
-        library.raiseLevel(Level.TWO);
+        library = Library.openAt(Level.TWO);
         change(ANN, block.role(Optional.of(Role.STAFF)));
-        library.raiseLevel();
+        library.upgrade();
         change(ANN, block.with(ProfileField.CARD, Optional.of("1")));
         change(BEN, block.role(Optional.of(Role.STAFF)));
 

@@ -16,6 +16,7 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
@@ -26,7 +27,7 @@ class CatalogueTest {
 
     private static final Actor STRANGER = new Actor(new UserId(0), Role.STUDENT, "stranger");
 
-    private final Library library = new Library(Policy.DEFAULT);
+    private Library library = new Library(Policy.DEFAULT);
 
     @Test
     void clusterIsInitializedOnlyOnce() {
@@ -63,7 +64,6 @@ class CatalogueTest {
 
     @Test
     void studentIdsAreComparedAfterNormalization() {
-        library.raiseLevel();
         library.does(new SeatCommand.Register("S1a", "Ann", "hash", Role.STUDENT));
 
         assertThat(library.does(new SeatCommand.Register("\uff331A ", "Ben", "other", Role.STUDENT)))
@@ -73,9 +73,10 @@ class CatalogueTest {
 
     @Test
     void ambiguousStudentIdRequiresAnExactMatch() {
+        library = new Library(Policy.DEFAULT, Level.ZERO);
         library.does(new SeatCommand.Register("S1a", "Ann", "hash", Role.STUDENT));
         library.does(new SeatCommand.Register("s1a", "Ben", "hash", Role.STUDENT)); // the first release allowed this
-        library.raiseLevel();
+        library.upgrade();
 
         assertThat(library.state.userByStudentId("S1a").map(User::name)).contains("Ann");
         assertThat(library.state.userByStudentId("s1a").map(User::name)).contains("Ben");
@@ -84,7 +85,6 @@ class CatalogueTest {
 
     @Test
     void branchAndAreaNamesReuseTheExistingSpelling() {
-        library.raiseLevel();
         library.does(new SeatCommand.AddSeat(" North Wing ", "Silent", true, false, false));
         library.does(new SeatCommand.AddSeat("north  wing", "SILENT", true, false, false));
 

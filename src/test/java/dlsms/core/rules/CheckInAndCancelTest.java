@@ -43,7 +43,8 @@ class CheckInAndCancelTest {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         library.waitUntil(hour(1).minus(1, ChronoUnit.MICROS));
 
-        assertThat(library.checkIn(reservation)).isEqualTo(Refusal.TOO_EARLY_TO_CHECK_IN.rejected());
+        assertThat(library.checkIn(reservation))
+                .isEqualTo(Refusal.TOO_EARLY_TO_CHECK_IN.rejected().from(hour(1)));
     }
 
     @Test
@@ -113,7 +114,7 @@ class CheckInAndCancelTest {
     void confirmedReservationCanBeCancelled() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
 
-        assertThat(library.cancel(reservation)).isEqualTo(new Outcome.Cancelled(reservation.with(Status.CANCELLED)));
+        assertThat(library.cancel(reservation)).isEqualTo(new Outcome.Cancelled(library.asCancelled(reservation)));
         assertThat(library.state.overlapping(new SeatId(1), hours(0, 9))).isEmpty();
         assertThat(library.state.reservationsOf(new UserId(1))).isEmpty();
         assertThat(library.state.nextDue()).isEmpty();
@@ -124,7 +125,7 @@ class CheckInAndCancelTest {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
 
-        Reservation cancelled = reservation.checkedInAt(library.now()).with(Status.CANCELLED);
+        Reservation cancelled = library.asCancelled(reservation.checkedInAt(library.now()));
         assertThat(library.cancel(reservation)).isEqualTo(new Outcome.Cancelled(cancelled));
     }
 

@@ -118,10 +118,9 @@ class DatedRulesTest {
 
     @Test
     void ruleSetBeforeTheUpgradeHasNoTimestamp() {
-        var old = Library.open();
-        old.raiseLevel(Level.ONE);
+        var old = Library.openAt(Level.ONE);
         old.does(RuleFiles.commands("{minutes_max: 240}").getFirst());
-        old.raiseLevel();
+        old.upgrade();
         old.does(RuleFiles.commands("{minutes_max: 240, minutes_min: 30}").getFirst());
         assertThat(old.state
                         .rules()

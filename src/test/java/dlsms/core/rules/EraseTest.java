@@ -64,12 +64,11 @@ class EraseTest {
         assertThat(library.state.userByStudentId("S1")).isEmpty();
         assertThat(library.events.getLast().toString()).doesNotContain("Ann", "S1");
         assertThat(library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(1), hours(1, 2))))
-                .isEqualTo(Refusal.BLOCKED.rejected());
+                .isEqualTo(Refusal.USER_UNKNOWN.rejected());
     }
 
     @Test
     void erasingAUserRemovesPersonalDataFromAllFeatures() {
-        library.raiseLevel();
         var ann = new UserId(1);
         Reservation hosted = room(1, 2, hours(1, 2));
         Reservation visited = room(2, 1, hours(3, 4));

@@ -32,7 +32,6 @@ class HeldOfferTest {
 
     @BeforeEach
     void holdSeats() {
-        library.raiseLevel();
         library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
         library.does(new SeatCommand.SetBookingRules(
                 Scope.ALL, new TreeMap<>(Map.of(BookingRule.HOLD_MINUTES, 10, BookingRule.OFFER_MINUTES, 60))));

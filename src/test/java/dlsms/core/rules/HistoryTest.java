@@ -28,6 +28,7 @@ class HistoryTest {
         assertThat(library.does(Actor.SYSTEM, new SeatCommand.DropHistory())).isEqualTo(new Outcome.Done());
         return library.events.stream()
                 .skip(before)
+                .filter(SeatEvent.HistoryDropped.class::isInstance)
                 .flatMap(event -> ((SeatEvent.HistoryDropped) event).reservations().stream())
                 .map(reservation -> reservation.id().value())
                 .toList();

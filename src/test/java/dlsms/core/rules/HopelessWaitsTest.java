@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the notices to waiting users when staff close the seat or day they wait for, and waiting for an area. */
@@ -34,11 +33,6 @@ class HopelessWaitsTest {
     private static final SeatId SECOND = new SeatId(2);
 
     private final Library library = Library.open();
-
-    @BeforeEach
-    void raiseLevel() {
-        library.raiseLevel();
-    }
 
     private Outcome waits(int user, Optional<SeatId> seat, Optional<Slot> span, String area) {
         Optional<Instant> start = span.map(Slot::start);

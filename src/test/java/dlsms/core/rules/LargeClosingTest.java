@@ -57,7 +57,6 @@ class LargeClosingTest {
     /** Returns a library in which all seats are reserved tomorrow and the given number of users are waiting. */
     private static Library libraryWith(int waiting) {
         var library = new Library(Policy.DEFAULT);
-        library.raiseLevel();
         for (int id = 1; id <= SEATS + waiting; id++) {
             library.state.restore(new User(
                     new UserId(id), "S" + id, "Student", "hash", Role.STUDENT, Library.MORNING, AccountStanding.NEW));

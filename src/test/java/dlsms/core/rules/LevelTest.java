@@ -12,6 +12,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.UpgradeHold;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class LevelTest {
 
-    private final Library library = new Library(Policy.DEFAULT);
+    private final Library library = new Library(new SeatState(Policy.DEFAULT), Policy.DEFAULT);
 
     private Outcome raise(Actor actor, Level level, long asOf) {
         return library.does(actor, new SeatCommand.RaiseLevel(level, asOf));
@@ -119,7 +120,9 @@ class LevelTest {
             var set = new SeatCommand.SetBookingRules(Scope.ALL, values, new RuleTerms(texts, Optional.empty(), ""));
             Level since = rule.compareTo(BookingRule.SLOTS) < 0
                     ? Level.ONE
-                    : rule.compareTo(BookingRule.GAP_MINUTES) < 0 ? Level.TWO : Level.THREE;
+                    : rule.compareTo(BookingRule.GAP_MINUTES) < 0
+                            ? Level.TWO
+                            : rule.compareTo(BookingRule.ROOM_QUESTION) <= 0 ? Level.THREE : Level.FOUR;
             assertThat(set.since()).as("%s", rule).isEqualTo(since);
         }
         assertThat(startsEvery(60).since()).isEqualTo(Level.ONE);

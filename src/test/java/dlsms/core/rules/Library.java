@@ -7,10 +7,12 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * An in-memory library for tests. It decides commands, applies their events, and keeps the history that a real node
- * stores on disk.
+ * stores on disk. It starts at the newest level, unless the test names another.
  */
 public final class Library {
 
@@ -65,7 +67,11 @@ public final class Library {
     private Instant now = MORNING;
 
     public Library(Policy policy) {
-        this(policy, rules -> rules::decide);
+        this(policy, Level.NEWEST);
+    }
+
+    public Library(Policy policy, Level level) {
+        this(policy, level, rules -> rules::decide);
     }
 
     /**
@@ -73,8 +79,9 @@ public final class Library {
      *
      * @param defect wraps the correct rules to inject the fault
      */
-    public Library(Policy policy, Function<SeatRules, Rules> defect) {
+    public Library(Policy policy, Level level, Function<SeatRules, Rules> defect) {
         this.state = new SeatState(policy);
+        state.restore(level);
         this.correct = new SeatRules(policy, id -> Optional.ofNullable(past.get(id)));
         this.rules = defect.apply(correct);
     }
@@ -88,11 +95,10 @@ public final class Library {
 
     /** Returns a new library with the same records, as after a restart. */
     public Library restarted(Policy policy) {
-        var restarted = new Library(policy);
+        var restarted = new Library(policy, state.level());
         copyRecordsTo(restarted);
         restarted.state.restore(state.lastIds());
         restarted.state.restore(state.retention());
-        restarted.state.restore(state.level());
         restarted.state.restore(state.upgradeHold());
         restarted.state.outageEnded(state.outageEnd());
         restarted.state.restoreLastReservationBelowLevelThree(state.lastReservationBelowLevelThree());
@@ -125,7 +131,16 @@ public final class Library {
     }
 
     public static Library open(Policy policy) {
-        var library = new Library(policy);
+        return openAt(Level.NEWEST, policy);
+    }
+
+    /** Returns a library like {@link #open()} that follows the rules of an older level. */
+    public static Library openAt(Level level) {
+        return openAt(level, Policy.DEFAULT);
+    }
+
+    public static Library openAt(Level level, Policy policy) {
+        var library = new Library(policy, level);
         SETUP.forEach(library::does);
         return library;
     }
@@ -214,7 +229,7 @@ public final class Library {
     /** Lets time pass while the cluster is down. Nodes detect that from level 3 on. */
     public void outage(Duration duration) {
         later(duration);
-        if (state.level().compareTo(Level.THREE) >= 0) {
+        if (state.has(Behaviour.FAIR_DEADLINES)) {
             state.outageEnded(now);
         }
     }
@@ -259,13 +274,20 @@ public final class Library {
         return does(new SeatCommand.Cancel(reservation.id()));
     }
 
-    /** Raises the level to the newest, as in a cluster whose nodes all run this release. */
-    public void raiseLevel() {
-        raiseLevel(Level.NEWEST);
+    /** Raises an older level to the newest, as at the end of an upgrade. */
+    public void upgrade() {
+        if (state.level() == Level.NEWEST) {
+            throw new IllegalStateException("the library already has the newest level");
+        }
+        does(Actor.SYSTEM, new SeatCommand.RaiseLevel(Level.NEWEST, 0));
     }
 
-    public void raiseLevel(Level level) {
-        does(Actor.SYSTEM, new SeatCommand.RaiseLevel(level, 0));
+    /** Returns the reservation as it is stored after staff have cancelled it now. */
+    public Reservation asCancelled(Reservation reservation) {
+        var givenBack = new Stay(Optional.empty(), Optional.of(now), Optional.empty(), false);
+        return reservation
+                .with(Reservation.Status.CANCELLED)
+                .with(reservation.details().with(givenBack));
     }
 
     public Outcome tick() {

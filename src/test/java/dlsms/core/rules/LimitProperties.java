@@ -66,8 +66,7 @@ class LimitProperties {
     }
 
     private static Library limited(Level level) {
-        Library library = SeatChecks.library();
-        library.raiseLevel(level);
+        Library library = SeatChecks.libraryAt(level);
         var limits = new TreeMap<>(Map.of(
                 BookingRule.MINUTES_MAX,
                 STAY_MINUTES,

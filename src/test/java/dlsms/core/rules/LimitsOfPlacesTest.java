@@ -30,7 +30,7 @@ class LimitsOfPlacesTest {
     private static final int ROOM = 3;
     private static final int ELSEWHERE = 4;
 
-    private final Library library = Library.open();
+    private Library library = Library.open();
 
     @BeforeEach
     void addRooms() {
@@ -78,7 +78,6 @@ class LimitsOfPlacesTest {
                 "OPEN_RESERVATIONS_MAX"
             })
     void roomAreaLimitCountsOnlyRooms(BookingRule limit) {
-        library.raiseLevel();
         boolean isNumber = limit.name().contains("RESERVATIONS");
         rule("Main", "Rooms", limit, isNumber ? 1 : 120);
         assertReserves(DESK, hours(1, 4));
@@ -91,7 +90,8 @@ class LimitsOfPlacesTest {
 
     @Test
     void roomLimitAlsoCountsDesksBelowLevelTwo() {
-        library.raiseLevel(Level.ONE);
+        library = Library.openAt(Level.ONE);
+        addRooms();
         rule("Main", "Rooms", BookingRule.DAY_MINUTES_MAX, 120);
         assertReserves(DESK, hours(1, 4));
         refused(Refusal.DAY_TOO_LONG, ROOM, hours(6, 8));
@@ -99,7 +99,6 @@ class LimitsOfPlacesTest {
 
     @Test
     void branchLimitCountsOnlyAreasInThatBranch() {
-        library.raiseLevel();
         rule("Main", "", BookingRule.DAY_RESERVATIONS_MAX, 2);
         assertReserves(ELSEWHERE, hours(1, 2));
         assertReserves(DESK, hours(2, 3));
@@ -110,7 +109,6 @@ class LimitsOfPlacesTest {
 
     @Test
     void libraryWideLimitExcludesAreasWithTheirOwnLimit() {
-        library.raiseLevel();
         rule("", "", BookingRule.DAY_MINUTES_MAX, 240);
         rule("Main", "Rooms", BookingRule.DAY_MINUTES_MAX, 120);
         for (List<Integer> order : List.of(List.of(DESK, ROOM), List.of(ROOM, DESK))) {
@@ -123,7 +121,6 @@ class LimitsOfPlacesTest {
 
     @Test
     void simultaneousSeatLimitAppliesRegardlessOfReservationOrder() {
-        library.raiseLevel();
         rule("Main", "Rooms", BookingRule.SEATS_AT_A_TIME_MAX, 1);
         assertReserves(DESK, hours(1, 3));
         assertThat(reserve(ROOM, hours(2, 4))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(hours(1, 3), 1));
@@ -135,7 +132,6 @@ class LimitsOfPlacesTest {
 
     @Test
     void consecutiveReservationsDoNotCountAsSimultaneous() {
-        library.raiseLevel();
         rule("", "", BookingRule.SEATS_AT_A_TIME_MAX, 2);
         assertReserves(1, hours(1, 2));
         assertReserves(2, hours(2, 3));
@@ -145,7 +141,6 @@ class LimitsOfPlacesTest {
 
     @Test
     void weeklyUsageCountsInTheAreaWhereItOccurred() {
-        library.raiseLevel();
         rule("Main", "", BookingRule.WEEK_RESERVATIONS_MAX, 2);
         rule("Main", "Rooms", BookingRule.WEEK_RESERVATIONS_MAX, 1);
         use(DESK, hours(0, 1));
@@ -160,13 +155,14 @@ class LimitsOfPlacesTest {
     /** Usage from below level 2 has no recorded area, so it counts towards every limit until the week is over. */
     @Test
     void usageRecordedBelowLevelTwoStillCounts() {
-        library.raiseLevel(Level.ONE);
+        library = Library.openAt(Level.ONE);
+        addRooms();
         rule("Main", "Rooms", BookingRule.WEEK_MINUTES_MAX, 180);
         use(ROOM, hours(0, 2));
         assertReserves(ROOM, hours(100, 101));
         cancelAll();
         assertReserves(DESK, hours(48, 50));
-        library.raiseLevel();
+        library.upgrade();
         refused(Refusal.WEEK_TOO_LONG, ROOM, hours(72, 74));
         assertReserves(ROOM, hours(72, 73));
         refused(Refusal.WEEK_TOO_LONG, ROOM, hours(73, 74));
@@ -174,7 +170,6 @@ class LimitsOfPlacesTest {
 
     @Test
     void roomStillCountsTowardsTheLimitAfterMovingToADesk() {
-        library.raiseLevel();
         rule("Main", "Rooms", BookingRule.DAY_RESERVATIONS_MAX, 1);
         assertReserves(ROOM, hours(0, 3));
         Reservation room = library.state.reservationsOf(ANN).getFirst();

@@ -9,12 +9,10 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.ExternalIdentity;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LinkTest {
@@ -22,11 +20,6 @@ class LinkTest {
     private static final ExternalIdentity ANN = new ExternalIdentity("https://login.uni.example", "ann");
 
     private final Library library = new Library(Policy.DEFAULT);
-
-    @BeforeEach
-    void raise() {
-        library.does(new SeatCommand.RaiseLevel(Level.TWO, 0));
-    }
 
     private Outcome comes(ExternalIdentity who, String studentId, Optional<Role> role, String proof) {
         var told = UserChange.described(Optional.empty(), role, Optional.empty());

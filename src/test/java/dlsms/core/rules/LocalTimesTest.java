@@ -32,7 +32,7 @@ class LocalTimesTest {
 
     private static final UserId ANN = new UserId(1);
 
-    private final Library library = Library.open();
+    private Library library = Library.open();
 
     /** Returns the UTC offsets of a time zone from 2026 on, computed as a node would compute them. */
     private static ZoneOffsets zone(String id) {
@@ -85,7 +85,6 @@ class LocalTimesTest {
 
     @Test
     void startTimeGridFollowsLocalTimeInAHalfHourTimeZone() {
-        library.raiseLevel();
         setZone("Asia/Kolkata");
         rule(BookingRule.START_STEP_MINUTES, 60);
         Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
@@ -96,7 +95,7 @@ class LocalTimesTest {
 
     @Test
     void startTimeGridFollowsUtcBelowLevelTwo() {
-        library.raiseLevel(Level.ONE);
+        library = Library.openAt(Level.ONE);
         setZone("Asia/Kolkata");
         rule(BookingRule.START_STEP_MINUTES, 60);
         Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
@@ -107,7 +106,6 @@ class LocalTimesTest {
     /** A day is not a multiple of 50 minutes, so the steps must restart at midnight. */
     @Test
     void startTimeGridRestartsAtMidnight() {
-        library.raiseLevel();
         setZone("Europe/Berlin");
         for (int step : new int[] {40, 45, 50}) {
             rule(BookingRule.START_STEP_MINUTES, step);
@@ -121,7 +119,6 @@ class LocalTimesTest {
 
     @Test
     void startTimeGridIsUnaffectedByDaylightSavingChanges() {
-        library.raiseLevel();
         setZone("Europe/Berlin");
         rule(BookingRule.START_STEP_MINUTES, 40);
         for (String day : List.of("2026-03-29", "2026-10-25")) {
@@ -136,7 +133,6 @@ class LocalTimesTest {
 
     @Test
     void reservationCannotExtendIntoADayThatIsNotYetReservable() {
-        library.raiseLevel();
         setZone("UTC");
         rule(BookingRule.AHEAD_DAYS_MAX, 0);
         Instant midnight = at("UTC", "2026-03-03T00:00:00");
@@ -152,7 +148,7 @@ class LocalTimesTest {
 
     @Test
     void advanceLimitChecksOnlyTheStartDayBelowLevelTwo() {
-        library.raiseLevel(Level.ONE);
+        library = Library.openAt(Level.ONE);
         rule(BookingRule.AHEAD_DAYS_MAX, 0);
         Instant midnight = at("UTC", "2026-03-03T00:00:00");
         assertThat(reserve(midnight.minusSeconds(60), midnight.plusSeconds(82_800)))
@@ -161,7 +157,6 @@ class LocalTimesTest {
 
     @Test
     void overnightHoursBelongToTheirStartDate() {
-        library.raiseLevel();
         setZone("Europe/Berlin", OpenSpan.of(480, 120));
         rule(BookingRule.AHEAD_DAYS_MAX, 0);
         Instant midnight = at("Europe/Berlin", "2026-03-03T00:00:00");
@@ -179,7 +174,6 @@ class LocalTimesTest {
 
     @Test
     void advanceHoursLimitAppliesToTheStartTime() {
-        library.raiseLevel();
         rule(BookingRule.AHEAD_HOURS_MAX, 2);
         Instant start = library.now().plusSeconds(7_200);
         assertThat(reserve(start, start.plusSeconds(36_000))).isInstanceOf(Outcome.Reserved.class);

@@ -24,18 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that booking rules cannot be bypassed in two steps, and that nothing counts twice against a user. */
 class LoopholesTest {
 
     private final Library library = Library.open();
-
-    @BeforeEach
-    void raiseLevel() {
-        library.raiseLevel();
-    }
 
     private void rules(Map<BookingRule, Integer> rules) {
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));

@@ -21,7 +21,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MessageRulesTest {
@@ -29,11 +28,6 @@ class MessageRulesTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private final Library library = new Library(Policy.DEFAULT);
-
-    @BeforeEach
-    void raise() {
-        library.raiseLevel();
-    }
 
     private Outcome queue(int before) {
         return library.does(Actor.SYSTEM, MessageSteps.queue(Library.MORNING, before, 1));

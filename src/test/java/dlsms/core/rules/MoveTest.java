@@ -19,17 +19,11 @@ import dlsms.core.seat.value.Slot;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MoveTest {
 
     private final Library library = Library.open();
-
-    @BeforeEach
-    void raise() {
-        library.raiseLevel();
-    }
 
     private Outcome move(Reservation reservation, int seat) {
         return library.does(student(1), new SeatCommand.Move(reservation.id(), new SeatId(seat)));
@@ -70,7 +64,6 @@ class MoveTest {
 
     @Test
     void newTimeMayOverlapTheOldTimeButNotOtherReservations() {
-        library.raiseLevel();
         Reservation made = library.reserved(1, 1, hours(1, 3));
         library.reserved(2, 1, hours(4, 5));
         assertThat(move(made, hours(2, 5))).isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(4, 5)));
@@ -86,7 +79,6 @@ class MoveTest {
 
     @Test
     void startedReservationCannotBeMovedToALaterTime() {
-        library.raiseLevel();
         Reservation made = library.reserved(1, 1, hours(1, 3));
         library.waitUntil(hour(1));
         assertThat(move(made, hours(2, 4))).isEqualTo(Refusal.ALREADY_BEGUN.rejected());

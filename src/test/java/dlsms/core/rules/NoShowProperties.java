@@ -43,8 +43,7 @@ class NoShowProperties {
     }
 
     private static void check(List<Step> steps, Level level) {
-        Library library = SeatChecks.library();
-        library.raiseLevel(level);
+        Library library = SeatChecks.libraryAt(level);
         var possibleSince = new HashMap<ReservationId, Instant>();
         library.watch(event -> event.changed().ifPresent(changed -> {
             if (changed.before().orElse(null) instanceof Reservation before) {

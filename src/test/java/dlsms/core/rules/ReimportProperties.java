@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.value.Level;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -66,7 +65,6 @@ class ReimportProperties {
 
     private static Library run(List<Step> steps, Random random) {
         Library library = SeatChecks.library();
-        library.raiseLevel(Level.THREE);
         for (Step step : steps) {
             SeatChecks.run(library, step);
             if (random.nextInt(3) == 0) {

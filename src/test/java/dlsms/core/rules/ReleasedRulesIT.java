@@ -87,14 +87,14 @@ class ReleasedRulesIT {
     @Property(tries = 6)
     void newestReleaseMakesTheSameDailyDraws(@ForAll long seed) {
         RulesOfRelease then = RulesOfRelease.forLendingIn(load(ReleasedVersion.NEWEST));
-        walkTheSame(new Library(LendingWalk.POLICY), then, new DailyDrawGenerator(new Random(seed)));
+        walkTheSame(new Library(LendingWalk.POLICY, Level.ZERO), then, new DailyDrawGenerator(new Random(seed)));
     }
 
     /** The generator also imports reservations, and raises the level of a library that has records. */
     @Property(tries = 10)
     void newestReleaseMakesTheSameDecisionsWhileTheLevelRises(@ForAll long seed) {
         RulesOfRelease then = RulesOfRelease.in(load(ReleasedVersion.NEWEST));
-        walkTheSame(new Library(StepGenerator.POLICY), then, new StepGenerator(seed));
+        walkTheSame(new Library(StepGenerator.POLICY, Level.ZERO), then, new StepGenerator(seed));
     }
 
     @Tier.Release
@@ -136,7 +136,7 @@ class ReleasedRulesIT {
     /** The command was admitted before the promotion, so the log still has its actor as a student. */
     @Example
     void promotedBranchStaffKeepTheirBranchAtLevelTwo() {
-        var library = new Library(Limits.forProperties());
+        var library = new Library(Limits.forProperties(), Level.ZERO);
         var today = new RulesOfRelease(library);
         RulesOfRelease then = RulesOfRelease.in(load(ReleasedVersion.NEWEST));
         var commands = new ArrayList<>(opening(Level.TWO));
@@ -189,7 +189,7 @@ class ReleasedRulesIT {
 
     private static void decideTheSame(
             ReleasedVersion version, Level level, List<Step> steps, Function<SeatRules, Library.Rules> defect) {
-        var library = new Library(Limits.forProperties(), defect);
+        var library = new Library(Limits.forProperties(), Level.ZERO, defect);
         var today = new RulesOfRelease(library);
         RulesOfRelease then = RulesOfRelease.in(load(version));
         for (SeatCommand command : opening(level)) {
@@ -216,7 +216,7 @@ class ReleasedRulesIT {
         for (int step = 0; step < STEPS_MAX; step++) {
             walk.step();
         }
-        var library = new Library(LendingWalk.POLICY);
+        var library = new Library(LendingWalk.POLICY, Level.ZERO);
         var today = new RulesOfRelease(library);
         RulesOfRelease then = RulesOfRelease.forLendingIn(load(version));
         for (Library.Asked asked : walk.term.library.asked) {

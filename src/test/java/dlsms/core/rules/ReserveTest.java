@@ -106,21 +106,28 @@ class ReserveTest {
         library.waitUntil(minutes(75, 0).start());
         library.tick();
 
-        assertThat(library.reserve(2, 1, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
-        assertThat(library.reserve(2, 2, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
+        assertThat(library.reserve(2, 1, hours(2, 3))).isInstanceOf(Outcome.Reserved.class);
+        assertThat(library.reserve(2, 2, hours(2, 3))).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
-    void checkedInAndCompletedReservationsBlockTheSeat() {
+    void checkedInReservationBlocksTheSeat() {
         Reservation first = library.reserved(1, 1, hours(1, 3));
         library.waitUntil(hour(1));
         library.checkIn(first);
         assertThat(library.reserve(2, 1, hours(2, 4))).isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(1, 3)));
+    }
 
+    @Test
+    void slotThatOverlapsACompletedReservationStartsAtItsEnd() {
+        Reservation first = library.reserved(1, 1, hours(1, 3));
+        library.waitUntil(hour(1));
+        library.checkIn(first);
         library.waitUntil(hour(3));
         library.tick();
+
         assertThat(library.status(first)).contains(Status.COMPLETED);
-        assertThat(library.reserve(2, 1, hours(2, 4))).isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(1, 3)));
+        assertThat(library.reserved(2, 1, hours(2, 4)).slot()).isEqualTo(hours(3, 4));
     }
 
     @ParameterizedTest
@@ -145,10 +152,25 @@ class ReserveTest {
     }
 
     @Test
-    void pastSlotIsRefusedButAStartedSlotIsAccepted() {
+    void slotThatIsOverIsRefused() {
         library.waitUntil(hour(2));
 
         assertThat(library.reserve(1, 1, hours(1, 2))).isEqualTo(Refusal.ALREADY_OVER.rejected());
+    }
+
+    /** Users have 15 minutes to check in, so such a reservation would be a no-show at once. */
+    @Test
+    void slotThatBeganAnHourAgoIsRefused() {
+        library.waitUntil(hour(2));
+
+        assertThat(library.reserve(1, 1, hours(1, 3)))
+                .isEqualTo(Refusal.STARTED_TOO_LONG_AGO.rejected(15).from(hour(2)));
+    }
+
+    @Test
+    void slotThatBeganTenMinutesAgoIsAccepted() {
+        library.waitUntil(hour(1).plus(Duration.ofMinutes(10)));
+
         assertThat(library.reserve(1, 1, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
     }
 
@@ -158,7 +180,7 @@ class ReserveTest {
         var next = farthest.plus(1, ChronoUnit.MICROS);
 
         assertThat(library.reserve(1, 1, new Slot(next, next.plusSeconds(60))))
-                .isEqualTo(Refusal.TOO_FAR_AHEAD.rejected(366));
+                .isEqualTo(Refusal.TOO_FAR_AHEAD.rejected(366).from(MORNING.plus(1, ChronoUnit.MICROS)));
         assertThat(library.reserve(1, 1, new Slot(farthest, farthest.plusSeconds(60))))
                 .isInstanceOf(Outcome.Reserved.class);
     }
@@ -189,7 +211,8 @@ class ReserveTest {
         assertThat(library.reserve(1, 3, hours(2, 1))).isEqualTo(Refusal.END_NOT_AFTER_START.rejected());
         assertThat(library.reserve(1, 3, hours(1, 26))).isEqualTo(Refusal.TOO_LONG.rejected(24));
         assertThat(library.reserve(1, 3, hours(1, 2))).isEqualTo(Refusal.ALREADY_OVER.rejected());
-        assertThat(library.reserve(1, 3, hours(9_000, 9_001))).isEqualTo(Refusal.TOO_FAR_AHEAD.rejected(366));
+        assertThat(library.reserve(1, 3, hours(9_000, 9_001)))
+                .isEqualTo(Refusal.TOO_FAR_AHEAD.rejected(366).from(hour(9_000).minus(Duration.ofDays(366))));
         assertThat(library.reserve(1, 3, hours(50, 51))).isEqualTo(Refusal.SEAT_IN_MAINTENANCE.rejected());
     }
 

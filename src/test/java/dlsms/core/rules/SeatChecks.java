@@ -136,7 +136,7 @@ final class SeatChecks {
 
     /** Checks that commands, outcomes and changed records are unchanged by encoding and decoding. */
     static void commandsAndResultsSurviveAnEncodingRoundTrip(List<Step> steps) {
-        Library library = library();
+        Library library = libraryAt(Level.OLDEST);
         for (Step step : steps) {
             step.waitIn(library);
             var request = new Request("", step.asks(), step.command(library.now(), library.state.lastIds()));
@@ -284,8 +284,7 @@ final class SeatChecks {
 
     /** Checks that a user who is offered a seat for a period can reserve it without being refused by a limit. */
     static void offeredSeatCanBeTaken(List<Step> steps, Level level) {
-        Library library = library();
-        library.raiseLevel(level);
+        Library library = libraryAt(level);
         library.does(new SeatCommand.SetBookingRules(
                 Scope.ALL,
                 new TreeMap<>(Map.of(
@@ -320,7 +319,13 @@ final class SeatChecks {
 
     /** Returns a library with the correct rules, after the {@link #setup} commands. */
     static Library library() {
-        return opened(Limits.forProperties(), rules -> rules::decide);
+        return libraryAt(Level.NEWEST);
+    }
+
+    static Library libraryAt(Level level) {
+        var library = new Library(Limits.forProperties(), level);
+        open(library::does);
+        return library;
     }
 
     static Outcome run(Library library, Step step) {
@@ -328,8 +333,9 @@ final class SeatChecks {
         return library.does(step.asks(), step.command(library.now(), library.state.lastIds()));
     }
 
+    /** Returns a library at the oldest level, so that the steps decide when it is raised, and how far. */
     private static Library opened(Policy policy, Function<SeatRules, Library.Rules> defect) {
-        var library = new Library(policy, defect);
+        var library = new Library(policy, Level.OLDEST, defect);
         open(library::does);
         return library;
     }

@@ -36,9 +36,12 @@ class SeatProperties {
     private static final int SAMPLES = 1_000;
     private static final int RARE_SAMPLES_MAX = 50 * SAMPLES;
 
+    /** Most lists begin by raising the level to the newest. A quarter start at level 0 and are upgraded at random. */
     @Provide
     Arbitrary<List<Step>> steps() {
-        return Arbitraries.oneOf(Step.lists(STEPS_MAX), NewerSteps.lists(STEPS_MAX));
+        return Arbitraries.oneOf(
+                Arbitraries.oneOf(Step.lists(STEPS_MAX).map(Step::atNewestLevel), Step.lists(STEPS_MAX)),
+                NewerSteps.lists(STEPS_MAX));
     }
 
     @Property(tries = 300)
@@ -256,7 +259,7 @@ class SeatProperties {
     @Example
     void propertyDetectsARestartThatLosesTheLastIds() {
         assertFound(steps -> SeatChecks.aRestartChangesNothing(steps, running -> {
-            var restarted = new Library(Limits.forProperties());
+            var restarted = new Library(Limits.forProperties(), running.state.level());
             running.copyRecordsTo(restarted);
             return restarted;
         }));

@@ -40,7 +40,6 @@ class SpanOffersTest {
 
     @BeforeEach
     void holdSeats() {
-        library.raiseLevel();
         library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
         set(Map.of(BookingRule.HOLD_MINUTES, 10));
     }

@@ -29,7 +29,7 @@ class StartedTooLongAgoTest {
     private static final UserId ANN = new UserId(1);
     private static final SeatId SEAT = new SeatId(1);
 
-    private final Library library = Library.open();
+    private Library library = Library.open();
     private final Outcome refused = Refusal.STARTED_TOO_LONG_AGO.rejected(15).from(library.now());
 
     private void rules(Map<BookingRule, Integer> values) {
@@ -46,7 +46,6 @@ class StartedTooLongAgoTest {
 
     @Test
     void refusalAfterTheCheckInDeadlineNamesTheEarliestPossibleStart() {
-        library.raiseLevel();
         assertThat(reserve(minutes(-15, 60))).isEqualTo(refused);
         assertThat(library.reserve(1, 1, minutes(-20, 60)))
                 .as("staff reserve for somebody")
@@ -56,13 +55,11 @@ class StartedTooLongAgoTest {
 
     @Test
     void pastStartWithinTheGracePeriodIsAccepted() {
-        library.raiseLevel();
         assertThat(reserve(minutes(-14, 60))).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
     void anyPastStartIsAcceptedIfTheCheckInDeadlineCountsFromNow() {
-        library.raiseLevel();
         rules(Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 10));
         assertThat(reserve(minutes(-60, 60))).isInstanceOf(Outcome.Reserved.class);
         rules(Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 0));
@@ -71,7 +68,6 @@ class StartedTooLongAgoTest {
 
     @Test
     void refusalOfAMultiReservationRequestNamesTheLateItem() {
-        library.raiseLevel();
         var wanted = List.of(
                 new SeatCommand.SeatTime(SEAT, minutes(0, 60)),
                 new SeatCommand.SeatTime(new SeatId(2), minutes(-20, 60)));
@@ -82,7 +78,6 @@ class StartedTooLongAgoTest {
 
     @Test
     void startedReservationCanStillBeMovedAndExtended() {
-        library.raiseLevel();
         Reservation there = library.reserved(1, 1, minutes(0, 120));
         library.checkIn(there);
         library.later(Duration.ofMinutes(40));
@@ -105,7 +100,6 @@ class StartedTooLongAgoTest {
     /** Clients of the original system expect success, but the unavoidable no-show must not suspend the user. */
     @Test
     void lateReservationFromTheOriginalApiIsAcceptedWithoutANoShowPenalty() {
-        library.raiseLevel();
         rules(Map.of(BookingRule.NO_SHOWS_MAX, 1));
         var late = new SeatCommand.Reserve(ANN, SEAT, minutes(-20, 60), true);
         assertThat(library.does(student(1), late)).isInstanceOf(Outcome.Reserved.class);
@@ -116,7 +110,7 @@ class StartedTooLongAgoTest {
 
     @Test
     void lateReservationBecomesANoShowBelowLevelTwo() {
-        library.raiseLevel(Level.ONE);
+        library = Library.openAt(Level.ONE);
         rules(Map.of(BookingRule.NO_SHOWS_MAX, 1));
         assertThat(reserve(minutes(-20, 60))).isInstanceOf(Outcome.Reserved.class);
         library.tick();

@@ -54,8 +54,7 @@ class StayProperties {
     }
 
     private static void check(List<Step> steps, Level level) {
-        Library library = SeatChecks.library();
-        library.raiseLevel(level);
+        Library library = SeatChecks.libraryAt(level);
         var told = new HashMap<Reader, Reservation>();
         var all = new TreeMap<ReservationId, Reservation>();
         for (Step step : steps) {

@@ -15,7 +15,6 @@ import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -66,7 +65,6 @@ class StayTest {
     /** The web pages round the requested start down to a full minute. */
     @Test
     void reservationForAJustReleasedSeatStartsAtTheReleaseTime() {
-        library.raiseLevel(Level.TWO);
         Reservation there = sitDown(1, 1);
         library.later(Duration.ofMinutes(60).plusSeconds(20));
         library.does(student(1), new SeatCommand.End(there.id()));
@@ -82,7 +80,6 @@ class StayTest {
 
     @Test
     void minimumDurationIgnoresSeconds() {
-        library.raiseLevel(Level.TWO);
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MIN, 120))));
         library.later(Duration.ofSeconds(59));
         assertThat(sitDown(1, 1).status()).isEqualTo(Status.CHECKED_IN);
@@ -152,7 +149,6 @@ class StayTest {
 
     @Test
     void movingASeatToAnotherAreaClearsItsFloorPlanPosition() {
-        library.raiseLevel();
         var there = new SeatDetails.Position(10, 20);
         library.does(change(new SeatId(1), Optional.of(there), Optional.empty()));
         library.does(change(new SeatId(1), Optional.empty(), Optional.of(" silent")));

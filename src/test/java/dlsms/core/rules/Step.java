@@ -279,7 +279,16 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
     }
 
     private Level level() {
-        return length % 2 == 0 ? Level.ONE : length % 4 == 1 ? Level.NEWEST : Level.TWO;
+        if (length % 2 == 0) {
+            return Level.ONE;
+        }
+        return length % 4 == 1 ? Level.NEWEST : length % 8 == 7 ? Level.THREE : Level.TWO;
+    }
+
+    /** Returns the steps after a first one that raises the level to the newest. */
+    static List<Step> atNewestLevel(List<Step> steps) {
+        return Stream.concat(Stream.of(new Step(Kind.RAISE_LEVEL, 0, 0, 1, 1, 0, 1)), steps.stream())
+                .toList();
     }
 
     private PlaceDetails.Change place() {

@@ -4,6 +4,7 @@ import dlsms.core.seat.Actor;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public final class StepGenerator implements CommandGenerator {
         while (steps.isEmpty()) {
             steps.addAll(draw(dice));
         }
-        if (state.level().compareTo(Level.THREE) >= 0 && importDice.nextInt(STEPS_PER_IMPORT) == 0) {
+        if (state.has(Behaviour.FULL_RESERVATION_IMPORTS) && importDice.nextInt(STEPS_PER_IMPORT) == 0) {
             return new Drawn(Duration.ZERO, Actor.SYSTEM, RandomImports.next(steps.peek(), state, now, importDice));
         }
         Step step = steps.poll();

@@ -58,15 +58,6 @@ class TickTest {
     }
 
     @Test
-    void reservationMadeAfterItsCheckInDeadlineIsReleasedImmediately() {
-        library.waitUntil(hour(1));
-        Reservation reservation = library.reserved(1, 1, hours(0, 3));
-        library.tick();
-
-        assertThat(library.status(reservation)).contains(Status.NO_SHOW);
-    }
-
-    @Test
     void tickWithNothingDueEmitsNoEvents() {
         library.reserved(1, 1, hours(1, 3));
         int before = library.events.size();

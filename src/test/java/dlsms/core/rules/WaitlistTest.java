@@ -53,7 +53,6 @@ class WaitlistTest {
 
     @Test
     void joiningTwiceForTheSameSeatCreatesOneEntry() {
-        library.raiseLevel();
         WaitlistEntry entry = library.waits(1, 1);
         assertThat(library.waits(1, 1)).isEqualTo(entry);
         assertThat(library.waits(1, 2)).isNotEqualTo(entry);
@@ -62,7 +61,6 @@ class WaitlistTest {
 
     @Test
     void userWhoCancelledIsNotNotifiedOfTheSameSeat() {
-        library.raiseLevel();
         Reservation given = library.reserved(1, 1, hours(1, 2));
         library.waits(1, 1);
         WaitlistEntry other = library.waits(2, 1);
@@ -175,8 +173,7 @@ class WaitlistTest {
         WaitlistEntry notified = older.notifiedAt(library.now());
         assertThat(library.events)
                 .endsWith(
-                        SeatEvent.Changed.updated(
-                                Cause.CANCELLED, reservation, reservation.with(Reservation.Status.CANCELLED)),
+                        SeatEvent.Changed.updated(Cause.CANCELLED, reservation, library.asCancelled(reservation)),
                         SeatEvent.WaiterNotified.of(older, notified, new SeatId(1), "A seat has become available"));
         assertThat(library.state.waitlistEntry(older.id())).contains(notified);
     }
@@ -227,8 +224,10 @@ class WaitlistTest {
         library.reserved(1, 1, hours(0, 3));
         library.reserved(1, 2, hours(0, 3));
         WaitlistEntry first = library.waits(2, "Main");
-        WaitlistEntry second = library.waits(2, "Main");
-        library.waits(2, "Main");
+        library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        library.does(new SeatCommand.Register("S4", "Dan", "hash", Role.STUDENT));
+        WaitlistEntry second = library.waits(3, "Main");
+        library.waits(4, "Main");
         library.waitUntil(minutes(15, 0).start());
 
         library.tick();
@@ -260,7 +259,7 @@ class WaitlistTest {
     void entriesPerUserAreLimitedAndNotifiedEntriesAreEvicted() {
         var small = Library.open(Limits.waitlist(2));
         WaitlistEntry first = small.waits(1, 1);
-        small.waits(1, 1);
+        small.waits(1, 2);
         var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
         assertThat(small.does(command)).isEqualTo(Refusal.limitReached("waitlistEntriesPerUserMax", 2));
 

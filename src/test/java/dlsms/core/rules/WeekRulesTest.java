@@ -15,7 +15,6 @@ import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests weekly limits. Weeks run from Monday to Sunday, and {@link Library#MORNING} is on a Monday. */
@@ -24,11 +23,6 @@ class WeekRulesTest {
     private static final int DAY = 24;
 
     private final Library library = Library.open();
-
-    @BeforeEach
-    void raiseLevel() {
-        library.raiseLevel();
-    }
 
     private void rule(BookingRule rule, int value) {
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));

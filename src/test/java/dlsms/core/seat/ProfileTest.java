@@ -50,7 +50,6 @@ class ProfileTest {
 
     @Test
     void profileTextIsKeptUntilItIsCleared() {
-        library.raiseLevel();
         change(ProfileField.EMAIL, " ann@uni.example ");
         change(ProfileField.LANGUAGE, "DE");
         assertThat(profile().get(ProfileField.EMAIL)).isEqualTo("ann@uni.example");
@@ -63,7 +62,6 @@ class ProfileTest {
     @ParameterizedTest
     @EnumSource
     void flagIsKeptUntilItIsCleared(AccountFlag flag) {
-        library.raiseLevel();
         long without = library.state.hash();
         library.does(new SeatCommand.ChangeUser(ANN, UserChange.NONE.with(flag, Optional.of(true))));
         assertThat(library.state.hash()).isNotEqualTo(without);

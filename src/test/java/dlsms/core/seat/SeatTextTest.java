@@ -28,7 +28,6 @@ class SeatTextTest {
 
     @Test
     void seatNoteIsKeptUntilItIsCleared() {
-        library.raiseLevel();
         long before = library.state.hash();
         note(" The socket is below the desk. ");
         assertThat(details().texts()).containsEntry(SeatText.NOTE, "The socket is below the desk.");

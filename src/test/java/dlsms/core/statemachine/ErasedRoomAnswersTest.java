@@ -51,7 +51,7 @@ class ErasedRoomAnswersTest {
     @BeforeEach
     void addHistory() {
         var question = new TreeMap<>(Map.of(BookingRule.ROOM_QUESTION, "Purpose?"));
-        log.add(new SeatCommand.RaiseLevel(Level.THREE, 0));
+        log.add(new SeatCommand.RaiseLevel(Level.NEWEST, 0));
         log.add(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
         log.add(new SeatCommand.Register("S2", "Ben", "hash", Role.STUDENT));
         log.add(new SeatCommand.AddSeat("Main", "Rooms", true, true, false));

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Role;
 import dlsms.core.storage.ConsistentView;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.Outbox;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.NodeId;
+import dlsms.service.MovableClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +32,8 @@ class FollowedStateTest {
         var commands = new RandomCommands(random);
         var log = new CommittedLog();
         try (var database = new RocksDatabase(folder, new NodeId("n1"))) {
-            var machine = new SeatMachine(new SeatStore(database), RandomCommands.POLICY);
+            var machine = new SeatMachine(
+                    NewestLevel.in(new SeatStore(database)), RandomCommands.POLICY, MovableClock.NO_OUTAGES);
             log.add(new SeatCommand.Register("S1", "Alice", "$2b$", Role.STUDENT));
             log.add(new SeatCommand.Register("S2", "Bob", "$2b$", Role.STAFF));
             log.add(new SeatCommand.AddSeat("Main", "Silent", true, true, false));

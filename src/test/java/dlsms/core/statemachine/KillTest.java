@@ -7,6 +7,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.ChildProcess;
 import dlsms.core.storage.ConsistentView;
 import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.Outbox;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
@@ -100,7 +101,7 @@ class KillTest {
     }
 
     private static void assertMatchesLog(SeatMachine machine, RecoveredState restored) {
-        var replayed = new SeatMachine(new MemorySeatRecords(), Policy.DEFAULT);
+        var replayed = new SeatMachine(NewestLevel.in(new MemorySeatRecords()), Policy.DEFAULT);
         replayed.apply(restored.suffix().subList(0, (int) machine.appliedIndex()));
         assertThat(machine.state().hash()).isEqualTo(replayed.state().hash());
         assertThat(machine.eventsHash()).isEqualTo(replayed.eventsHash());

@@ -10,6 +10,7 @@ import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
 import dlsms.core.storage.SeatStore;
@@ -39,7 +40,7 @@ final class KilledWriter {
 
     private KilledWriter(RocksDatabase database, long seed) {
         store = new RocksLogStore(database);
-        machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+        machine = new SeatMachine(NewestLevel.in(new SeatStore(database)), Policy.DEFAULT);
         random = new Random(seed);
         RecoveredState restored = store.restore(machine.appliedIndex(), Long.MAX_VALUE, Long.MAX_VALUE);
         log.addAll(restored.suffix());

@@ -7,13 +7,14 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.command.NamesCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Figure;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.NewestLevel;
+import dlsms.service.MovableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -29,15 +30,14 @@ class OldNamesSearchTest {
 
     private static final Duration DAY = Duration.ofDays(1);
 
-    private final MemorySeatRecords records = new MemorySeatRecords();
+    private final MemorySeatRecords records = NewestLevel.in(new MemorySeatRecords());
     private final CommittedLog log = new CommittedLog();
-    private final SeatMachine machine = new SeatMachine(records, Policy.DEFAULT);
+    private final SeatMachine machine = new SeatMachine(records, Policy.DEFAULT, MovableClock.NO_OUTAGES);
     private final OldNamesSearch search = new OldNamesSearch(machine);
     private final List<NamesCommand.DropNames> commands = new ArrayList<>();
 
     @BeforeEach
     void open() {
-        apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
         apply(new SeatCommand.Register("S1", "Alice", "hash", Role.STUDENT));
         apply(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
     }

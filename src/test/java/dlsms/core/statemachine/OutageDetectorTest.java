@@ -46,7 +46,7 @@ class OutageDetectorTest {
 
     @Test
     void idleClusterTicksOnlyWhileACheckInWindowIsOpen() {
-        reserveAt(Level.THREE);
+        reserveAt(Level.NEWEST);
         assertThat(machine.nextHeartbeat()).contains(TEN.plusSeconds(30));
 
         for (int tick = 0; tick < 30; tick++) {
@@ -59,7 +59,7 @@ class OutageDetectorTest {
 
     @Test
     void gapOfMoreThanNinetySecondsIsAnOutage() {
-        reserveAt(Level.THREE);
+        reserveAt(Level.NEWEST);
         tickAt(TEN.plusSeconds(90));
         assertThat(machine.outageEnd()).isEqualTo(Instant.EPOCH);
 
@@ -69,7 +69,7 @@ class OutageDetectorTest {
 
     @Test
     void outageIsDetectedByAnyEntryAndSurvivesARestart() {
-        reserveAt(Level.THREE);
+        reserveAt(Level.NEWEST);
         machine = new SeatMachine(records, Policy.DEFAULT);
         machine.apply(List.of(log.after(Duration.ofHours(3)).add(LogEntry.Kind.NOOP, new byte[0])));
         long hash = machine.state().hash();

@@ -27,7 +27,7 @@ class RemovedAccountTest {
     @Test
     void removedAccountKeepsItsIdAndHistoryAcrossARestart(@TempDir Path folder) {
         var log = new CommittedLog();
-        log.add(new SeatCommand.RaiseLevel(Level.TWO, 0));
+        log.add(new SeatCommand.RaiseLevel(Level.NEWEST, 0));
         log.add(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
         log.add(new SeatCommand.Register("S2", "Ben", "hash", Role.STUDENT));
         log.add(new SeatCommand.AddSeat("Main", "Silent", true, true, false));

@@ -18,8 +18,10 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.NewestLevel;
 import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.raft.LogEntry;
+import dlsms.service.MovableClock;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,9 +30,9 @@ class SeatMachineTest {
 
     private static final Actor ALICE = new Actor(new UserId(1), Role.STUDENT, "S1");
 
-    private final MemorySeatRecords records = new MemorySeatRecords();
+    private final MemorySeatRecords records = NewestLevel.in(new MemorySeatRecords());
     private final CommittedLog log = new CommittedLog();
-    private SeatMachine machine = new SeatMachine(records, Policy.DEFAULT);
+    private SeatMachine machine = new SeatMachine(records, Policy.DEFAULT, MovableClock.NO_OUTAGES);
 
     private Slot slot(int fromHour, int toHour) {
         var day = CommittedLog.START.plus(Duration.ofHours(2));
@@ -51,7 +53,7 @@ class SeatMachineTest {
     }
 
     private void restart() {
-        machine = new SeatMachine(records, Policy.DEFAULT);
+        machine = new SeatMachine(records, Policy.DEFAULT, MovableClock.NO_OUTAGES);
     }
 
     @Test
@@ -151,7 +153,7 @@ class SeatMachineTest {
         addUserAndSeat();
         apply(log.add("r1", reserve(0, 1)));
         long hash = machine.state().hash();
-        var other = new SeatMachine(new MemorySeatRecords(), Policy.DEFAULT);
+        var other = new SeatMachine(NewestLevel.in(new MemorySeatRecords()), Policy.DEFAULT, MovableClock.NO_OUTAGES);
         machine.reload();
         assertThat(machine.state().hash()).isEqualTo(hash);
         assertThat(machine.appliedIndex()).isEqualTo(3);
@@ -164,7 +166,7 @@ class SeatMachineTest {
     @Test
     void reloadReplacesMemoryWithTheStoredState() {
         addUserAndSeat();
-        var behind = new SeatMachine(records, Policy.DEFAULT);
+        var behind = new SeatMachine(records, Policy.DEFAULT, MovableClock.NO_OUTAGES);
         apply(log.add("r1", reserve(0, 1)));
         apply(log.add(new SeatCommand.Cancel(new ReservationId(1))));
         behind.reload();
@@ -220,7 +222,7 @@ class SeatMachineTest {
         log.add(new SeatCommand.Cancel(new ReservationId(1)));
         log.after(Duration.ofHours(30)).add("a", reserve(40, 41));
         log.add(new SeatCommand.Tick());
-        var other = new SeatMachine(new MemorySeatRecords(), Policy.DEFAULT);
+        var other = new SeatMachine(NewestLevel.in(new MemorySeatRecords()), Policy.DEFAULT, MovableClock.NO_OUTAGES);
         var inOneCall = other.apply(log.all());
         var oneByOne = log.from(3).stream().map(this::apply).toList();
         assertThat(inOneCall.subList(2, 7))

@@ -15,7 +15,9 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.NewestLevel;
 import dlsms.engine.raft.LogEntry;
+import dlsms.service.MovableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,9 +29,9 @@ class TimeSetBackTest {
     private static final Duration WRONG = Duration.ofHours(5);
     private static final Instant NOW = CommittedLog.START.plus(Duration.ofMinutes(10));
 
-    private final MemorySeatRecords records = new MemorySeatRecords();
+    private final MemorySeatRecords records = NewestLevel.in(new MemorySeatRecords());
     private final CommittedLog log = new CommittedLog();
-    private SeatMachine machine = new SeatMachine(records, Policy.DEFAULT);
+    private SeatMachine machine = new SeatMachine(records, Policy.DEFAULT, MovableClock.NO_OUTAGES);
 
     private Outcome apply(LogEntry entry) {
         return SeatAnswer.of(machine.apply(List.of(entry)).getFirst().answer()).outcome();
@@ -67,7 +69,7 @@ class TimeSetBackTest {
     void correctedTimeSurvivesARestartAndAdvancesNormally() {
         movedAhead();
         apply(log.add(new SeatCommand.SetTimeBack(NOW)));
-        machine = new SeatMachine(records, Policy.DEFAULT);
+        machine = new SeatMachine(records, Policy.DEFAULT, MovableClock.NO_OUTAGES);
         assertThat(machine.now()).isEqualTo(NOW);
         apply(log.after(Duration.ofMinutes(30)).add(new SeatCommand.Tick()));
         assertThat(machine.now()).isAfter(NOW).isBefore(NOW.plus(Duration.ofHours(1)));
@@ -84,7 +86,7 @@ class TimeSetBackTest {
                 .as("the first one's answer")
                 .isEqualTo(5);
 
-        var restarted = new SeatMachine(records, Policy.DEFAULT);
+        var restarted = new SeatMachine(records, Policy.DEFAULT, MovableClock.NO_OUTAGES);
         LogEntry later = log.after(Duration.ofHours(24).plusMinutes(11)).add("tick", new SeatCommand.Tick());
         assertThat(index(machine, later)).as("done anew").isEqualTo(later.index());
         assertThat(index(restarted, later)).isEqualTo(later.index());

@@ -11,7 +11,9 @@ import dlsms.core.seat.state.Timetable;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.NewestLevel;
 import dlsms.engine.raft.LogEntry;
+import dlsms.service.MovableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,11 +34,11 @@ final class VersionedNodes {
     private final Random random;
     private final RandomCommands commands;
     private final CommittedLog log = new CommittedLog();
-    private final MemorySeatRecords records = new MemorySeatRecords();
-    private final SeatMachine steady = new SeatMachine(records, RandomCommands.POLICY);
-    private final SeatMachine installed = new SeatMachine(records, RandomCommands.POLICY);
-    private final MemorySeatRecords restartedRecords = new MemorySeatRecords();
-    private SeatMachine restarted = new SeatMachine(restartedRecords, RandomCommands.POLICY);
+    private final MemorySeatRecords records = NewestLevel.in(new MemorySeatRecords());
+    private final SeatMachine steady = new SeatMachine(records, RandomCommands.POLICY, MovableClock.NO_OUTAGES);
+    private final SeatMachine installed = new SeatMachine(records, RandomCommands.POLICY, MovableClock.NO_OUTAGES);
+    private final MemorySeatRecords restartedRecords = NewestLevel.in(new MemorySeatRecords());
+    private SeatMachine restarted = new SeatMachine(restartedRecords, RandomCommands.POLICY, MovableClock.NO_OUTAGES);
 
     /** The view that any node first showed for each branch and version. */
     private final SortedMap<String, List<String>> shown = new TreeMap<>();
@@ -127,7 +129,7 @@ final class VersionedNodes {
         restarted.apply(missing.subList(0, random.nextInt(missing.size() + 1)));
         checkViews(restarted);
         if (random.nextInt(3) == 0) {
-            restarted = new SeatMachine(restartedRecords, RandomCommands.POLICY);
+            restarted = new SeatMachine(restartedRecords, RandomCommands.POLICY, MovableClock.NO_OUTAGES);
             checkViews(restarted);
         }
     }

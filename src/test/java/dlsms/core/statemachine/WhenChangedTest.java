@@ -11,6 +11,7 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.Outbox;
 import dlsms.core.storage.RememberedRequest;
 import dlsms.core.storage.RocksDatabase;
@@ -44,7 +45,7 @@ class WhenChangedTest {
     @BeforeEach
     void open() {
         database = new RocksDatabase(folder, new NodeId("n1"));
-        machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+        machine = new SeatMachine(NewestLevel.in(new SeatStore(database)), Policy.DEFAULT);
         var outbox = new Outbox(database);
         machine.whenChanged(() -> notified.add(outbox.after(0, 1_000, 1 << 20).through()));
     }

@@ -17,6 +17,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.SeatMachine;
 import dlsms.core.storage.MemoryLogStore;
 import dlsms.core.storage.MemorySeatRecords;
+import dlsms.core.storage.NewestLevel;
 import dlsms.engine.node.Deadline;
 import dlsms.engine.node.NoDisk;
 import dlsms.engine.node.Node;
@@ -49,7 +50,8 @@ class ExpirySchedulerTest {
     private static final NodeId N3 = new NodeId("n3");
 
     private final MovableClock clock = new MovableClock();
-    private final SeatMachine machine = new SeatMachine(new MemorySeatRecords(), Policy.DEFAULT);
+    private final SeatMachine machine =
+            new SeatMachine(NewestLevel.in(new MemorySeatRecords()), Policy.DEFAULT, MovableClock.NO_OUTAGES);
     private final Outgoing sent = new Outgoing();
     private final Node node = Node.simulated(
             NodeSettings.of(

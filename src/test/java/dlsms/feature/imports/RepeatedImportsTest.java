@@ -159,7 +159,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
         assertThat(take(TITLES + row(1, 60, 120, "no-show"), false).done()).isTrue();
         assertThat(stored().getFirst().details().source()).isEmpty();
 
-        one.raiseTo(Level.THREE);
+        one.raiseTo(Level.NEWEST);
         assertThat(take(TITLES + row(1, 60, 120, "completed"), false).counts().changed())
                 .isOne();
     }
@@ -218,7 +218,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
                 S2021002,2,2023-07-13 09:00,11:00,09:00,09:00
                 """;
         take(table, false);
-        one.raiseTo(Level.THREE);
+        one.raiseTo(Level.NEWEST);
 
         ImportReport report = take(table.replace("11:00", "12:00"), true);
         assertThat(report.counts().changed()).isOne();

@@ -53,7 +53,7 @@ class RoomQuestionTest {
     }
 
     private void ask() {
-        node.one.raiseTo(Level.THREE);
+        node.one.raiseTo(Level.NEWEST);
         assertThat(staff.ok(SET_RULES, "{'branch':'Main Library','area':'Rooms','room_question':' 用途？ Why; how,who '}")
                         .get("room_question")
                         .getAsString())

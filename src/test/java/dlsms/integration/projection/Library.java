@@ -15,6 +15,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.SeatAnswer;
 import dlsms.core.statemachine.SeatMachine;
 import dlsms.core.storage.ConsistentView;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.Outbox;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.SeatStore;
@@ -23,6 +24,7 @@ import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;
+import dlsms.service.MovableClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +47,8 @@ public final class Library implements AutoCloseable {
 
     Library(Path folder, long outboxEntriesMax) {
         database = new RocksDatabase(folder, new NodeId("n1"));
-        machine = new SeatMachine(SmallOutbox.of(database, outboxEntriesMax), Policy.DEFAULT);
+        machine = new SeatMachine(
+                NewestLevel.in(SmallOutbox.of(database, outboxEntriesMax)), Policy.DEFAULT, MovableClock.NO_OUTAGES);
         last = new LogPosition(1, machine.appliedIndex());
     }
 

@@ -13,7 +13,6 @@ import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -103,7 +102,6 @@ class ProjectorTest {
     @Test
     void endedAccountKeepsItsReservationsButNotItsEmailAddress() {
         site.library.furnished(2, 1);
-        site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, Long.MAX_VALUE));
         site.library.reserve(1, 1, 0, 2);
         site.library.apply(new SeatCommand.Cancel(new ReservationId(1)));
         var ann = new UserId(1);
@@ -153,7 +151,6 @@ class ProjectorTest {
     @Test
     void importedReservationsAreProjected() {
         site.library.furnished(2, 2);
-        site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
         site.start("n1");
         site.caughtUp();
         var slot = new Slot(Library.START.minus(Duration.ofHours(50)), Library.START.minus(Duration.ofHours(48)));
@@ -176,7 +173,6 @@ class ProjectorTest {
         assertThat(site.rows("SELECT after->>'id' FROM audit_log WHERE event = 'ReservationImported' ORDER BY 1"))
                 .containsExactly("1", "2");
 
-        site.library.apply(new SeatCommand.RaiseLevel(Level.THREE, 0));
         var corrected = new ImportReservations.Row(
                 Reservation.NAMELESS,
                 new SeatId(2),
@@ -196,7 +192,6 @@ class ProjectorTest {
     @Test
     void closuresWaitlistPeriodsAndPlansAreProjectedAndVerified() {
         site.library.furnished(2, 2);
-        site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
         site.library.reserve(1, 1, 0, 2);
         var slot = new Slot(Library.START, Library.START.plus(Duration.ofHours(1)));
         site.library.apply(new SeatCommand.JoinWaitlist(

@@ -3,7 +3,6 @@ package dlsms.integration.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -74,7 +73,6 @@ class ReportsTest {
 
     @Test
     void movedReservationIsNotCountedAsCancelled() {
-        site.library.apply(new SeatCommand.RaiseLevel(Level.THREE, 0));
         site.library.apply(new SeatCommand.Move(new ReservationId(4), new SeatId(1)));
         site.caughtUp();
 

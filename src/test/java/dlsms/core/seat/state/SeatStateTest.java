@@ -17,6 +17,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
@@ -142,11 +143,12 @@ class SeatStateTest {
     /** The expected hash is pinned: every process, machine and Java version must compute the same value. */
     @Test
     void hashIsTheSameInEveryProcess() {
-        library.does(new SeatCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));
-        library.checkIn(library.reserved(1, 1, hours(0, 3)));
-        library.waits(2, 1, hour(2));
-        library.later(Duration.ofMinutes(5));
+        var first = Library.openAt(Level.ZERO);
+        first.does(new SeatCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));
+        first.checkIn(first.reserved(1, 1, hours(0, 3)));
+        first.waits(2, 1, hour(2));
+        first.later(Duration.ofMinutes(5));
 
-        assertThat(Long.toHexString(library.state.hash())).isEqualTo("eb574aefc761907e");
+        assertThat(Long.toHexString(first.state.hash())).isEqualTo("eb574aefc761907e");
     }
 }

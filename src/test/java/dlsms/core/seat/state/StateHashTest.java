@@ -16,6 +16,7 @@ import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
@@ -34,7 +35,7 @@ class StateHashTest {
     /** The expected hash is pinned: every process, machine and Java version must compute the same value. */
     @Test
     void hashIsTheSameInEveryProcess() {
-        var library = Library.open();
+        var library = Library.openAt(Level.ZERO);
         library.does(new SeatCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));
         library.checkIn(library.reserved(1, 1, hours(0, 3)));
         library.waits(2, 1, hour(2));

@@ -1,0 +1,32 @@
+package dlsms.core.storage;
+
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import java.util.List;
+
+/** Starts a state machine's store at the newest level without a log entry, so that a test's first entry has index 1. */
+public final class NewestLevel {
+
+    private NewestLevel() {}
+
+    /** Sets the level of a store that has applied no entry yet, and returns the store. */
+    public static <R extends SeatRecords> R in(R records) {
+        AppliedState none = records.load(new SeatState(Policy.DEFAULT));
+        if (none.position().index() == 0) {
+            var raised = new AppliedState(
+                    none.position(),
+                    none.stampMicros(),
+                    none.eventsHash(),
+                    none.lastIds(),
+                    none.retention(),
+                    Level.NEWEST,
+                    none.upgradeHold(),
+                    none.setBack(),
+                    none.outageEnd(),
+                    0);
+            records.write(new StateChange(raised, List.of(), List.of(), List.of(), 0));
+        }
+        return records;
+    }
+}
