@@ -75,4 +75,6 @@ const { data: cancelled } = await api.POST('/v1/reservations/{reservation_id}:ca
   body: {},
 });
 expect(cancelled?.status === 'CANCELLED', 'cancelled');
+// @ts-expect-error The types allow later fields, but with this tsconfig.json a misspelled one is still an error.
+void cancelled?.seat_di;
 await changes.return(undefined);

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Generates clients in TypeScript and Java from the OpenAPI document, compiles them, and runs the campus app with each on a
-# real node: sign in, live seats, reserve, a refusal, cancel. Needs target/openapi.json and what src/test/pages/check.sh
-# makes of it. Usage: check.sh [SERVER], such as http://127.0.0.1:8080; without it a node of its own is started.
+# real node: sign in, live seats, reserve, a refusal, cancel. Needs target/openapi.json and the tools that
+# src/test/pages/check.sh installs.
+# Usage: check.sh [SERVER], such as http://127.0.0.1:8080; without it a node of its own is started.
 set -euo pipefail
 cd "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/../../.."
 server=${1:-}
@@ -10,7 +11,7 @@ mkdir -p target/pages/clients
 cp src/test/clients/*.{ts,json} target/pages/clients/
 (
   cd target/pages
-  cp api.d.ts clients/
+  npx openapi-typescript ../openapi.json -o clients/api.d.ts >/dev/null
   npx tsc -p clients
   echo '{"type": "module"}' >clients/package.json
 )

@@ -62,6 +62,8 @@
               <modelPackage>campus.model</modelPackage>
               <invokerPackage>campus.client</invokerPackage>
               <configOptions>
+                <!-- Later versions of the API add enum values. -->
+                <enumUnknownDefaultCase>true</enumUnknownDefaultCase>
                 <useJakartaEe>true</useJakartaEe>
                 <openApiNullable>false</openApiNullable>
               </configOptions>

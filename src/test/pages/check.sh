@@ -13,7 +13,9 @@ cd target/pages
 [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --no-audit --no-fund --loglevel=error
 
 npx validate-api ../openapi.json
-npx openapi-typescript ../openapi.json -o api.d.ts >/dev/null
+# The pages belong to this version. With types that allow later fields, a misspelled field would not be an error.
+sed 's/,"additionalProperties":true//g' ../openapi.json >closed.json
+npx openapi-typescript closed.json -o api.d.ts >/dev/null
 npx tsc
 npx eslint --config eslint.config.js scripts unit
 node browsers.js

@@ -31,10 +31,14 @@ final class ApiRoutes {
     private static final String JSON = "application/json";
 
     private final MethodCaller methods;
+    private final MethodCaller methodsForOldClients;
+    private final OldClients oldClients;
     private final WallClocks clocks;
 
-    ApiRoutes(DirectCalls calls, WallClocks clocks) {
+    ApiRoutes(DirectCalls calls, WallClocks clocks, OldClients oldClients) {
         this.methods = new MethodCaller(calls);
+        this.methodsForOldClients = MethodCaller.of(calls, oldClients);
+        this.oldClients = oldClients;
         this.clocks = clocks;
     }
 
@@ -98,7 +102,12 @@ final class ApiRoutes {
     private void call(HttpBinding binding, RoutingContext context, Message sent) {
         Message request = LinkCookie.completed(context, sent);
         SessionCookie.prepare(context, request);
-        methods.call(binding, 200, context, () -> request);
+        if (OldClients.sent(context.request())) {
+            oldClients.countCall();
+            methodsForOldClients.call(binding, 200, context, () -> request);
+        } else {
+            methods.call(binding, 200, context, () -> request);
+        }
     }
 
     private Message request(

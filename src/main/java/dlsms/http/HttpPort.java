@@ -216,9 +216,11 @@ public final class HttpPort implements AutoCloseable {
             WallClocks clocks,
             List<String> origins,
             Access access,
-            Supplier<Translations> translations) {
+            Supplier<Translations> translations,
+            OldClients oldClients) {
         router = new LazyValue<>(() -> {
-            var routes = Stream.concat(new ApiRoutes(calls, clocks).all().stream(), others.apply(calls).stream());
+            var routes = Stream.concat(
+                    new ApiRoutes(calls, clocks, oldClients).all().stream(), others.apply(calls).stream());
             Router all = api(routes.toList(), calls, origins, translations);
             SignInPages.addTo(all, access, calls);
             return all;
@@ -356,7 +358,10 @@ public final class HttpPort implements AutoCloseable {
             request.response()
                     .setStatusCode(400)
                     .putHeader("Content-Type", isV1 ? Problems.CONTENT_TYPE : Responses.JSON)
-                    .end(isV1 ? Problems.json(400, "BAD_REQUEST", text) : Responses.originalError(text));
+                    .end(
+                            isV1
+                                    ? OldClients.problem(request, Problems.json(400, "BAD_REQUEST", text))
+                                    : Responses.originalError(text));
         } else {
             router.get().handle(request);
         }

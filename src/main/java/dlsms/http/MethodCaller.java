@@ -22,20 +22,20 @@ public final class MethodCaller {
     private static final int CACHE_SIZE = 4;
 
     private final DirectCalls calls;
-    private final Function<Message, EncodedMessage> encodeRead;
-    private final Function<Message, EncodedMessage> encodeWrite;
-    private final IdentityCache<Message, EncodedMessage> answers;
+    private final Function<Message, Optional<EncodedMessage>> encodeRead;
+    private final Function<Message, Optional<EncodedMessage>> encodeWrite;
+    private final IdentityCache<Message, Optional<EncodedMessage>> answers;
     private final IdentityCache<Message, StreamEvent> events;
 
     /** Creates a caller that encodes responses in protobuf's JSON format. */
     MethodCaller(DirectCalls calls) {
-        this(calls, new FieldCache()::encode, EncodedMessage::of, StreamEvent::of);
+        this(calls, always(new FieldCache()::encode), always(EncodedMessage::of), StreamEvent::of);
     }
 
     private MethodCaller(
             DirectCalls calls,
-            Function<Message, EncodedMessage> encodeRead,
-            Function<Message, EncodedMessage> encodeWrite,
+            Function<Message, Optional<EncodedMessage>> encodeRead,
+            Function<Message, Optional<EncodedMessage>> encodeWrite,
             Function<Message, StreamEvent> event) {
         this.calls = calls;
         this.encodeRead = encodeRead;
@@ -51,8 +51,26 @@ public final class MethodCaller {
      * @param event encodes one event of a stream
      */
     public static MethodCaller of(DirectCalls calls, Function<Message, String> json, Function<Message, String> event) {
-        Function<Message, EncodedMessage> encode = message -> EncodedMessage.of(json.apply(message));
+        var encode = always(message -> EncodedMessage.of(json.apply(message)));
         return new MethodCaller(calls, encode, encode, message -> StreamEvent.of(event.apply(message)));
+    }
+
+    /** Creates a caller for old clients. It has its own caches, because the same message has another encoding. */
+    static MethodCaller of(DirectCalls calls, OldClients clients) {
+        Function<Message, Optional<EncodedMessage>> encode =
+                message -> clients.print(message).map(EncodedMessage::of);
+        return new MethodCaller(
+                calls,
+                encode,
+                encode,
+                message -> clients.print(message)
+                        .map(json -> StreamEvent.of(message, json))
+                        .orElse(StreamEvent.ALIVE));
+    }
+
+    /** Adapts an encoding that can represent every message. */
+    private static Function<Message, Optional<EncodedMessage>> always(Function<Message, EncodedMessage> encode) {
+        return encode.andThen(Optional::of);
     }
 
     /** Creates an empty request for a method. */
@@ -80,8 +98,9 @@ public final class MethodCaller {
             } else {
                 var encode = binding.verb() == HttpMethod.GET ? encodeRead : encodeWrite;
                 var usual = new UnaryAnswer(context, thread, answers, encode, status);
-                var answer =
-                        binding.isPadded() ? new SlowAnswer(context, thread, usual, StreamAnswer.ALIVE_MILLIS) : usual;
+                var answer = binding.isPadded()
+                        ? new SlowAnswer(context, thread, usual, encodeWrite, StreamAnswer.ALIVE_MILLIS)
+                        : usual;
                 DirectCalls.Call call = calls.begin(binding.name(), request, caller, answer);
                 context.response().closeHandler(gone -> call.cancel());
             }

@@ -16,6 +16,9 @@ import java.util.TreeSet;
 /** Generates the API's OpenAPI 3.1 document from proto/, the single source of all paths, fields and comments. */
 final class OpenApi {
 
+    /** Generated Java clients send this in their User-Agent header. Those of version 1 are {@link OldClients}. */
+    private static final String VERSION = "1.1";
+
     private static final String JSON = "application/json";
 
     private final ApiComments comments = ApiComments.read();
@@ -29,12 +32,13 @@ final class OpenApi {
     }
 
     private JsonObject document() {
-        JsonObject info = object("title", "DL-SMS", "version", "1");
+        JsonObject info = object("title", "DL-SMS", "version", VERSION);
         info.addProperty(
                 "description",
                 "Seats of a library: find, reserve, check in. Send a token as Authorization: Bearer TOKEN. "
                         + "Send an Idempotency-Key of your choice with what changes something: then it is done once, "
-                        + "however often you repeat it.");
+                        + "however often you repeat it. Later versions add fields and enum values to responses: "
+                        + "clients must accept those that they don't know.");
         var document = object("openapi", "3.1.0");
         document.add("info", info);
         document.add("servers", array(List.of(object("url", "/"))));

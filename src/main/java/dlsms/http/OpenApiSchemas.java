@@ -80,12 +80,15 @@ final class OpenApiSchemas {
         return OpenApi.object("$ref", REF_PREFIX + name);
     }
 
-    // Returns a message's schema name. For a nested message, this includes the enclosing message's name.
     private String name(Descriptor message, Use use) {
-        String name = message.getFullName()
+        return answers.contains(message) ? name(message) + use.suffix : name(message);
+    }
+
+    /** Returns a message's schema name in responses. That of a nested message includes the enclosing message's name. */
+    static String name(Descriptor message) {
+        return message.getFullName()
                 .substring(message.getFile().getPackage().length() + 1)
                 .replace('.', '_');
-        return answers.contains(message) ? name + use.suffix : name;
     }
 
     /** @param without the fields to omit, because they are passed in the path */
@@ -111,7 +114,15 @@ final class OpenApiSchemas {
         if (!required.isEmpty()) {
             schema.add("required", required);
         }
+        if (use == Use.ANSWER) {
+            allowLaterFields(schema);
+        }
         return schema;
+    }
+
+    // This is the default of JSON Schema, but openapi-generator's clients refuse unknown fields unless it is explicit.
+    private static void allowLaterFields(JsonObject schema) {
+        schema.addProperty("additionalProperties", true);
     }
 
     /** Returns whether the field is mandatory in a request, or always present in a response. */
@@ -188,6 +199,7 @@ final class OpenApiSchemas {
                 OpenApi.object("type", "integer", "description", "After how many milliseconds to try again."));
         schema.add("properties", properties);
         schema.add("required", OpenApi.texts(List.of("title", "status", "detail", "reason")));
+        allowLaterFields(schema);
         return schema;
     }
 }

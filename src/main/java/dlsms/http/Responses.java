@@ -64,7 +64,7 @@ final class Responses {
             retryAfter(context, 1); // a leader may be elected by then, or another node may answer
         }
         if (isV1(context.request())) {
-            json(context, status, Problems.CONTENT_TYPE, problem);
+            json(context, status, Problems.CONTENT_TYPE, OldClients.problem(context.request(), problem));
         } else {
             json(context, status, JSON, originalError(text));
         }

@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A unary response that may take up to an hour. Sends spaces as keepalives until the message is ready, because proxies,
@@ -18,6 +19,7 @@ final class SlowAnswer implements DirectCalls.Answers {
     private final RoutingContext context;
     private final Context thread;
     private final DirectCalls.Answers usual;
+    private final Function<Message, Optional<EncodedMessage>> encode;
     private final long timer;
     private volatile Optional<Message> message = Optional.empty();
 
@@ -25,11 +27,18 @@ final class SlowAnswer implements DirectCalls.Answers {
      * Must be called on the event loop.
      *
      * @param usual sends the response if the call ends before the first space is sent
+     * @param encode returns empty if the client could not read the message, which aborts the response too
      */
-    SlowAnswer(RoutingContext context, Context thread, DirectCalls.Answers usual, long aliveMillis) {
+    SlowAnswer(
+            RoutingContext context,
+            Context thread,
+            DirectCalls.Answers usual,
+            Function<Message, Optional<EncodedMessage>> encode,
+            long aliveMillis) {
         this.context = context;
         this.thread = thread;
         this.usual = usual;
+        this.encode = encode;
         this.timer = context.vertx().setPeriodic(aliveMillis, now -> sendSpace());
     }
 
@@ -68,8 +77,8 @@ final class SlowAnswer implements DirectCalls.Answers {
             } else if (!response.closed()) {
                 // The message may be too large to encode on the event loop.
                 Thread.startVirtualThread(() -> {
-                    Buffer json = EncodedMessage.of(message.orElseThrow()).plain();
-                    thread.runOnContext(encoded -> response.end(json));
+                    Optional<Buffer> json = encode.apply(message.orElseThrow()).map(EncodedMessage::plain);
+                    thread.runOnContext(encoded -> json.ifPresentOrElse(response::end, response::reset));
                 });
             }
         });

@@ -38,10 +38,18 @@ final class StreamEvent {
 
     /** Encodes a message as an event. Uses the message's {@code index} field, if there is one, as the event id. */
     static StreamEvent of(Message message) {
-        FieldDescriptor index = message.getDescriptorForType().findFieldByName("index");
-        String id = index == null ? "" : "id: " + message.getField(index) + "\n";
-        JsonBytes text = JsonPrinter.print(message, new JsonBytes().add(id).add("data: "));
+        JsonBytes text = JsonPrinter.print(message, new JsonBytes().add(beginning(message)));
         return new StreamEvent(text.add("\n\n").take());
+    }
+
+    /** Encodes a message whose JSON has already been printed. */
+    static StreamEvent of(Message message, String json) {
+        return of(beginning(message) + json + "\n\n");
+    }
+
+    private static String beginning(Message message) {
+        FieldDescriptor index = message.getDescriptorForType().findFieldByName("index");
+        return index == null ? "data: " : "id: " + message.getField(index) + "\ndata: ";
     }
 
     static StreamEvent of(String text) {

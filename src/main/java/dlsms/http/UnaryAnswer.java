@@ -6,6 +6,7 @@ import dlsms.service.grpc.DirectCalls;
 import dlsms.service.grpc.IdentityCache;
 import dlsms.wire.v1.Session;
 import io.vertx.core.Context;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -22,24 +23,26 @@ final class UnaryAnswer implements DirectCalls.Answers {
     private static final int ON_LOOP_BYTES_MAX = 16 << 10;
 
     private static final String JSON = "application/json";
+    private static final String TOO_OLD =
+            "The call succeeded, but this client can't read the response: generate it again from /v1/openapi.json";
 
     private final RoutingContext context;
     private final Context thread;
-    private final IdentityCache<Message, EncodedMessage> latest;
-    private final Function<Message, EncodedMessage> encode;
+    private final IdentityCache<Message, Optional<EncodedMessage>> latest;
+    private final Function<Message, Optional<EncodedMessage>> encode;
     private final int status;
     private Optional<Message> message = Optional.empty();
 
     /**
      * @param latest encodes and caches large messages
-     * @param encode encodes small messages
+     * @param encode encodes small messages; returns empty if the client could not read the message
      * @param status the HTTP status of a successful response
      */
     UnaryAnswer(
             RoutingContext context,
             Context thread,
-            IdentityCache<Message, EncodedMessage> latest,
-            Function<Message, EncodedMessage> encode,
+            IdentityCache<Message, Optional<EncodedMessage>> latest,
+            Function<Message, Optional<EncodedMessage>> encode,
             int status) {
         this.context = context;
         this.thread = thread;
@@ -66,8 +69,8 @@ final class UnaryAnswer implements DirectCalls.Answers {
             // The response to a POST is for one caller, and the cache would keep it in memory.
             boolean isShared = context.request().method() != HttpMethod.POST;
             Thread.startVirtualThread(() -> {
-                EncodedMessage encoded = isShared ? latest.of(message.get()) : encode.apply(message.get());
-                encoded.prepared();
+                Optional<EncodedMessage> encoded = isShared ? latest.of(message.get()) : encode.apply(message.get());
+                encoded.ifPresent(EncodedMessage::prepared);
                 thread.runOnContext(nothing -> answer(end, encoded));
             });
         } else {
@@ -90,15 +93,22 @@ final class UnaryAnswer implements DirectCalls.Answers {
         }
     }
 
-    private void answer(DirectCalls.End end, EncodedMessage encoded) {
+    private void answer(DirectCalls.End end, Optional<EncodedMessage> encoded) {
         headers(end);
         if (context.response().ended() || context.response().closed()) {
             return; // the caller has disconnected
         }
+        encoded.ifPresentOrElse(this::succeed, () -> Responses.problem(context, 406, "CLIENT_TOO_OLD", TOO_OLD));
+    }
+
+    private void succeed(EncodedMessage encoded) {
         boolean reads = context.request().method() == HttpMethod.GET
                 || context.request().method() == HttpMethod.HEAD;
         if (reads) {
             boolean isPublic = context.request().path().equals(CorsPolicy.FREE_SEATS);
+            if (isPublic) { // a shared cache must keep the responses for old clients apart
+                context.response().headers().add(HttpHeaders.VARY, "User-Agent");
+            }
             Responses.cacheable(context, JSON, encoded, isPublic ? "public, max-age=10" : "private, no-cache");
         } else {
             context.response().putHeader("Cache-Control", "no-store");

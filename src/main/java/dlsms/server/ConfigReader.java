@@ -3,6 +3,7 @@ package dlsms.server;
 import dlsms.engine.raft.NodeId;
 import dlsms.feature.messages.PushServices;
 import dlsms.feature.messages.WebhookSettings;
+import dlsms.http.OldClients;
 import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.UniversityClaims;
 import dlsms.integration.auth.UniversityClient;
@@ -134,6 +135,7 @@ final class ConfigReader {
                 firstStaff(),
                 trustedProxies(),
                 corsOrigins(),
+                checked(NodeOption.OLD_CLIENTS, OldClients::checkRelease).orElseThrow(),
                 university(),
                 new DirectoryOptions(this).read(),
                 new SignInServices(this).cas(),

@@ -107,7 +107,7 @@ public final class Server implements AutoCloseable {
 
             Optional<HostPort> peerAddress = replica.openPeerPort(api.probe(), doctor);
             publicPort = parts.own(new PublicPort(config.grpcAddress(), api, metrics.calls(), io));
-            httpPort = web.serve(api.directCalls(metrics.calls()), gateway, access);
+            httpPort = web.serve(api.directCalls(metrics.calls()), gateway, access, metrics.registry());
             replica.start();
             tasks.start(replica, useCases.noticeList(), metrics.registry());
             ports = OpenPorts.of(config, publicPort.port(), peerAddress, httpPort);

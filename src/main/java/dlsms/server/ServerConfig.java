@@ -70,6 +70,7 @@ public record ServerConfig(
      * The authentication and authorization settings.
      *
      * @param corsOrigins other sites whose pages may call the API
+     * @param oldClientsRelease the release from which old Java clients were generated
      * @param university client settings for signing in with a university account
      * @param stayMax how long people can stay signed in on their own device, or zero if they can't
      */
@@ -79,6 +80,7 @@ public record ServerConfig(
             Optional<FirstStaff> firstStaff,
             TrustedProxies trustedProxies,
             List<String> corsOrigins,
+            String oldClientsRelease,
             Optional<UniversityClient> university,
             Optional<DirectorySettings> directory,
             Optional<CasServer> cas,

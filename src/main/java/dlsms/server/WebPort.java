@@ -2,11 +2,14 @@ package dlsms.server;
 
 import dlsms.feature.account.Access;
 import dlsms.http.HttpPort;
+import dlsms.http.OldClients;
 import dlsms.net.gate.Gate;
 import dlsms.original.OriginalRoutes;
 import dlsms.service.Gateway;
 import dlsms.service.WallClocks;
 import dlsms.service.grpc.DirectCalls;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +41,10 @@ final class WebPort {
     }
 
     /** Starts serving the API and the pages. Fails if a port is in use, so call it before joining the cluster. */
-    HttpPort serve(DirectCalls calls, Gateway gateway, Access access) {
+    HttpPort serve(DirectCalls calls, Gateway gateway, Access access, MeterRegistry registry) {
+        var oldClients = OldClients.of(config.access().oldClientsRelease());
+        FunctionCounter.builder("dlsms.old.client.calls", oldClients, OldClients::calls)
+                .register(registry);
         HttpPort port = opening.opened();
         port.open(
                 calls,
@@ -46,7 +52,8 @@ final class WebPort {
                 new WallClocks(gateway),
                 config.access().corsOrigins(),
                 access,
-                gateway::translations);
+                gateway::translations,
+                oldClients);
         tls.ifPresent(each -> parts.own(
                         new PeriodicChecks(List.of(() -> each.reloadIfChanged(keys -> port.renew(keys.managers())))))
                 .start());

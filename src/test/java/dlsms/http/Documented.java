@@ -87,7 +87,8 @@ final class Documented {
     }
 
     private static void checkObject(JsonObject schema, JsonObject value, String at) {
-        if (schema.has("additionalProperties")) {
+        // The schemas allow further fields for the sake of later versions. Today's responses must not have any.
+        if (!schema.has("properties")) {
             value.asMap()
                     .forEach(
                             (key, each) -> check(schema.getAsJsonObject("additionalProperties"), each, at + "." + key));

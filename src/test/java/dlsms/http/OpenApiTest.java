@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.Descriptor;
 import dlsms.service.methods.PublicApi;
 import java.io.IOException;
@@ -83,6 +84,25 @@ class OpenApiTest {
                         .getAsJsonObject("content")
                         .keySet())
                 .containsExactly("text/calendar");
+    }
+
+    @Test
+    void responseSchemasAllowLaterFieldsAndRequestSchemasDoNot() {
+        JsonObject schemas = DOCUMENT.getAsJsonObject("components").getAsJsonObject("schemas");
+        assertThat(schemas.keySet().stream()
+                        .filter(name -> new JsonPrimitive(true)
+                                .equals(schemas.getAsJsonObject(name).get("additionalProperties"))))
+                .containsExactlyInAnyOrderElementsOf(PinnedSchemas.of(DOCUMENT).stream()
+                        .map(line -> line.split(" ")[0])
+                        .toList())
+                .contains("Reservation", "Problem")
+                .doesNotContain("ReservationChange");
+    }
+
+    @Test
+    void clientsOfThisDocumentAreNotTakenForOldOnes() {
+        String version = DOCUMENT.getAsJsonObject("info").get("version").getAsString();
+        assertThat("OpenAPI-Generator/" + version + "/java").isNotEqualTo(OldClients.USER_AGENT);
     }
 
     private static JsonObject operation(String path, String verb) {

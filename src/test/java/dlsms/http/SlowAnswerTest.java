@@ -3,6 +3,7 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.Message;
 import dlsms.service.Failure;
 import dlsms.service.Problem;
 import dlsms.service.grpc.DirectCalls;
@@ -20,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,10 @@ import org.junit.jupiter.api.Test;
 class SlowAnswerTest {
 
     private static final Branch BRANCH = Branch.newBuilder().setId("main").build();
+
+    /** An encoding for a client that can read nothing but {@link #BRANCH}. */
+    private static final Function<Message, Optional<EncodedMessage>> ENCODE =
+            message -> message.equals(BRANCH) ? Optional.of(EncodedMessage.of("{'id':'main'}")) : Optional.empty();
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -39,9 +45,8 @@ class SlowAnswerTest {
         Router router = Router.router(vertx);
         router.get().handler(context -> {
             var thread = vertx.getOrCreateContext();
-            var usual = new UnaryAnswer(
-                    context, thread, new IdentityCache<>(1, EncodedMessage::of), EncodedMessage::of, 200);
-            answer.complete(new SlowAnswer(context, thread, usual, 1));
+            var usual = new UnaryAnswer(context, thread, new IdentityCache<>(1, ENCODE), ENCODE, 200);
+            answer.complete(new SlowAnswer(context, thread, usual, ENCODE, 1));
         });
         HttpServer server = vertx.createHttpServer()
                 .requestHandler(router)
@@ -67,8 +72,15 @@ class SlowAnswerTest {
         answer.get().end(new DirectCalls.End(Optional.empty(), "", false));
 
         String text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(text)
-                .isEqualToIgnoringWhitespace(EncodedMessage.of(BRANCH).plain().toString());
+        assertThat(text).isEqualToIgnoringWhitespace("{'id':'main'}");
+    }
+
+    @Test
+    void messageThatTheClientCannotReadAbortsTheResponse() throws Exception {
+        answer.get().send(Branch.getDefaultInstance());
+        answer.get().end(new DirectCalls.End(Optional.empty(), "", false));
+
+        assertThatThrownBy(() -> body.readAllBytes()).isInstanceOf(IOException.class);
     }
 
     @Test

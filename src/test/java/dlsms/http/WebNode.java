@@ -78,6 +78,10 @@ public final class WebNode implements AutoCloseable {
     }
 
     public WebNode(OneNode one, int listen, Access.SignIn ways) throws IOException {
+        this(one, listen, ways, OldClients.of("0.4"));
+    }
+
+    WebNode(OneNode one, int listen, Access.SignIn ways, OldClients oldClients) throws IOException {
         this.one = one;
         tokens = new Tokens(one.secrets(), one.clock::now);
         backups = new Backups(one.useCases.gateway(), Pieces::new);
@@ -92,7 +96,8 @@ public final class WebNode implements AutoCloseable {
                 new WallClocks(one.gateway),
                 List.of(FRIEND),
                 access,
-                one.gateway::translations);
+                one.gateway::translations,
+                oldClients);
         port.currentRouter().route().order(StaticPages.ORDER - 1).handler(cachedPages);
     }
 
@@ -226,7 +231,7 @@ public final class WebNode implements AutoCloseable {
         return send(request, BodyHandlers.ofInputStream());
     }
 
-    private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
+    <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         try {
             return client.send(request.build(), body);
         } catch (IOException e) {

@@ -59,7 +59,16 @@ final class Campus {
             Reservation cancelled =
                     reservations.cancelReservation(reservation.getId(), null, new CancelReservationRequest());
             expect(cancelled.getStatus() == Reservation.StatusEnum.CANCELLED, "cancelled");
+            readFromLaterVersion(cancelled);
         }
+    }
+
+    /** Reads a reservation as a later version of the API might send it, with a new status and a new field. */
+    private static void readFromLaterVersion(Reservation cancelled) throws IOException {
+        String later = cancelled.toJson().replace("\"CANCELLED\"", "\"ARCHIVED\",\"archive\":{\"shelf\":3}");
+        expect(
+                Reservation.fromJson(later).getStatus() == Reservation.StatusEnum.UNKNOWN_DEFAULT_OPEN_API,
+                "accepted a later field and value");
     }
 
     private static SeatsChange next(BufferedSource events) throws IOException {

@@ -1,0 +1,154 @@
+package dlsms.http;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.protobuf.Message;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Restricts responses for the Java clients that were generated from version 1 of the OpenAPI document, which refuse
+ * unknown fields and enum values. The schemas of each release are pinned in a resource. Thread-safe.
+ */
+public final class OldClients {
+
+    static final String USER_AGENT = "OpenAPI-Generator/1/java";
+
+    /** The releases whose document had version 1, oldest first. */
+    private static final List<String> RELEASES = List.of("0.3", "0.4");
+
+    /** Errors have the same schema in both releases. */
+    private static final OldClients ERRORS = of(RELEASES.getLast());
+
+    private final Supplier<Map<String, Map<String, Field>>> schemas;
+    private final LongAdder calls = new LongAdder();
+
+    /**
+     * A pinned field. The resources describe the notation.
+     *
+     * @param schema the schema of the field's objects, or empty if it has none
+     * @param values the enum values, or empty if the field is not an enum
+     */
+    private record Field(String name, boolean isRequired, boolean isMap, String schema, List<String> values) {
+
+        static Field parse(String text) {
+            String[] parts = text.split("[:=]");
+            return new Field(
+                    parts[0].replaceAll("\\W", ""),
+                    !text.contains("?"),
+                    text.contains("{}"),
+                    text.contains(":") ? parts[1] : "",
+                    text.contains("=") ? List.of(parts[1].split(",")) : List.of());
+        }
+    }
+
+    /** @param pinned returns the text of the schemas, which is needed only once an old client calls */
+    OldClients(Supplier<String> pinned) {
+        schemas = new LazyValue<>(() -> pinned.get()
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" "))
+                .collect(Collectors.toMap(
+                        words -> words[0],
+                        words -> Stream.of(words)
+                                .skip(1)
+                                .map(Field::parse)
+                                .collect(Collectors.toMap(Field::name, field -> field)))));
+    }
+
+    public static OldClients of(String release) {
+        return new OldClients(() -> pinned(release));
+    }
+
+    /** Returns the release, or throws an {@link IllegalArgumentException} if its schemas are not pinned. */
+    public static String checkRelease(String release) {
+        if (!RELEASES.contains(release)) {
+            throw new IllegalArgumentException(
+                    "the release must be " + String.join(" or ", RELEASES) + ", not '" + release + "'");
+        }
+        return release;
+    }
+
+    static String pinned(String release) {
+        try (InputStream file = OldClients.class.getResourceAsStream("schemas-" + release + ".txt")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static boolean sent(HttpServerRequest request) {
+        return USER_AGENT.equals(request.getHeader(HttpHeaders.USER_AGENT));
+    }
+
+    void countCall() {
+        calls.increment();
+    }
+
+    /** Returns the number of calls that old clients have made. */
+    public long calls() {
+        return calls.sum();
+    }
+
+    /** Returns the JSON of an error as the sender of the request can read it. */
+    static String problem(HttpServerRequest request, String json) {
+        return sent(request) ? ERRORS.restrict("Problem", json).orElse(json) : json;
+    }
+
+    /** Returns the JSON of a message, or empty if the pinned schemas can't represent it. */
+    Optional<String> print(Message message) {
+        String json = EncodedMessage.of(message).plain().toString();
+        return restrict(OpenApiSchemas.name(message.getDescriptorForType()), json);
+    }
+
+    Optional<String> restrict(String schema, String json) {
+        return schemas.get().containsKey(schema)
+                ? object(schema, JsonParser.parseString(json).getAsJsonObject()).map(JsonElement::toString)
+                : Optional.of(json); // the response of a method that the release did not have
+    }
+
+    // No known value can stand in for an unknown one: a seat in a new state is neither free nor reserved. So the value
+    // is omitted, and with it each enclosing object that requires it.
+    private Optional<JsonElement> object(String schema, JsonObject object) {
+        Map<String, Field> fields = schemas.get().get(schema);
+        var known = new JsonObject();
+        object.asMap()
+                .forEach((name, value) -> Optional.ofNullable(fields.get(name))
+                        .flatMap(field -> field.isMap() ? map(field, value.getAsJsonObject()) : value(field, value))
+                        .ifPresent(kept -> known.add(name, kept)));
+        boolean isComplete = fields.values().stream().allMatch(field -> !field.isRequired() || known.has(field.name()));
+        return isComplete ? Optional.of(known) : Optional.empty();
+    }
+
+    private Optional<JsonElement> map(Field field, JsonObject map) {
+        var known = new JsonObject();
+        map.asMap().forEach((key, value) -> value(field, value).ifPresent(kept -> known.add(key, kept)));
+        return Optional.of(known);
+    }
+
+    private Optional<JsonElement> value(Field field, JsonElement value) {
+        if (value instanceof JsonArray list) {
+            var known = new JsonArray();
+            list.forEach(element -> value(field, element).ifPresent(known::add));
+            return Optional.of(known);
+        }
+        if (!field.schema().isEmpty()) {
+            return object(field.schema(), value.getAsJsonObject());
+        }
+        boolean isKnown = field.values().isEmpty() || field.values().contains(value.getAsString());
+        return isKnown ? Optional.of(value) : Optional.empty();
+    }
+}
