@@ -26,7 +26,7 @@ public final class Programs {
 
     private Programs() {}
 
-    private interface Unpacking {
+    interface Unpacking {
         void into(Path folder) throws IOException;
     }
 
@@ -65,7 +65,7 @@ public final class Programs {
     }
 
     // Unpacks unless already done. Safe against concurrent JVMs, and a crash leaves no partial folder under the name.
-    private static synchronized Path once(String name, Unpacking unpacking) {
+    static synchronized Path once(String name, Unpacking unpacking) {
         try {
             var parent = Files.createDirectories(Path.of("target", "servers").toAbsolutePath());
             var folder = parent.resolve(name);

@@ -6,7 +6,6 @@ import dlsms.process.FreePorts;
 import dlsms.process.RealCluster;
 import dlsms.process.Tool;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -88,20 +87,27 @@ public final class RealPostgres implements AutoCloseable {
         }
     }
 
+    /** Copies an empty data folder, because initdb takes much longer than that. */
     private void initialize() {
-        try {
-            var password = Files.writeString(folder.resolve("password"), PASSWORD);
-            Unprivileged.hand(folder);
-            var command = command("initdb");
-            command.addAll(List.of("-D", data().toString(), "-U", ADMIN, "--pwfile=" + password));
-            command.addAll(List.of("--auth=scram-sha-256", "--encoding=UTF8", "--locale=C"));
-            command.addAll(List.of("--no-sync", "--no-instructions"));
-            var result = Tool.run(command.getFirst(), command.subList(1, command.size()));
-            if (result.exitCode() != 0) {
-                throw new IllegalStateException(command + ": " + result.output());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        var initdb = command("initdb");
+        Path empty = Programs.once("empty-" + Programs.postgres().getFileName(), parent -> initdb(initdb, parent));
+        succeed(List.of("/bin/cp", "-a", empty.resolve("data").toString(), data().toString()));
+    }
+
+    private static void initdb(List<String> program, Path parent) throws IOException {
+        var password = Files.writeString(parent.resolve("password"), PASSWORD);
+        Unprivileged.hand(parent);
+        var command = new ArrayList<>(program);
+        command.addAll(List.of("-D", parent.resolve("data").toString(), "-U", ADMIN, "--pwfile=" + password));
+        command.addAll(List.of("--auth=scram-sha-256", "--encoding=UTF8", "--locale=C"));
+        command.addAll(List.of("--no-sync", "--no-instructions"));
+        succeed(command);
+    }
+
+    private static void succeed(List<String> command) {
+        var result = Tool.run(command.getFirst(), command.subList(1, command.size()));
+        if (result.exitCode() != 0) {
+            throw new IllegalStateException(command + ": " + result.output());
         }
     }
 
