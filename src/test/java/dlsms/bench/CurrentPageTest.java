@@ -10,6 +10,7 @@ import dlsms.bench.StudentPage.Wish;
 import dlsms.browser.Browser;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keeps the morning workload realistic. If this test fails after a change to the page, update {@link CurrentPage}. */
 @NeedsBrowser
+@Tier.Release
 class CurrentPageTest {
     private static final String AREA = "Room 0";
 

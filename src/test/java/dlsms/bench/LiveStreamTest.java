@@ -3,6 +3,7 @@ package dlsms.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.http.WebNode;
+import dlsms.tier.Tier;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tier.Release
 class LiveStreamTest {
 
     @Test

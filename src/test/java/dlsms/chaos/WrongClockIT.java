@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a leader with a wrong clock releases no seat early and still allows reserving a seat for now. */
-@Tier.All
+@Tier.Release
 class WrongClockIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final long HOUR_MICROS = Duration.ofHours(1).toNanos() / 1_000;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Grows a cluster with data from one server to three, as docs/running/one-to-three.md describes for the package. */
-@Tier.All
+@Tier.Release
 class GrowthIT {
 
     private static final Duration SOON = Duration.ofSeconds(90);

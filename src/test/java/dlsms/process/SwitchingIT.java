@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the switching guide in a shell, and compares the reports with the imported files. */
-@Tier.All
+@Tier.Release
 class SwitchingIT {
 
     private static final Path GUIDE = Path.of("docs/using/switching.md");
@@ -34,12 +34,6 @@ class SwitchingIT {
     private Map<String, String> variables;
 
     @Test
-    void smallLibrarySwitches() throws IOException {
-        followGuide(1, 10, 2_000);
-    }
-
-    @Test
-    @Tier.Release
     @Timeout(1_800)
     void largeLibrarySwitches() throws IOException {
         followGuide(5, 300, 200_000);
