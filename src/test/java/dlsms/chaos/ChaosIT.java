@@ -9,20 +9,31 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs {@code bin/chaos} for a minute, with every fault that this machine allows and a new seed. {@code
- * -Ddlsms.chaos.seconds} sets the duration, and {@code -Ddlsms.seed} the seed.
+ * Runs {@code bin/chaos} with a new seed, which selects among the faults that this machine allows. {@code -Ddlsms.seed}
+ * sets the seed, and {@code -Ddlsms.chaos.seconds} the duration of the long run.
  */
 @Tier.All
 class ChaosIT {
-    private static final Duration LASTS = Duration.ofSeconds(Integer.getInteger("dlsms.chaos.seconds", 60));
+
+    private static final Duration LONG_RUN = Duration.ofSeconds(Integer.getInteger("dlsms.chaos.seconds", 60));
     private static final long SEED = Long.getLong("dlsms.seed", new Random().nextLong(Long.MAX_VALUE));
 
     @Test
+    void clientHistoryIsLinearizableInAShortRunWithALightLoad() {
+        assertLinearizable(Duration.ofSeconds(15), 10);
+    }
+
+    @Test
+    @Tier.Release
     void clientHistoryIsLinearizableUnderAllFaults() {
-        String repeat = "repeat with: bin/chaos --minutes " + LASTS.toSeconds() / 60.0 + " --seed " + SEED;
+        assertLinearizable(LONG_RUN, 1);
+    }
+
+    private static void assertLinearizable(Duration lasts, int slowdown) {
+        String repeat = "repeat with: bin/chaos --minutes " + lasts.toSeconds() / 60.0 + " --seed " + SEED;
         // Printed first, because the run may end with an exception.
         System.out.println(repeat);
-        var report = new ChaosRun(new ChaosRun.Settings(SEED, LASTS, List.of(Fault.values()))).run();
+        var report = new ChaosRun(new ChaosRun.Settings(SEED, lasts, List.of(Fault.values()), slowdown)).run();
         report.lines().forEach(System.out::println);
         assertThat(report.broken()).as(repeat).isEmpty();
     }

@@ -27,8 +27,11 @@ final class ChaosRun {
     private final Board board = new Board(Instant.now().getEpochSecond());
     private volatile boolean over;
 
-    /** @param faults the faults to inject; those that this machine does not support are skipped */
-    record Settings(long seed, Duration lasts, List<Fault> faults) {}
+    /**
+     * @param faults the faults to inject; those that this machine does not support are skipped
+     * @param slowdown the factor by which the clients' pauses are lengthened, to save CPU time; 1 for the full load
+     */
+    record Settings(long seed, Duration lasts, List<Fault> faults, int slowdown) {}
 
     /** @param broken the violations found; empty if there are none */
     record Report(List<String> lines, List<String> broken) {}
@@ -73,7 +76,8 @@ final class ChaosRun {
         var ledger = new Ledger();
         var dueMails = new DueMails();
         var clients = new ArrayList<>(startClients(cluster));
-        clients.addAll(new AnnexClients(annex, calls, receipts).start(settings.lasts(), () -> over));
+        clients.addAll(
+                new AnnexClients(annex, calls, receipts).start(settings.lasts(), settings.slowdown(), () -> over));
         clients.addAll(new DeskClients(desk, ledger, dueMails).start(settings.lasts(), () -> over));
         trouble.stirFor(settings.lasts());
         trouble.healAll();
@@ -115,7 +119,7 @@ final class ChaosRun {
         double reservationsPerSecond =
                 (double) PAST_SHOWN_MAX * Board.SEATS / settings.lasts().toSeconds();
         double callsPerSecondMax = reservationsPerSecond * 3;
-        return Duration.ofMillis(Math.max(10, (long) (2000 * CLIENTS / callsPerSecondMax)));
+        return Duration.ofMillis(Math.max(10L * settings.slowdown(), (long) (2000 * CLIENTS / callsPerSecondMax)));
     }
 
     private void awaitWrites() {

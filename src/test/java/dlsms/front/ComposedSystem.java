@@ -38,6 +38,7 @@ final class ComposedSystem implements AutoCloseable {
     private final Path secrets = folder.resolve("secrets");
     private final ComposeFile compose;
     private final Image image;
+    private final Path launcher;
     private final String javaOptions;
     private final Map<String, RealNode.Ports> ports = new TreeMap<>();
     private final RealPostgres postgres;
@@ -48,11 +49,13 @@ final class ComposedSystem implements AutoCloseable {
     /**
      * Starts all services and waits until they serve.
      *
+     * @param launcher the script that starts a node: the image's {@code bin/dlsms} or the checkout's
      * @param variables the contents of compose/.env
      * @param javaOptions JVM options for the nodes, added to those of the image
      */
-    ComposedSystem(Image image, Map<String, String> variables, String javaOptions) {
+    ComposedSystem(Image image, Path launcher, Map<String, String> variables, String javaOptions) {
         this.image = image;
+        this.launcher = launcher;
         this.javaOptions = javaOptions;
         compose = ComposeFile.read(variables);
         try {
@@ -115,7 +118,7 @@ final class ComposedSystem implements AutoCloseable {
     }
 
     private List<String> command(Service node) {
-        var command = new ArrayList<>(List.of("/opt/dlsms/bin/dlsms"));
+        var command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(node.words("command"));
         return image.here(command);
     }

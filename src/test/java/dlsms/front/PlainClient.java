@@ -4,12 +4,14 @@ import dlsms.process.NodeClient;
 import dlsms.wire.library.CreateReservationRequest;
 import dlsms.wire.library.GetSeatsRequest;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /** A minimal client without request ids or retries. It records the errors that it gets. */
 final class PlainClient implements AutoCloseable {
@@ -17,6 +19,7 @@ final class PlainClient implements AutoCloseable {
     // A day well after the slots that the load reserves.
     private static final int FIRST_DAY = 300;
     private static final int SEAT = 50;
+    private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final NodeClient client;
     private final List<Refused> refused = new ArrayList<>();
@@ -41,6 +44,7 @@ final class PlainClient implements AutoCloseable {
                 refused.add(Refused.of(e));
             }
             hour = hour.plusMinutes(2);
+            LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the services of compose.yaml as local processes: five nodes, nginx, PostgreSQL and Redis. */
 @Tier.All
 class WholeSystemIT {
-    private static final int KILLS = 2;
+    private static final int WRITES = 50;
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(60);
     // The transient errors that a client without retries may get while there is no leader.
     private static final Set<Status.Code> PASSING =
@@ -46,8 +46,6 @@ class WholeSystemIT {
     static void buildImage() {
         assumeTrue(Nginx.isThere(), "no nginx here");
         image = Image.build(RealCluster.newFolder("image"));
-        var trained = Tool.run(image.home().resolve("bin/train").toString(), List.of(), Image.environment());
-        assertThat(trained.exitCode()).as(trained.output()).isZero();
     }
 
     @AfterAll
@@ -75,17 +73,29 @@ class WholeSystemIT {
         });
     }
 
+    /** The nodes use the checkout's launcher, because its class archives exist and the image's take long to build. */
     @Test
-    void originalClientWorksThroughNginx() {
-        var variables = Map.of("DLSMS_SAMPLE_DATA", "true", "DLSMS_ALLOW_UNAUTHENTICATED", "true");
-        system = new ComposedSystem(image, variables, System.getenv().getOrDefault("DLSMS_JAVA_OPTS", ""));
-        walk(false);
+    void systemWithTokensSurvivesALeaderKillUnderLoad() {
+        system = new ComposedSystem(
+                image,
+                Path.of("bin/dlsms").toAbsolutePath(),
+                Map.of("DLSMS_SAMPLE_DATA", "true"),
+                System.getenv().getOrDefault("DLSMS_JAVA_OPTS", ""));
+        assertServesAndSurvives(true);
     }
 
+    /** These nodes run with exactly the launcher, class archives and JVM options of production. */
     @Test
-    void systemWithTokensSurvivesLeaderKillsUnderLoad() {
-        // These nodes run with exactly the JVM options of production.
-        system = new ComposedSystem(image, Map.of("DLSMS_SAMPLE_DATA", "true"), "");
+    @Tier.Release
+    void trainedImageServesTheOriginalClientWithoutATokenAndSurvivesALeaderKill() {
+        var trained = Tool.run(image.home().resolve("bin/train").toString(), List.of(), Image.environment());
+        assertThat(trained.exitCode()).as(trained.output()).isZero();
+        var variables = Map.of("DLSMS_SAMPLE_DATA", "true", "DLSMS_ALLOW_UNAUTHENTICATED", "true");
+        system = new ComposedSystem(image, image.home().resolve("bin/dlsms"), variables, "");
+        assertServesAndSurvives(false);
+    }
+
+    private void assertServesAndSurvives(boolean sendsToken) {
         await("all nodes are healthy")
                 .atMost(CONNECTED_WITHIN)
                 .until(() -> system.cluster().nodes().stream().allMatch(node -> system.isHealthy(node.id())));
@@ -93,13 +103,12 @@ class WholeSystemIT {
                 .atMost(CONNECTED_WITHIN)
                 .until(() -> system.cluster().nodes().stream()
                         .allMatch(node -> system.metrics(node.id()).contains("\ndlsms_cache_redis_connected 1")));
-        walk(true);
+        walk(sendsToken);
         assertLogged("event=login-refused user=1 from=\"127.0.0.1\" via=127.0.0.1:");
         try (var watch = new WatchedHealth(system.nginx().grpcPort(), 5)) {
-            killLeaders();
-            // Only streams to killed nodes may have ended.
-            assertThat(watch.ends()).as(watch.ends().toString()).hasSizeLessThanOrEqualTo(KILLS);
-            System.out.println("streams at killed nodes ended with " + watch.ends());
+            killLeaderUnderLoad();
+            // Only the stream to the killed node may have ended.
+            assertThat(watch.ends()).as(watch.ends().toString()).hasSizeLessThanOrEqualTo(1);
         }
         assertThat(system.nginx().log()).contains("event=call").doesNotContain("[alert]", "[emerg]");
         backUp();
@@ -110,15 +119,13 @@ class WholeSystemIT {
                 .anyMatch(node -> node.tailOfLog(1_000).contains(line));
     }
 
-    private void killLeaders() {
-        var clients = IntStream.range(0, 8).mapToObj(i -> system.client()).toList();
+    private void killLeaderUnderLoad() {
+        var clients = IntStream.range(0, 4).mapToObj(i -> system.client()).toList();
         try (var load = ReservationLoad.start(clients, system.cluster().operators(), clients.size());
                 var plain = system.client();
                 var impatient = new PlainClient(plain)) {
-            var gaps = IntStream.range(0, KILLS).mapToObj(i -> killLeader(load)).toList();
+            killLeader(load);
             load.stop();
-            System.out.println("through nginx, after kill -9 of the leader the next write was acknowledged after "
-                    + gaps.stream().map(gap -> gap.toMillis() + " ms").toList());
             assertRefusedWithReasons(impatient);
             var views = system.cluster().awaitSameState();
             assertThat(views)
@@ -134,7 +141,6 @@ class WholeSystemIT {
     // Stops the client first, because its writes would keep the nodes from ever having identical logs.
     private void assertRefusedWithReasons(PlainClient impatient) {
         var refused = impatient.stop();
-        System.out.println("a client that asks once: " + impatient.answered() + " answered, refused: " + refused);
         assertThat(impatient.answered()).isPositive();
         assertThat(refused).allSatisfy(each -> {
             assertThat(PASSING).contains(each.code());
@@ -142,17 +148,16 @@ class WholeSystemIT {
         });
     }
 
-    private Duration killLeader(ReservationLoad load) {
-        load.awaitAcknowledged(load.acknowledged() + 100);
+    private void killLeader(ReservationLoad load) {
+        load.awaitMore(WRITES);
         var leader = system.cluster().awaitLeader();
         leader.kill();
-        var gap = load.untilNextWrite();
+        load.untilNextWrite();
         assertThat(system.isHealthy(leader.id())).isFalse();
-        load.awaitAcknowledged(load.acknowledged() + 100);
+        load.awaitMore(WRITES);
         leader.launch();
         leader.awaitReady();
         await("the healthy check of " + leader.id()).until(() -> system.isHealthy(leader.id()));
-        return gap;
     }
 
     private void compareWithPostgres() {

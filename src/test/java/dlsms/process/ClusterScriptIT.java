@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the README: starts five nodes with {@code bin/dlsms-cluster}, then kills and restarts a node. */
+/** Follows the README: starts, kills, restarts and stops nodes with {@code bin/dlsms-cluster}. */
 @Tier.All
 class ClusterScriptIT {
     private static final int NODES = 5;
@@ -47,19 +47,33 @@ class ClusterScriptIT {
     }
 
     @Test
-    void scriptStartsFiveNodesRestartsAKilledOneAndStopsAll() throws IOException {
+    void upStartsTheSampleLibraryAndDownStopsEverything() throws IOException {
+        Files.writeString(folder.resolve("ids"), "n1\n"); // one node starts faster than five
         String said = cluster(words("up", bases));
-        assertThat(said).contains("Five nodes serve", addresses);
+        assertThat(said).contains(addresses, "for librarian with password123");
         assertThat(page(said)).contains("<title>").contains("app.js");
-        assertThat(said).contains("for librarian with password123");
         long visitors = visitors();
+
+        assertThat(cluster("up")).as("again, which changes nothing").isEqualTo(said);
+        assertThat(visitors()).isEqualTo(visitors);
+        assertThat(run("bin/dlsms-cluster", List.of("up", "--empty")).output()).contains("--empty is for new data");
+        assertThat(cluster("status")).contains("leader");
+
+        assertThat(cluster("stop", "1")).contains("n1 ended");
+        assertThat(cluster("down")).contains("all nodes are down");
+        assertThat(ProcessHandle.of(visitors).flatMap(process -> process.info().command()))
+                .isEmpty();
+        assertThat(cluster("down")).as("again, which changes nothing").contains("all nodes are down");
+    }
+
+    @Test
+    @Tier.Release
+    void fiveNodesGetTheSampleHistoryAndAKilledNodeCatchesUp() {
+        assertThat(cluster(words("up", bases))).contains("Five nodes serve", addresses);
         await("the sample library has its history")
                 .atMost(Duration.ofSeconds(120))
                 .until(() -> Files.readString(folder.resolve("visitors.log")).matches("(?s).*imported \\d{5} past.*"));
         assertThat(dlsms("submit", "hello")).contains("Executed hello at index");
-        assertThat(cluster("up")).as("again, which changes nothing").contains("Five nodes serve");
-        assertThat(visitors()).isEqualTo(visitors);
-        assertThat(run("bin/dlsms-cluster", List.of("up", "--empty")).output()).contains("--empty is for new data");
 
         assertThat(cluster("kill", "1")).contains("n1 ended");
         await("the others answer in time")
@@ -67,15 +81,8 @@ class ClusterScriptIT {
         assertThat(cluster("start", "1")).contains("n1 serves");
         // A restarted node serves as soon as it knows a leader, while it is still catching up.
         await("n1 has it")
-                .atMost(Duration.ofSeconds(60))
                 .untilAsserted(
                         () -> assertThat(dlsms("log", "tail", "-n", "100")).contains("operation hello"));
-        assertThat(cluster("stop", "2")).contains("n2 ended");
-
-        assertThat(cluster("down")).contains("all nodes are down");
-        assertThat(ProcessHandle.of(visitors).flatMap(process -> process.info().command()))
-                .isEmpty();
-        assertThat(cluster("down")).as("again, which changes nothing").contains("all nodes are down");
     }
 
     @Test

@@ -55,13 +55,14 @@ final class Ledger {
         violations.add(text);
     }
 
-    int size() {
-        return reservations.size();
+    /** Asserts that no client has had a wrong answer. May be called while the load runs. */
+    void assertNoViolations() {
+        assertThat(violations).isEmpty();
     }
 
     /** Asserts that up-to-date reads from the node match the recorded answers. */
     void assertHeldBy(NodeClient node) {
-        assertThat(violations).isEmpty();
+        assertNoViolations();
         var held = allReservations(node);
         assertThat(held).extracting(ReservationDetail::getId).doesNotHaveDuplicates();
         assertThat(overlaps(held)).isEmpty();

@@ -76,8 +76,6 @@ record Mirror(List<String> rows, List<String> events, List<String> notifications
                     .isEqualTo(held.notifications());
             assertThat(shown.rows()).as("rows and the state of " + node.id()).isEqualTo(held.rows());
         }
-        System.out.println("PostgreSQL equals each node: " + shown.rows().size() + " rows, "
-                + shown.events().size() + " events, " + shown.notifications().size() + " notifications");
         return shown;
     }
 

@@ -3,41 +3,55 @@ package dlsms.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.server.EmbeddedCluster;
 import dlsms.tier.Tier;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code bin/dlsms status}, {@code log tail}, {@code submit} and {@code seat list}. */
 @Tier.All
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OperatorToolIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    @RegisterExtension
-    static final ClusterExtension extension = ClusterExtension.ofNodes(3, "--sample-data");
+    private static EmbeddedCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        cluster = new EmbeddedCluster(folder, 3, id -> Map.of());
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
 
     @Test
     void statusLogTailAndSubmitReportTheClusterState() {
-        extension.cluster().awaitLeader();
 
-        var submitted = dlsms("submit", "lights out at ten");
+        var submitted = cluster.dlsms("submit", "lights out at ten");
         assertThat(submitted.output()).matches("(?s).*Executed lights out at ten at index \\d+ \\(term \\d+\\).*");
         assertThat(submitted.exitCode()).isZero();
 
         await("all nodes answer in time").atMost(SOON).untilAsserted(() -> {
-            var status = dlsms("status");
+            var status = cluster.dlsms("status");
             assertThat(status.exitCode()).as(status.output()).isZero();
             assertThat(status.output())
                     .contains("n1", "n2", "n3")
-                    .containsPattern("(?m)^" + extension.cluster().awaitLeader().id() + " +\\S+ +leader ");
+                    .containsPattern("(?m)^" + cluster.leader().id() + " +\\S+ +leader ");
         });
 
         // The tool shows the first node's log, which may lag behind the leader's.
         await("the entry is there").atMost(SOON).untilAsserted(() -> {
-            var tail = dlsms("log", "tail", "-n", "50");
+            var tail = cluster.dlsms("log", "tail", "-n", "50");
             assertThat(tail.exitCode()).as(tail.output()).isZero();
             assertThat(tail.output()).contains("lights out at ten");
         });
@@ -45,44 +59,27 @@ class OperatorToolIT {
 
     @Test
     void staffLookUpSeatsAndUsers() {
-        extension.cluster().awaitLeader();
 
         await("the sample data is there").atMost(SOON).untilAsserted(() -> {
-            var seats = dlsms("seat", "list", "--branch", "Main Library", "--monitor", "--limit", "2", "--json");
+            var seats =
+                    cluster.dlsms("seat", "list", "--branch", "Main Library", "--monitor", "--limit", "2", "--json");
             assertThat(seats.exitCode()).as(seats.output()).isZero();
             assertThat(seats.output().lines()).hasSize(2).allMatch(line -> line.contains("\"features\":[\"power\""));
         });
-        assertThat(dlsms("user", "find", "alice").output()).contains("S2021001", "Alice Johnson");
-        assertThat(dlsms("reservation", "show", "999").exitCode()).isEqualTo(8);
+        assertThat(cluster.dlsms("user", "find", "alice").output()).contains("S2021001", "Alice Johnson");
+        assertThat(cluster.dlsms("reservation", "show", "999").exitCode()).isEqualTo(8);
     }
 
     @Test
+    @Order(Integer.MAX_VALUE)
     void statusShowsANodeThatIsDown() {
-        var cluster = extension.cluster();
-        var leader = cluster.awaitLeader();
-        var follower = cluster.nodes().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
-        follower.kill();
-
+        var leader = cluster.leader();
+        var follower = cluster.members().get(leader.id().equals("n2") ? 2 : 1);
+        cluster.stop(follower.id());
         await("a leader names it")
                 .atMost(SOON)
-                .untilAsserted(() -> assertThat(dlsms("status").output())
+                .untilAsserted(() -> assertThat(cluster.dlsms("status").output())
                         .containsPattern(":" + follower.grpcPort() + " +unreachable")
                         .containsPattern(follower.id() + ":\\d+\\(silent\\)"));
-    }
-
-    private Tool.Result dlsms(String... arguments) {
-        var cluster = extension.cluster();
-        var all = new ArrayList<>(List.of(arguments));
-        all.add("--nodes");
-        all.add(cluster.nodes().stream()
-                .map(node -> "127.0.0.1:" + node.grpcPort())
-                .collect(Collectors.joining(",")));
-        all.add("--token-file");
-        cluster.operatorToken();
-        all.add(cluster.node(0).operatorTokenFile().toString());
-        return Tool.run("bin/dlsms", all);
     }
 }

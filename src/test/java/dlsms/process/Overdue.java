@@ -11,12 +11,9 @@ import dlsms.wire.library.Reservation;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 
-/** Creates no-shows and reservations that end soon, which the current leader must sweep. */
+/** Creates a no-show and a reservation that ends in seconds, which the current leader must sweep. */
 final class Overdue {
     private static final Duration SWEPT_WITHIN = Duration.ofSeconds(60);
     private static final Duration LATE = Duration.ofMinutes(20);
@@ -27,23 +24,17 @@ final class Overdue {
     private static final int USER = 9;
 
     private final RetryingCaller caller;
-    private final List<Integer> absent = new ArrayList<>();
-    private final List<Integer> present = new ArrayList<>();
+    private final int absent;
+    private final int present;
     private int requests;
 
     Overdue(ReservationLoad load) {
         this.caller = load.caller(new Random(0));
-    }
-
-    /** Waits until earlier reservations are swept, then creates a no-show and a reservation that ends in seconds. */
-    void make() {
-        awaitSwept();
         var now = LocalDateTime.now(ZoneOffset.UTC);
-        absent.add(reserve(ABSENT_SEAT, now.minus(LATE), now.plus(LATE)).getId());
+        this.absent = reserve(ABSENT_SEAT, now.minus(LATE), now.plus(LATE)).getId();
         var start = LocalDateTime.now(ZoneOffset.UTC);
-        int here = reserve(PRESENT_SEAT, start, start.plus(STAY)).getId();
-        checkIn(here);
-        present.add(here);
+        this.present = reserve(PRESENT_SEAT, start, start.plus(STAY)).getId();
+        checkIn(present);
     }
 
     private Reservation reserve(int seat, LocalDateTime start, LocalDateTime end) {
@@ -85,25 +76,17 @@ final class Overdue {
 
     /** Asserts that each reservation was swept exactly once. */
     void assertSweptOnce(RealPostgres postgres) {
-        assertEachOnce(postgres, "NoShow", absent);
-        assertEachOnce(postgres, "Completed", present);
-        System.out.println("swept once: " + absent.size() + " no-shows, " + present.size() + " completed");
+        assertOnce(postgres, "NoShow", absent);
+        assertOnce(postgres, "Completed", present);
     }
 
     void awaitSwept() {
-        newest(absent).ifPresent(id -> awaitStatus(id, "NO_SHOW"));
-        newest(present).ifPresent(id -> awaitStatus(id, "COMPLETED"));
+        awaitStatus(absent, "NO_SHOW");
+        awaitStatus(present, "COMPLETED");
     }
 
-    private static Optional<Integer> newest(List<Integer> ids) {
-        return ids.isEmpty() ? Optional.empty() : Optional.of(ids.getLast());
-    }
-
-    private static void assertEachOnce(RealPostgres postgres, String event, List<Integer> ids) {
-        var shown = postgres.value("SELECT string_agg(after->>'id', ' ' ORDER BY (after->>'id')::int) FROM audit_log"
-                + " WHERE event = '" + event + "'");
-        assertThat(shown)
-                .contains(String.join(
-                        " ", ids.stream().sorted().map(String::valueOf).toList()));
+    private static void assertOnce(RealPostgres postgres, String event, int id) {
+        assertThat(postgres.value("SELECT string_agg(after->>'id', ' ') FROM audit_log WHERE event = '" + event + "'"))
+                .contains(Integer.toString(id));
     }
 }

@@ -9,71 +9,95 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests disaster recovery with the exact commands of docs/runbook.md. */
+/**
+ * Tests address changes, and disaster recovery with the exact commands of docs/runbook.md. Each test starts from the
+ * cluster that the previous test left.
+ */
 @Tier.All
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RecoveryIT {
+
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final List<String> OPTIONS = List.of("--sample-data");
 
-    private final Path folder = RealCluster.newFolder("Recovery");
+    private static final List<RealCluster> prepared = new ArrayList<>();
+    private static Path folder;
+    private static RealCluster cluster;
+
+    @RegisterExtension
+    static final SharedClusterSteps steps = new SharedClusterSteps(() -> cluster);
+
+    @BeforeAll
+    static void start() {
+        folder = RealCluster.newFolder("Recovery");
+        cluster = onNewPorts(3).started();
+    }
+
+    @AfterAll
+    static void stop() {
+        prepared.forEach(each -> each.nodes().forEach(RealNode::kill)); // first, because they share their data
+        prepared.forEach(RealCluster::close);
+    }
 
     /** Creates nodes that use the data folders of the previous nodes but new ports. */
-    private RealCluster cluster(int size) {
-        return RealCluster.prepare(folder, Collections.nCopies(size, NodePlace.onLoopback(folder)), OPTIONS);
+    private static RealCluster onNewPorts(int size) {
+        prepared.add(RealCluster.prepare(folder, Collections.nCopies(size, NodePlace.onLoopback(folder)), OPTIONS));
+        return prepared.getLast();
     }
 
     @Test
+    @Order(1)
     void clusterRestartsAfterAllNodesChangeAddress() {
-        try (var before = cluster(3).started()) {
-            String answer =
-                    before.operator(before.node(0)).submit("before the move").getResult();
-            var agreed = AgreedLog.of(before);
-            agreed.assertHolds("before the move", answer);
-            before.nodes().forEach(RealNode::kill);
+        String answer =
+                cluster.operator(cluster.node(0)).submit("before the move").getResult();
+        var agreed = AgreedLog.of(cluster);
+        agreed.assertHolds("before the move", answer);
+        cluster.nodes().forEach(RealNode::kill);
 
-            try (var after = cluster(3).started()) {
-                after.operator(after.node(1)).submit("after the move");
-                AgreedLog.of(after).assertGoesOnFrom(agreed);
-                awaitAddresses(after, after.nodes());
-            }
-        }
+        cluster = onNewPorts(3).started();
+        cluster.operator(cluster.node(1)).submit("after the move");
+        AgreedLog.of(cluster).assertGoesOnFrom(agreed);
+        awaitAddresses(cluster, cluster.nodes());
     }
 
     @Test
+    @Order(2)
     void oneNodeChangesAddressWhileTheOthersKeepRunning() {
-        try (var cluster = cluster(3).started();
-                var elsewhere = cluster(3)) {
-            var follower = cluster.nodes().stream()
-                    .filter(node -> node != cluster.awaitLeader())
-                    .findFirst()
-                    .orElseThrow();
-            int number = cluster.nodes().indexOf(follower);
-            follower.kill();
-            cluster.operator(cluster.awaitLeader()).submit("while it is away");
-            var moved = elsewhere.node(number);
-            moved.launch();
-            moved.awaitReady();
+        int follower = cluster.awaitLeader() == cluster.node(0) ? 1 : 0;
+        cluster.node(follower).kill();
+        cluster.operator(cluster.awaitLeader()).submit("while it is away");
 
-            var leader = cluster.operator(cluster.awaitLeader());
-            await("it follows")
-                    .atMost(SOON)
-                    .ignoreExceptions()
-                    .until(() -> elsewhere
-                            .operator(moved)
-                            .status()
-                            .getLeaderId()
-                            .equals(leader.status().getLeaderId()));
-            await("the log says where it is")
-                    .atMost(SOON)
-                    .ignoreExceptions()
-                    .until(() -> addresses(leader).contains(moved.peerAddress()));
-        }
+        var elsewhere = onNewPorts(3);
+        var moved = elsewhere.node(follower);
+        moved.launch();
+        moved.awaitReady();
+        var leader = cluster.operator(cluster.awaitLeader());
+        await("it follows")
+                .atMost(SOON)
+                .ignoreExceptions()
+                .until(() -> elsewhere
+                        .operator(moved)
+                        .status()
+                        .getLeaderId()
+                        .equals(leader.status().getLeaderId()));
+        await("the log says where it is")
+                .atMost(SOON)
+                .ignoreExceptions()
+                .until(() -> addresses(leader).contains(moved.peerAddress()));
+        moved.kill();
     }
 
     private static void awaitAddresses(RealCluster cluster, List<RealNode> nodes) {
@@ -91,41 +115,48 @@ class RecoveryIT {
     }
 
     @Test
+    @Order(3)
+    void oneOfThreeNodesRecoversAndReturningOldNodesDoNotDisruptIt() throws IOException {
+        assertRecoversWithout(2);
+    }
+
+    @Test
+    @Order(4)
+    @Tier.Release
     void twoOfFiveNodesRecoverAndReturningOldNodesDoNotDisruptThem() throws IOException {
-        try (var cluster = cluster(5).started()) {
-            var leader = cluster.awaitLeader();
-            var dead = cluster.nodes().stream()
-                    .filter(node -> node != leader)
-                    .limit(3)
-                    .toList();
-            var left = cluster.nodes().stream()
-                    .filter(node -> !dead.contains(node))
-                    .toList();
-            String answer = cluster.operator(leader).submit("before the fire").getResult();
-            AgreedLog.of(cluster).assertHolds("before the fire", answer);
-            assertThat(refused(left.getFirst(), "n1=1.1")).as("while it runs").isEqualTo(4);
-            cluster.nodes().forEach(RealNode::kill);
+        cluster.nodes().forEach(RealNode::kill);
+        folder = RealCluster.newFolder("Recovery");
+        cluster = onNewPorts(5).started();
+        assertRecoversWithout(3);
+    }
 
-            recover(left);
-            left.forEach(RealNode::launch);
-            left.forEach(RealNode::awaitReady);
+    private static void assertRecoversWithout(int lost) throws IOException {
+        var leader = cluster.awaitLeader();
+        var dead = cluster.nodes().stream()
+                .filter(node -> node != leader)
+                .limit(lost)
+                .toList();
+        var left = cluster.nodes().stream().filter(node -> !dead.contains(node)).toList();
+        String answer = cluster.operator(leader).submit("before the fire").getResult();
+        AgreedLog.of(cluster).assertHolds("before the fire", answer);
+        assertThat(refused(left.getFirst(), "n1=1.1")).as("while it runs").isEqualTo(4);
+        cluster.nodes().forEach(RealNode::kill);
 
-            var views = cluster.awaitSameState();
-            assertThat(views)
-                    .hasSize(2)
-                    .extracting(GetStatusResponse::getStateHash)
-                    .containsOnly(views.getFirst().getStateHash());
-            assertThat(cluster.operator(left.getFirst())
-                            .submit("after the fire")
-                            .getSuccess())
-                    .isTrue();
-            assertThat(login(cluster, left.getLast()))
-                    .as("what was there is there")
-                    .isNotEmpty();
-            awaitVoters(cluster.operator(left.getFirst()), left);
+        recover(left);
+        left.forEach(RealNode::launch);
+        left.forEach(RealNode::awaitReady);
 
-            assertThatTheyDisturbNobody(cluster, dead, cluster.operator(left.getLast()));
-        }
+        var views = cluster.awaitSameState();
+        assertThat(views)
+                .hasSize(left.size())
+                .extracting(GetStatusResponse::getStateHash)
+                .containsOnly(views.getFirst().getStateHash());
+        assertThat(cluster.operator(left.getFirst()).submit("after the fire").getSuccess())
+                .isTrue();
+        assertThat(login(cluster, left.getLast())).as("what was there is there").isNotEmpty();
+        awaitVoters(cluster.operator(left.getFirst()), left);
+
+        assertThatTheyDisturbNobody(cluster, dead, cluster.operator(left.getLast()));
     }
 
     private static void assertThatTheyDisturbNobody(RealCluster cluster, List<RealNode> dead, NodeClient left) {
@@ -133,7 +164,7 @@ class RecoveryIT {
         await("they end").atMost(SOON).until(() -> dead.stream().noneMatch(RealNode::isRunning));
         assertThat(dead).extracting(RealNode::awaitExit).containsOnly(16);
         assertThat(left.submit("they have woken up").getSuccess()).isTrue();
-        assertThat(cluster.awaitSameState()).hasSize(2);
+        assertThat(cluster.awaitSameState()).hasSize(cluster.nodes().size() - dead.size());
     }
 
     private static String login(RealCluster cluster, RealNode node) {
@@ -166,9 +197,11 @@ class RecoveryIT {
                 .map(said -> said.lines().findFirst().orElseThrow())
                 .toList();
         String survivors = String.join(",", positions);
-        assertThat(refused(left.getFirst(), positions.getLast()))
-                .as("half a list")
-                .isEqualTo(2);
+        if (left.size() > 1) {
+            assertThat(refused(left.getFirst(), positions.getLast()))
+                    .as("half a list")
+                    .isEqualTo(2);
+        }
         assertThat(refused(left.getFirst(), survivors + ",n9=1.1"))
                 .as("an unknown name")
                 .isEqualTo(2);

@@ -24,8 +24,10 @@ public final class ReservationLoad implements AutoCloseable {
     private static final Duration LAST_ANSWERS_WITHIN = Duration.ofSeconds(40);
     private static final Duration FAST_PAUSE_MAX = Duration.ofMillis(20);
     private static final Duration SLOW_PAUSE_MAX = Duration.ofMillis(400);
-    private static final Duration STAYS_FAST = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration STAYS_FAST = Duration.ofSeconds(1);
 
+    private final List<LoadClient> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final List<NodeClient> called;
     private final List<NodeClient> nodes;
@@ -60,10 +62,19 @@ public final class ReservationLoad implements AutoCloseable {
         var load = new ReservationLoad(called, nodes);
         var pool = new SlotPool(IntStream.rangeClosed(1, SEATS).boxed().toList());
         for (int i = 0; i < clients; i++) {
-            var client = new LoadClient(load, pool, i, new Random(seed + i));
-            load.threads.add(Thread.ofPlatform().name("client-" + i).start(client));
+            load.clients.add(new LoadClient(load, pool, i, new Random(seed + i)));
         }
+        load.resume();
         return load;
+    }
+
+    /** Continues a stopped load. Later checks include its earlier writes. */
+    void resume() {
+        givesUpAt = Long.MAX_VALUE;
+        stopping = false;
+        threads.clear();
+        clients.forEach(client ->
+                threads.add(Thread.ofPlatform().name("client-", threads.size()).start(client)));
     }
 
     RetryingCaller caller(Random random) {
@@ -108,6 +119,11 @@ public final class ReservationLoad implements AutoCloseable {
         awaitInHurry(count + " acknowledged writes", () -> acknowledged() >= count);
     }
 
+    /** Waits until {@code count} more writes have been acknowledged. */
+    public void awaitMore(int count) {
+        awaitAcknowledged(acknowledged() + count);
+    }
+
     /**
      * Returns how long it takes until a write that is sent from now on is acknowledged. Tests call this after a fault
      * and restart the node next, so the load is slow afterwards.
@@ -122,7 +138,7 @@ public final class ReservationLoad implements AutoCloseable {
 
     private void awaitInHurry(String what, BooleanSupplier isReached) {
         hurry();
-        await(what).atMost(PROGRESS_WITHIN).until(() -> {
+        await(what).atMost(PROGRESS_WITHIN).pollInterval(POLL).until(() -> {
             hurry();
             return isReached.getAsBoolean();
         });
@@ -144,7 +160,6 @@ public final class ReservationLoad implements AutoCloseable {
 
     /** Asserts that each node holds every acknowledged write once and no overlaps. Call it after {@link #stop}. */
     public void assertEachIsThereOnce() {
-        System.out.println("acknowledged: " + acknowledged() + " writes, " + ledger.size() + " reservations");
         nodes.forEach(node -> {
             node.reconnect();
             ledger.assertHeldBy(node.within(Duration.ofSeconds(30)));

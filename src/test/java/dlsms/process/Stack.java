@@ -23,6 +23,9 @@ public final class Stack implements AutoCloseable {
     private static final Duration VERIFIES_WITHIN = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(50);
 
+    /** By default, a standby waits five seconds before it reconnects to a restarted primary. */
+    private static final String RECONNECT_SOON = "wal_retrieve_retry_interval=500ms";
+
     private final Deque<Runnable> closing = new ArrayDeque<>();
     private final RealPostgres primary;
     private final TcpRelay toPostgres;
@@ -37,7 +40,7 @@ public final class Stack implements AutoCloseable {
 
     private Stack(String name, int size, boolean withStandby) {
         try {
-            this.primary = own(RealPostgres.start(name), RealPostgres::close);
+            this.primary = own(RealPostgres.start(name, RECONNECT_SOON), RealPostgres::close);
             this.postgres = primary;
             this.toPostgres = own(TcpRelay.to(primary.port()), TcpRelay::close);
             this.redis = own(RealRedis.start(name), RealRedis::close);
@@ -108,8 +111,15 @@ public final class Stack implements AutoCloseable {
         return toRedis;
     }
 
-    TcpRelay replication() {
-        return standby.orElseThrow().replication();
+    /** Waits until the standby has caught up, then cuts it off from the primary. */
+    void cutReplication() {
+        primary.awaitReplayed(standby.orElseThrow().postgres());
+        standby.orElseThrow().replication().cut();
+    }
+
+    /** Like {@link #position}, for the standby. */
+    long standbyPosition() {
+        return position(standby.orElseThrow().postgres());
     }
 
     /** Kills PostgreSQL and promotes its standby. */
@@ -121,6 +131,10 @@ public final class Stack implements AutoCloseable {
 
     /** Returns the log index up to which PostgreSQL is complete, or 0 if it is empty. */
     public long position() {
+        return position(postgres);
+    }
+
+    private static long position(RealPostgres postgres) {
         return postgres.value("SELECT to_regclass('public.projection')")
                 .flatMap(there -> postgres.value("SELECT applied_index FROM projection"))
                 .map(Long::parseLong)

@@ -93,11 +93,11 @@ class StartIT {
 
     /** Other machines can reach a node only if it is configured for that. */
     @Test
-    void nodeListensOnlyOnLoopbackByDefault() throws IOException {
-        startAlone(
-                "start-alone",
-                List.of(),
-                node -> assertThat(listening(node.pid())).hasSize(2).allMatch(address -> address.endsWith(LOOPBACK)));
+    void nodeListensOnlyOnLoopbackByDefaultAndLogsOneLinePerEvent() throws IOException {
+        startAlone("start-alone", List.of(), node -> {
+            assertThat(listening(node.pid())).hasSize(2).allMatch(address -> address.endsWith(LOOPBACK));
+            assertLogsOneLinePerEvent(node);
+        });
     }
 
     /** @param before the words put before the node's command */
@@ -148,14 +148,11 @@ class StartIT {
         }
     }
 
-    @Test
-    void nodeLogsOneLinePerEvent() {
-        try (var cluster = RealCluster.start("start", 1, List.of())) {
-            assertThat(cluster.node(0).outLines()).singleElement().asString().startsWith("READY node=n1 ");
-            assertThat(cluster.node(0).tailOfLog(100).strip().lines().dropWhile(StartIT::isOfTheScript))
-                    .anyMatch(line -> line.contains(" source=Server event=ready node=n1 "))
-                    .allMatch(line -> line.matches(
-                            "time=\\d{4}-\\d\\d-\\d\\dT[0-9:.]{12}Z level=(INFO|WARN) source=\\w+ event=.*"));
-        }
+    private static void assertLogsOneLinePerEvent(RealNode node) {
+        assertThat(node.outLines()).singleElement().asString().startsWith("READY node=n1 ");
+        assertThat(node.tailOfLog(100).strip().lines().dropWhile(StartIT::isOfTheScript))
+                .anyMatch(line -> line.contains(" source=Server event=ready node=n1 "))
+                .allMatch(line ->
+                        line.matches("time=\\d{4}-\\d\\d-\\d\\dT[0-9:.]{12}Z level=(INFO|WARN) source=\\w+ event=.*"));
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,25 +39,32 @@ class DiskFullIT {
         disk = Files.createDirectories(folder.resolve("n1"));
         boolean mounted = run("mount", "-t", "tmpfs", "-o", "size=" + DISK_MEBIBYTES + "m,mode=700", "none", "" + disk);
         assumeTrue(mounted, "only root may mount");
-        try (var nodes = new ScriptedCluster(folder)) {
-            nodes.up("--disk-reserve", "32");
-            nodes.repeated("transfer", "--to", "n1");
-
+        try (var nodes = new EmbeddedCluster(folder, 3, id -> Map.of(NodeOption.DISK_RESERVE, "32"))) {
+            String first = nodes.members().getFirst().grpcAddress();
+            repeated(nodes, "transfer", "--to", "n1");
             Path filler = fill();
-            await().atMost(HAPPENS_WITHIN).until(() -> health(nodes).equals("full") && nodes.leader() != 1);
-            assertThat(nodes.dlsms("submit", "n1 is full")).contains("Executed");
-            assertThat(nodes.repeated("log", "tail", "--nodes", nodes.grpc(1).toString()))
+            await().atMost(HAPPENS_WITHIN)
+                    .until(() -> health(nodes, first).equals("full")
+                            && !nodes.leader().id().equals("n1"));
+            assertThat(nodes.dlsms("submit", "n1 is full").output()).contains("Executed");
+            assertThat(repeated(nodes, "log", "tail", "--nodes", first))
                     .as("it is read all the same")
                     .isNotEmpty();
 
             Files.delete(filler);
-            await().atMost(HAPPENS_WITHIN).until(() -> health(nodes).equals("good"));
+            await().atMost(HAPPENS_WITHIN).until(() -> health(nodes, first).equals("good"));
             await().atMost(HAPPENS_WITHIN)
-                    .until(() -> nodes.repeated(
-                                    "log", "tail", "--nodes", nodes.grpc(1).toString())
-                            .contains("n1 is full"));
-            assertThat(nodes.repeated("transfer", "--to", "n1")).contains("leader n1");
+                    .until(() ->
+                            repeated(nodes, "log", "tail", "--nodes", first).contains("n1 is full"));
+            assertThat(repeated(nodes, "transfer", "--to", "n1")).contains("leader n1");
         }
+    }
+
+    /** Retries a command until it succeeds, because it queries each node once, with a short timeout. */
+    private static String repeated(EmbeddedCluster nodes, String... words) {
+        return await("dlsms " + String.join(" ", words))
+                .until(() -> nodes.dlsms(words), result -> result.exitCode() == 0)
+                .output();
     }
 
     private Path fill() throws IOException {
@@ -70,10 +78,9 @@ class DiskFullIT {
         return filler;
     }
 
-    private static String health(ScriptedCluster nodes) {
+    private static String health(EmbeddedCluster nodes, String address) {
         var health = Pattern.compile("\"node\":\"n1\".*?\"disk\":\"([a-z]+)\"")
-                .matcher(nodes.repeated(
-                        "status", "--json", "--nodes", nodes.grpc(1).toString()));
+                .matcher(repeated(nodes, "status", "--json", "--nodes", address));
         return health.find() ? health.group(1) : "";
     }
 

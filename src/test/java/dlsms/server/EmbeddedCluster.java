@@ -2,10 +2,14 @@ package dlsms.server;
 
 import static org.awaitility.Awaitility.await;
 
+import dlsms.cli.EmbeddedTool;
 import dlsms.process.FreePorts;
 import dlsms.process.NodeClient;
+import dlsms.process.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,20 +17,21 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Five nodes with sample data inside the test's JVM, with real sockets and disks. They share loaded classes and
+ * Nodes with sample data, by default five, inside the test's JVM, with real sockets and disks. They share loaded classes and
  * compiled code, so they are much cheaper than processes, but they can't be killed.
  */
 public final class EmbeddedCluster implements AutoCloseable {
     private static final int SIZE = 5;
+    private static final Pattern LEADER = Pattern.compile("(?m)^n([1-9]) +\\S+ +leader ");
 
     private final Path folder;
-    private final List<Member> members = IntStream.rangeClosed(1, SIZE)
-            .mapToObj(number -> Member.onFreePorts("n" + number))
-            .toList();
+    private final List<Member> members;
     private final Map<String, Server> servers = new ConcurrentSkipListMap<>();
 
     /** A node's name and its ports on loopback. */
@@ -34,6 +39,10 @@ public final class EmbeddedCluster implements AutoCloseable {
         private static Member onFreePorts(String id) {
             var ports = FreePorts.take(3);
             return new Member(id, ports.get(0), ports.get(1), ports.get(2));
+        }
+
+        public String grpcAddress() {
+            return "127.0.0.1:" + grpcPort;
         }
     }
 
@@ -48,7 +57,15 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** @param options returns the additional options of the node with the given name */
     public EmbeddedCluster(Path folder, Function<String, Map<NodeOption, String>> options) {
+        this(folder, SIZE, options);
+    }
+
+    /** Starts {@code size} nodes, named n1, n2 and so on. */
+    public EmbeddedCluster(Path folder, int size, Function<String, Map<NodeOption, String>> options) {
         this.folder = folder;
+        this.members = IntStream.rangeClosed(1, size)
+                .mapToObj(number -> Member.onFreePorts("n" + number))
+                .toList();
         try {
             // The founding nodes wait for each other, so they must start concurrently.
             var starts = members.stream()
@@ -94,6 +111,25 @@ public final class EmbeddedCluster implements AutoCloseable {
         return await("an operator's token")
                 .ignoreExceptions()
                 .until(() -> Files.readString(file).strip(), token -> !token.isEmpty());
+    }
+
+    /** Runs a command of {@code bin/dlsms} as the operator. It calls all nodes, unless the words name some. */
+    public Tool.Result dlsms(String... words) {
+        var all = new ArrayList<>(List.of(words));
+        if (!all.contains("--nodes")) {
+            all.add("--nodes");
+            all.add(members.stream().map(Member::grpcAddress).collect(Collectors.joining(",")));
+        }
+        all.addAll(List.of("--data", folder.resolve(members.getFirst().id()).toString()));
+        return EmbeddedTool.run(all);
+    }
+
+    /** Waits until a node leads, and returns it. */
+    public Member leader() {
+        var leader = await("a leader")
+                .pollDelay(Duration.ZERO)
+                .until(() -> LEADER.matcher(dlsms("status").output()), Matcher::find);
+        return members.get(Integer.parseInt(leader.group(1)) - 1);
     }
 
     @Override

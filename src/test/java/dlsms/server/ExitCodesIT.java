@@ -13,6 +13,7 @@ import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;
 import dlsms.process.FreePorts;
+import dlsms.process.Tool;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -36,6 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ExitCodesIT {
 
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(180);
+
+    @TempDir
+    private static Path killed;
 
     @TempDir
     private Path folder;
@@ -104,10 +108,7 @@ class ExitCodesIT {
 
     @Test
     void exitsWithCode5IfTheFolderBelongsToAnotherCluster() throws Exception {
-        Path data = folder.resolve("data");
-        Process alone = awaitReady(freeNode("n1", data));
-        await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));
-        alone.destroyForcibly().waitFor();
+        Path data = dataOfAKilledNode();
 
         String peers =
                 "n1@127.0.0.1:%d,n2@127.0.0.1:%d".formatted(FreePorts.take(2).toArray());
@@ -116,10 +117,7 @@ class ExitCodesIT {
 
     @Test
     void exitsWithCode6IfDataIsCorrupt() throws Exception {
-        Path data = folder.resolve("data");
-        Process first = awaitReady(freeNode("n1", data));
-        await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));
-        first.destroyForcibly().waitFor();
+        Path data = dataOfAKilledNode();
 
         for (Path file : journals(data)) {
             damage(file);
@@ -137,10 +135,7 @@ class ExitCodesIT {
 
     @Test
     void exitsWithCode13AndKeepsTheDataIfAnEntryIsFromANewerRelease() throws Exception {
-        Path data = folder.resolve("data");
-        Process first = awaitReady(freeNode("n1", data));
-        await().atMost(ENDS_WITHIN).until(() -> Files.exists(data.resolve("operator-token")));
-        first.destroyForcibly().waitFor();
+        Path data = dataOfAKilledNode();
 
         appendOfALaterRelease(data);
 
@@ -151,6 +146,21 @@ class ExitCodesIT {
                 .isInstanceOfSatisfying(
                         FatalCondition.class, why -> assertThat(why.exitCode()).isEqualTo(ExitCode.NODE_TOO_OLD))
                 .hasMessageContaining("upgrade it");
+    }
+
+    /** Returns a new copy of the data folder of a single node n1 that was killed. */
+    private Path dataOfAKilledNode() throws Exception {
+        Path original = killed.resolve("data");
+        if (!Files.exists(original)) {
+            Process node = awaitReady(freeNode("n1", original));
+            await().atMost(ENDS_WITHIN).until(() -> Files.exists(original.resolve("operator-token")));
+            node.destroyForcibly().waitFor();
+        }
+        Path copy = folder.resolve("data");
+        assertThat(Tool.run("/bin/cp", List.of("-a", original.toString(), copy.toString()))
+                        .exitCode())
+                .isZero();
+        return copy;
     }
 
     /** Appends a command that this version does not know to the log. */

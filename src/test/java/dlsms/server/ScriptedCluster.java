@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.cli.EmbeddedTool;
-import dlsms.client.NodeAddress;
 import dlsms.process.FreePorts;
 import dlsms.process.Tool;
 import java.io.IOException;
@@ -40,11 +39,10 @@ final class ScriptedCluster implements AutoCloseable {
     record Said(int exitCode, String text) {}
 
     /** Starts three nodes. */
-    void up(String... nodeOptions) throws IOException {
+    void up() throws IOException {
         Files.writeString(Files.createDirectories(folder).resolve("ids"), "n1 n2 n3\n");
         var words = new ArrayList<>(List.of("up", "--small", "--grpc-port-base", "" + grpcBase));
-        words.addAll(List.of("--peer-port-base", "" + peerBase, "--http-port-base", "" + httpBase, "--"));
-        words.addAll(List.of(nodeOptions));
+        words.addAll(List.of("--peer-port-base", "" + peerBase, "--http-port-base", "" + httpBase));
         succeeds("bin/dlsms-cluster", words);
     }
 
@@ -97,13 +95,6 @@ final class ScriptedCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Retries {@code bin/dlsms} until it succeeds. For commands that query each node once, with a short timeout. */
-    String repeated(String... words) {
-        return await("dlsms " + String.join(" ", words))
-                .until(() -> tried(words), said -> said.exitCode() == 0)
-                .text();
-    }
-
     /** Waits until a node leads, and returns its number. */
     int leader() {
         var leader = await("somebody leads")
@@ -113,10 +104,6 @@ final class ScriptedCluster implements AutoCloseable {
 
     Path data(int number) {
         return folder.resolve("n" + number);
-    }
-
-    NodeAddress grpc(int number) {
-        return new NodeAddress("127.0.0.1", grpcBase + number);
     }
 
     private String succeeds(String program, List<String> words) {
