@@ -95,6 +95,7 @@ class DailyDrawPageTest {
     }
 
     @Test
+    @Tier.Release
     void entryIsChangedAndWithdrawnUnderMySeats() {
         openTomorrow();
         enter();

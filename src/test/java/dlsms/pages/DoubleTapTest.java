@@ -127,14 +127,10 @@ class DoubleTapTest {
         browser.run("await new Promise(resolve => setTimeout(resolve, 500)); writes.length = 0;");
     }
 
-    @Test
-    void secondTapOnAReservationsButtonsCausesNoWrite() {
-        secondTapOfADoubleTapCausesNoWrite("S2021001", "/#mine", true, ".options");
-    }
-
     @ParameterizedTest
     @CsvSource({
         "S2021001, /, false, .options",
+        "S2021001, /#mine, true, .options",
         "S2021001, /s/38, true, .options",
         "S2021001, /#me, true, .me summary",
         "S2021001, /hall?kiosk&branch=Science%20Library, true, form button",

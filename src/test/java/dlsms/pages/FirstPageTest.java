@@ -109,6 +109,7 @@ class FirstPageTest {
     }
 
     @Test
+    @Tier.Release
     void studentSeesANoticeWhenTheirSeatIsClosed() {
         signIn();
         browser.press(".sheet button.main");
@@ -175,6 +176,7 @@ class FirstPageTest {
     }
 
     @Test
+    @Tier.Release
     void signedInUserCanCallTheApiFromItsDocumentationPage() {
         browser.open(node.uri("/api"));
         browser.await(".opblock-tag-section", "SeatService");

@@ -152,6 +152,7 @@ class OneTapTest {
     }
 
     @Test
+    @Tier.Release
     void secondTapAfterALostResponseGivesNoSecondSeat() {
         reopen("""
                 if (window.isCut) { await send(path, how); throw new TypeError('Failed to fetch'); }

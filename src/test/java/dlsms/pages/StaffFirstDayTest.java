@@ -118,6 +118,7 @@ class StaffFirstDayTest {
 
     @Test
     @Order(3)
+    @Tier.Release
     void deskTimelineStartsNearNowAndKeepsItsControlsVisible() {
         addReservations();
         browser.ask("localStorage.removeItem('dlsms.first-steps')"); // as for a colleague who didn't do the setup
@@ -143,6 +144,7 @@ class StaffFirstDayTest {
 
     @Test
     @Order(4)
+    @Tier.Release
     void collapsedAreaStaysCollapsedAndClosedDaysAreMarked() {
         lane.staff(
                 "/v1/openingHours:set",
@@ -170,6 +172,7 @@ class StaffFirstDayTest {
 
     @Test
     @Order(5)
+    @Tier.Release
     void staffCanCheckInAUserWithAScreenReader() {
         browser.find("#find").sendKeys("Maximil");
         browser.awaitThat("return document.querySelector('.finder [role=status]').textContent !== ''");

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests how a librarian sets up an empty system using only the browser. */
 @NeedsBrowser
 @PageFixture(width = 1280, height = 820, sampleData = false)
+@Tier.Release
 class StaffMorningTest {
 
     private static final int PEOPLE = 500;
@@ -51,7 +52,6 @@ class StaffMorningTest {
     }
 
     @Test
-    @Tier.Release
     void everyStaffPageWorksWithoutSeats() {
         Librarian.signIn(node, browser);
         for (String page : Librarian.PAGES) {
@@ -87,7 +87,6 @@ class StaffMorningTest {
     }
 
     @Test
-    @Tier.Release
     void testBrowserRetriesAClickThatMissedBecauseThePageMoved() {
         Librarian.signIn(node, browser);
         browser.await("h1", "Welcome");

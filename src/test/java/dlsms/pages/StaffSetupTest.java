@@ -8,6 +8,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,6 +155,7 @@ class StaffSetupTest {
 
     @Test
     @Order(7)
+    @Tier.Release
     void importSetsTheTimeZoneOfNewLibrariesOnly() throws IOException {
         Path table = Files.writeString(folder.resolve("seats.csv"), "branch,area,label\nLane,Loft,B1\nQuay,Hall,C1\n");
         open("seats");
@@ -169,6 +171,7 @@ class StaffSetupTest {
 
     @Test
     @Order(8)
+    @Tier.Release
     void missingTimeZoneIsPointedOutAndSettingItKeepsTheHours() {
         staff.ok(
                 "POST /v1/openingHours:set",
@@ -184,6 +187,7 @@ class StaffSetupTest {
 
     @Test
     @Order(9)
+    @Tier.Release
     void menuIsGroupedAndCollapsesOnAPhone() {
         browser.resize(390, 844);
         browser.find("#menu-button[aria-expanded=false]");
@@ -199,6 +203,7 @@ class StaffSetupTest {
 
     @Test
     @Order(10)
+    @Tier.Release
     void deadlinesAndCsvFilesFollowTheRegion() {
         browser.ask("localStorage.setItem('dlsms.language', 'en-GB')");
         browser.open(node.uri("/staff"));

@@ -119,6 +119,7 @@ class StudentAccessTest {
     }
 
     @Test
+    @Tier.Release
     void screenReaderAnnouncesSignInReservationAndCancellation() throws Exception {
         List<String> all = new ArrayList<>();
         alice.open("/");

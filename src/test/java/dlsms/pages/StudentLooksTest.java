@@ -73,18 +73,10 @@ class StudentLooksTest {
         }
     }
 
-    @Test
-    void pagesWorkInDarkModeAndInGerman() throws Exception {
-        checkInDarkMode("de");
-    }
-
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"de", "zh"})
     @Tier.Release
-    void pagesWorkInDarkModeAndInChinese() throws Exception {
-        checkInDarkMode("zh");
-    }
-
-    private void checkInDarkMode(String language) throws Exception {
+    void pagesWorkInDarkModeAndInEveryLanguage(String language) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
             furnish(alice);
             alice.browser.goDark();
@@ -122,6 +114,7 @@ class StudentLooksTest {
     }
 
     @Test
+    @Tier.Release
     void planShapesDoNotCoverTheSeats() throws Exception {
         String plan = "{\"plan\":{\"shapes\":["
                 + "{\"kind\":\"WALL\",\"x\":200,\"y\":100,\"width\":8600,\"height\":7600,\"text\":\"Room <b>\"},"

@@ -50,6 +50,7 @@ class StudentPagesTest {
     }
 
     @Test
+    @Tier.Release
     void partlyFreeSeatIsReservedUntilTheNextReservation() {
         Instant soon = alice.node.one.clock.now().plusSeconds(5_400).truncatedTo(ChronoUnit.MINUTES);
         alice.othersTake(FIRST_SEAT, soon, Duration.ofHours(1));
@@ -196,6 +197,7 @@ class StudentPagesTest {
     }
 
     @Test
+    @Tier.Release
     void scanningYourReservedSeatOffersCheckIn() {
         alice.signIn("/");
         browser.press("li[data-seat='41'] button");
@@ -254,6 +256,7 @@ class StudentPagesTest {
     }
 
     @Test
+    @Tier.Release
     void favouriteSeatIsReservedFirst() {
         alice.signIn("/");
         browser.press("li[data-seat='43'] button");

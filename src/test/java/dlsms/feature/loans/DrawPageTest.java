@@ -11,6 +11,7 @@ import dlsms.engine.hash.Sha256;
 import dlsms.http.OnOneNode;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows an allocation on its public page without signing in, and checks that the page detects forged records. */
 @NeedsBrowser
+@Tier.Release
 class DrawPageTest extends OnOneNode {
 
     private static final int APPLICANTS = 24;

@@ -10,6 +10,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,6 +122,7 @@ class StaffDeskTest {
     }
 
     @Test
+    @Tier.Release
     void staffSetAUsersEmailAddressAndLanguage() {
         change(6, "{\"card\":\"4716\"}");
         browser.press("#find");
@@ -195,6 +197,7 @@ class StaffDeskTest {
 
     /** A narrow block, such as one late in the evening, must also be draggable by its middle. */
     @Test
+    @Tier.Release
     void shortReservationCanBeDragged() {
         int id = reserve(10, 14, Duration.ofMinutes(15));
         browser.drag(block(id), 0, 39);

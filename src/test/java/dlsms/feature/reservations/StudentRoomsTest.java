@@ -73,6 +73,7 @@ class StudentRoomsTest {
     }
 
     @Test
+    @Tier.Release
     void staffAskAQuestionAndSeeTheAnswer() {
         String question = "What is the room for?";
         String answer = "Rehearsing our <b> talk for the seminar on medieval history";
@@ -171,6 +172,7 @@ class StudentRoomsTest {
     }
 
     @Test
+    @Tier.Release
     void hostChangesTheGuestsOfARoomThatNeedsApproval() {
         setRules("{\"approval_hours\":24}");
         alice.signIn("/");

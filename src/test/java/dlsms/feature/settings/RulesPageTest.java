@@ -106,6 +106,7 @@ class RulesPageTest {
     }
 
     @Test
+    @Tier.Release
     void presetsApplyToTheLibrarysOwnPlaces() {
         set("{'minutes_min':15}");
         browser.pressText("Start from a preset");
@@ -162,6 +163,7 @@ class RulesPageTest {
     }
 
     @Test
+    @Tier.Release
     void listsAreValidatedInheritedAndTurnedOff() {
         turnTo("branch", "guest");
         enter("slots", "mornings");
@@ -244,6 +246,7 @@ class RulesPageTest {
     }
 
     @Test
+    @Tier.Release
     void branchStaffEditOnlyTheirBranchAndDoNotGetAColleaguesEdits() {
         set("{'minutes_max':240}");
         ask(WebNode.patch(
