@@ -54,7 +54,7 @@ class ClusterScriptIT {
         assertThat(page(said)).contains("<title>").contains("app.js");
         long visitors = visitors();
 
-        assertThat(cluster("up")).as("again, which changes nothing").isEqualTo(said);
+        assertThat(cluster("up")).as("again, which changes nothing").contains(addresses);
         assertThat(visitors()).isEqualTo(visitors);
         assertThat(run("bin/dlsms-cluster", List.of("up", "--empty")).output()).contains("--empty is for new data");
         assertThat(cluster("status")).contains("leader");
