@@ -11,6 +11,7 @@ import dlsms.core.seat.value.Role;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 @NeedsBrowser
 @PageFixture(width = 1280, height = 900)
+@Tier.Release
 class StaffLoansTest {
 
     private static final String ALICE = "S2021001";
