@@ -50,12 +50,13 @@ class FirstPageTest {
         browser.picture(PICTURES.resolve("reserved.png"));
         browser.press(".mine button.main");
         browser.await(".mine", "Checked in");
-        browser.press(".mine button:not(.leave)");
+        browser.press(".mine .next");
         browser.await(".mine", "Be back by");
         browser.picture(PICTURES.resolve("away.png"));
         browser.press(".mine button.main");
         browser.await(".mine", "Checked in");
-        browser.press(".mine .leave");
+        browser.press(".mine .options");
+        browser.pressText("Check out");
         browser.awaitNo(".mine");
 
         assertThat(browser.complaints()).isEmpty();
