@@ -70,23 +70,29 @@
 
     <!-- The tiers of docs/contributing/testing.md, as JUnit tags (dlsms.tier.Tier). "mvn test" runs the tests
          without these tags; "mvn verify" adds those that have one, except for the omitted ones. -->
-    <tags.slow>all,upgrade,packaging,release</tags.slow>
-    <tags.omitted>upgrade,packaging,release</tags.omitted>
+    <tags.slow>all,release</tags.slow>
+    <tags.omitted>release</tags.omitted>
+    <!-- Random tests run a quarter of their trials; see Tier.repetitions. -->
+    <tests.repetitionDivisor>4</tests.repetitionDivisor>
 
     <!-- Select the native libraries in target/native. The profile arm64 overrides them. -->
     <netty.platform>linux-x86_64</netty.platform>
     <rocksdb.platform>linux64</rocksdb.platform>
 
-    <shade.skip>false</shade.skip>
+    <!-- bin/build uses another folder, so that its work in the background doesn't disturb other builds. -->
+    <build.folder>${project.basedir}/target</build.folder>
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
     <!-- The JVM flags of every process that we start, tests included. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.library.path=${project.build.directory}/native</jvm.flags>
-    <!-- Each test class runs different code, so the second JIT compiler would take two fifths of the CPU time. -->
-    <tests.jvm.flags>${jvm.flags} -Xms1g -Xmx1536m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm.flags>
+    <!-- Verifying bytecode takes an eighth of a node's start without class archives. -->
+    <unverified.jvm.flags>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified.jvm.flags>
+    <!-- Each test class runs different code, so the second JIT compiler would take two fifths of the CPU time.
+         Without it the code cache is only 48 MB by default, and making room there takes full collections. -->
+    <tests.jvm.flags>${jvm.flags} -Xms1g -Xmx1536m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${unverified.jvm.flags}</tests.jvm.flags>
     <!-- For the nodes and commands that tests start. They don't live long enough to profit from the second JIT compiler,
          or from compiling what the training run has profiled. bin/check searches their logs for Netty's leak reports. -->
-    <nodes.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -Dio.netty.leakDetection.level=simple</nodes.jvm.flags>
+    <nodes.jvm.flags>-XX:TieredStopAtLevel=1 ${unverified.jvm.flags} -XX:-AOTReplayTraining -Dio.netty.leakDetection.level=simple</nodes.jvm.flags>
   </properties>
 
   <dependencyManagement>
@@ -413,6 +419,7 @@
   </dependencies>
 
   <build>
+    <directory>${build.folder}</directory>
     <!-- No version in the name, or the jar of an earlier build would remain next to the new one. -->
     <finalName>dlsms</finalName>
     <plugins>
@@ -608,10 +615,20 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- A checkout's nodes use this class path until bin/build has merged the libraries. -->
+            <id>classpath</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/libraries.classpath</outputFile>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
-        <!-- The jars are built before the tests, because the quick tier starts real nodes from them. -->
+        <!-- The jar is built before the tests, because the quick tier starts real nodes from it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
@@ -634,11 +651,9 @@
         <executions>
           <execution>
             <id>libraries</id>
-            <phase>process-test-classes</phase>
             <goals><goal>shade</goal></goals>
             <configuration>
               <outputFile>${project.build.directory}/lib/shaded.jar</outputFile>
-              <skip>${shade.skip}</skip>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
@@ -708,10 +723,12 @@
             <DLSMS_JAVA_OPTS>${nodes.jvm.flags}</DLSMS_JAVA_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
+            <dlsms.repetitionDivisor>${tests.repetitionDivisor}</dlsms.repetitionDivisor>
             <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
             <dlsms.quickTier>true</dlsms.quickTier>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
       </plugin>
       <plugin>
@@ -763,9 +780,11 @@
             <DLSMS_JAVA_OPTS>${nodes.jvm.flags}</DLSMS_JAVA_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
+            <dlsms.repetitionDivisor>${tests.repetitionDivisor}</dlsms.repetitionDivisor>
             <dlsms.withoutPictures>true</dlsms.withoutPictures>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
         <executions>
           <execution>
@@ -810,6 +829,7 @@
       <id>release</id>
       <properties>
         <tags.omitted/>
+        <tests.repetitionDivisor>1</tests.repetitionDivisor>
       </properties>
       <build>
         <plugins>

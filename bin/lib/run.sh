@@ -45,12 +45,13 @@ find_jdk() {
 # Nodes run copies of the jars under target/app. These are replaced atomically, so a build does not disturb running
 # nodes.
 app_jar=$home/target/app/dlsms.jar
-shaded_jar=$home/target/app/shaded.jar
+shaded_jar=$home/target/app/shaded.jar # the merged libraries, which only bin/build makes
+libraries_classpath=$home/target/libraries.classpath
 
 training_seconds_max=120
 
 is_built() {
-  [[ -f $app_jar && -f $shaded_jar ]] || return 1
+  [[ -f $app_jar && -f $libraries_classpath ]] || return 1
   [[ -d $home/target/lib && -d $home/target/native ]] || return 1
   [[ -z $(find "$home/src/main" "$home/proto" "$home/pom.xml" -newer "$app_jar" -print -quit) ]]
 }
@@ -60,27 +61,32 @@ tune_maven() {
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
 }
 
-# Reads Maven's output and prints a line whenever one of the long steps starts.
-show_build_steps() {
-  local line step downloading=''
-  while IFS= read -r line; do
-    case $line in
-      *' Downloading from '*)
-        [[ -z $downloading ]] || continue
-        downloading=yes step='downloading libraries, which Maven keeps for later builds'
-        ;;
-      *'--- '*' (java) @'*) step='generating code from proto/' ;;
-      *'--- '*' (generated) @'*) step='compiling the generated code (about 15 s if proto/ has changed)' ;;
-      *'--- '*' (default-compile) @'*) step='compiling the sources (about 20 s)' ;;
-      *'--- '*' (default-jar) @'*) step='building the jars (about 10 s)' ;;
-      *) continue ;;
-    esac
-    printf '%4d s  %s\n' "$SECONDS" "$step"
-  done
+progress() { printf '%4d s  %s\n' "$SECONDS" "$1"; }
+
+# Prints a line if one of the long steps starts with this line of Maven's output.
+show_build_step() {
+  case $1 in
+    *' Downloading from '*)
+      [[ -n ${downloading:-} ]] || progress 'downloading libraries, which Maven keeps for later builds'
+      downloading=yes
+      ;;
+    *'--- '*' (java) @'*) progress 'generating code from proto/' ;;
+    *'--- '*' (generated) @'*) progress 'compiling the generated code' ;;
+    *'--- '*' (default-compile) @'*) progress 'compiling the sources' ;;
+    *'Compiling '*' to target/test-classes') progress 'compiling the tests' ;;
+    *'--- '*' (default-jar) @'*) progress 'building the jar' ;;
+    *'--- '*' (training) @'*) progress 'training run for faster starts' ;;
+    *' T E S T S') progress 'running tests' ;;
+  esac
 }
 
-# Builds the jar, the libraries and the native libraries into target/ of the given source folder.
-make_jar() { # folder, options of mvn
+show_build_steps() {
+  local line
+  while IFS= read -r line; do show_build_step "$line"; done
+}
+
+# Runs Maven without the tests, and shows only its progress and errors. Usage: run_build SOURCE-FOLDER ARGUMENT...
+run_build() {
   command -v mvn >/dev/null || fail 2 "there is no mvn to build it with"
   local log=$1/target/build.log
   mkdir -p "$1/target"
@@ -88,7 +94,7 @@ make_jar() { # folder, options of mvn
     set -o pipefail
     cd "$1"
     tune_maven
-    JAVA_HOME=$java_home mvn -B -Dstyle.color=never -Dmaven.test.skip=true "${@:2}" package 2>&1 |
+    JAVA_HOME=$java_home mvn -B -Dstyle.color=never -Dmaven.test.skip=true "${@:2}" 2>&1 |
       tee "$log" | show_build_steps >&2
   ) || {
     grep -E '^\[(ERROR|WARNING)' "$log" >&2 || tail "$log" >&2
@@ -96,18 +102,10 @@ make_jar() { # folder, options of mvn
   }
 }
 
-replace() { # file, its replacement
-  cp "$2" "$1.new"
-  # Use the build's start time, so that files edited during the build are rebuilt next time.
-  touch -r "$started" "$1.new"
-  rm -f "$home"/target/app/{*.aot,trained} # they are valid only for the old jar
-  mv "$1.new" "$1"
-}
-
-# Succeeds if a separate Maven build, such as that of bin/check, has already built the jars from the current sources.
-has_jars() {
+# Succeeds if a separate Maven build, such as that of bin/check, has already built the jar from the current sources.
+has_jar() {
   local begun=$home/target/classes/dlsms/api/v1.binpb # rewritten by each build
-  [[ $home/target/dlsms.jar -nt $begun && $home/target/lib/shaded.jar -nt $begun ]] || return 1
+  [[ $home/target/dlsms.jar -nt $begun && -f $libraries_classpath ]] || return 1
   [[ -z $(find "$home/src/main" "$home/proto" "$home/pom.xml" -newer "$begun" -print -quit) ]] || return 1
   touch -r "$begun" "$started"
 }
@@ -116,19 +114,30 @@ build() {
   local started
   started=$(mktemp "$home/target/started.XXXXXX")
   mkdir -p "$home/target/app"
-  if has_jars; then
-    replace "$shaded_jar" "$home/target/lib/shaded.jar"
-  elif [[ $shaded_jar -nt $home/pom.xml ]]; then
-    echo "building DL-SMS, which usually takes half a minute" >&2
-    make_jar "$home" -Dshade.skip=true
-  else
+  if ! has_jar; then
     echo "building DL-SMS, which usually takes about a minute, plus the time for downloads" >&2
-    make_jar "$home"
-    replace "$shaded_jar" "$home/target/lib/shaded.jar"
+    run_build "$home" process-test-classes
   fi
-  replace "$app_jar" "$home/target/dlsms.jar"
+  rm -f "$home"/target/app/{*.aot,trained} # they are valid only for the old jar
+  [[ $shaded_jar -nt $home/pom.xml ]] || rm -f "$shaded_jar"
+  cp "$home/target/dlsms.jar" "$app_jar.new"
+  # Use the build's start time, so that files edited during the build are rebuilt next time.
+  touch -r "$started" "$app_jar.new"
+  mv "$app_jar.new" "$app_jar"
   rm -f "$started"
 }
+
+# Merges the libraries into one jar, unless `mvn package` has done so.
+merge_libraries() (
+  folder=$(mktemp -d "$home/target/trial.XXXXXX")
+  trap 'rm -rf "$folder"' EXIT
+  if [[ $home/target/lib/shaded.jar -nt $home/pom.xml ]]; then
+    mkdir "$folder/lib" && cp "$home/target/lib/shaded.jar" "$folder/lib/"
+  else
+    run_build "$home" "-Dbuild.folder=$folder" jar:jar shade:shade@libraries
+  fi
+  mv "$folder/lib/shaded.jar" "$shaded_jar"
+)
 
 # Records the classes that a node and the tool load, and profiles of their methods, in a training run. With these
 # archives a node starts in half the time. They are valid only for the current jars.
@@ -148,6 +157,7 @@ is_trained() { [[ -f $home/target/app/trained ]]; }
 
 train() {
   echo "training run for faster starts, which usually takes half a minute" >&2
+  [[ -f $shaded_jar ]] || merge_libraries
   build_archives || echo "no archive of classes: nodes start, but slower" >&2
   touch "$home/target/app/trained"
 }
@@ -164,10 +174,10 @@ once() {
   ) 8>"$home/target/build.lock"
 }
 
-# Builds the jars if there are none or a source is newer.
+# Builds the jar if there is none or a source is newer.
 build_once() { once is_built build; }
 
-# Builds the jars and their archives.
+# Builds the jar, merges the libraries and records the archives.
 train_once() {
   build_once
   once is_trained train
@@ -182,6 +192,7 @@ jvm_command() {
   # picocli comes first and the JVM need not open the other jars to find them.
   local IFS=:
   local jars=("$home"/target/lib/picocli-*.jar "$home"/target/lib/rocksdbjni-*.jar "$shaded_jar" "$app_jar")
+  [[ -f $shaded_jar ]] || jars=("$app_jar" "$(<"$libraries_classpath")")
   set_jvm_options "$1" "$home/target/native" "$home/target/app"
   jvm=("$java_home/bin/java" "${jvm_options[@]}" "-Ddlsms.home=$home" -cp "${jars[*]}")
 }

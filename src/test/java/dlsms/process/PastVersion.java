@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record PastVersion(String commit) {
 
-    /** Builds a version with its own scripts. Releases start their AOT training run from one of two shell functions. */
+    /** Builds a version with its own scripts. Early releases train in one of these two shell functions. */
     private static final String BUILD = """
             . "$0/bin/lib/run.sh"; home=$0; find_jdk
             build_cache() { :; }; build_archives() { :; }
@@ -27,6 +27,7 @@ public record PastVersion(String commit) {
     private static final String TRAIN = """
             . "$0/bin/lib/run.sh"; home=$0; find_jdk
             if compgen -G "$home/target/app/*.aot"; then :
+            elif declare -F train; then train
             elif declare -F build_cache; then build_cache
             else build_archives; fi""";
 

@@ -20,7 +20,6 @@ class CheckScriptsTest {
     private static final Path HOME = Path.of("").toAbsolutePath();
     private static final String COMMIT =
             "git add -A; git -c user.name=Test -c user.email=test@example.org commit -qm x";
-    private static final String RECORD = "sources_of[upgrade]='pom.xml proto'; pass_record upgrade";
 
     @TempDir
     private Path repository;
@@ -49,29 +48,66 @@ class CheckScriptsTest {
     }
 
     @Test
-    void recordedPassIsValidUntilASourceFileChanges() throws IOException {
-        String record = succeeds(RECORD);
+    void progressShowsLongStepsAndFailedClassesOnly() throws IOException {
+        write("maven.log", """
+                10:00:01 [INFO] --- maven-compiler-plugin:3.16.0:compile (default-compile) @ dlsms ---
+                10:00:02 [WARNING] two libraries have the same file
+                10:00:03 [INFO]  T E S T S
+                10:00:04 [INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in dlsms.GoodTest
+                10:00:05 [ERROR] Tests run: 1, Failures: 1, Time elapsed: 1 s <<< FAILURE! -- in dlsms.BadTest
+                """);
 
-        write("README.md", "2");
-        assertThat(succeeds(COMMIT + "; " + RECORD)).isEqualTo(record);
-
-        write("proto/seats.proto", "2");
-        assertThat(succeeds(COMMIT + "; " + RECORD)).isNotEqualTo(record);
+        assertThat(succeeds("show_progress <maven.log").lines().map(line -> line.replaceFirst(" *\\d+ s +", "")))
+                .containsExactly("compiling the sources", "running tests", "FAILED: dlsms.BadTest");
     }
 
     @Test
-    void passIsNotRecordedForUncommittedOrMissingSources() throws IOException {
-        write("proto/loans.proto", "1");
-        assertThat(run(RECORD).exitCode()).isNotZero();
+    void onlyTheLogsOfFailedClassesArePrinted() throws IOException {
+        write("target/surefire-reports/dlsms.GoodTest.txt", "Tests run: 2, Failures: 0");
+        write("target/surefire-reports/dlsms.GoodTest-output.txt", "an expected warning <<< ");
+        write("target/surefire-reports/dlsms.BadTest.txt", """
+                dlsms.BadTest.fails <<< FAILURE!
+                \tat dlsms.BadTest.fails(BadTest.java:9)
+                \tat java.base/java.lang.reflect.Method.invoke(Method.java:1)
+                """);
+        write("target/surefire-reports/dlsms.BadTest-output.txt", "the disk is full\n");
 
-        succeeds("rm -r proto; " + COMMIT);
-        assertThat(run(RECORD).exitCode()).isNotZero();
+        assertThat(succeeds("print_failures"))
+                .contains("dlsms.BadTest.fails <<< FAILURE!", "BadTest.java:9", "the disk is full")
+                .doesNotContain("Method.java", "an expected warning");
     }
 
     @Test
-    void allSourcesListedForConditionalTestsExist() {
-        assertThat(succeeds("echo ${sources_of[*]}").strip().split(" "))
-                .allSatisfy(source -> assertThat(HOME.resolve(source)).exists());
+    void buildErrorIsPrintedIfNoTestFailed() throws IOException {
+        write("target/check/tests.log", "10:00:01 [INFO] Compiling\n10:00:02 [ERROR] Seat.java:[3,1] ';' expected\n");
+
+        assertThat(succeeds("print_failures")).contains("';' expected").doesNotContain("Compiling");
+    }
+
+    @Test
+    void classesAreRankedByTheirProcessorTimeInAllTiers() throws IOException {
+        write("target/check/costs", """
+                9000 9500 dlsms.BusyTest
+                100 60000 dlsms.WaitingTest
+                6000 1000 dlsms.TwoTiersTest
+                5000 2000 dlsms.TwoTiersTest
+                """);
+
+        assertThat(succeeds("print_expensive_classes").lines().skip(1))
+                .containsExactly(
+                        "   11.0     3.0  dlsms.TwoTiersTest",
+                        "    9.0     9.5  dlsms.BusyTest",
+                        "    0.1    60.0  dlsms.WaitingTest");
+    }
+
+    @Test
+    void processorTimeOverTheBudgetIsAWarning() throws IOException {
+        write("times", "0m1.000s 0m5.000s\n14m30,000s 1m54.000s\n");
+
+        assertThat(succeeds("print_processor_time 17 <times"))
+                .contains("used 16.5 minutes")
+                .doesNotContain("WARNING");
+        assertThat(succeeds("print_processor_time 16 <times 2>&1")).contains("WARNING: over budget");
     }
 
     @Test
@@ -91,12 +127,13 @@ class CheckScriptsTest {
                   </testcase>
                 </testsuite>
                 """);
+        write("target/check/pages.log", "# tests 7\n# pass 5\n# fail 2\n");
 
         assertThat(succeeds("skipped_tests; print_test_count").lines())
                 .containsExactly(
                         "1 of the tests in dlsms.OneIT (needs root)",
                         "1 of the tests in dlsms.TwoIT (no history)",
-                        "check: 1 passed, 1 failed, 2 skipped");
+                        "check: 6 passed, 3 failed, 2 skipped");
     }
 
     private void write(String file, String text) throws IOException {
@@ -111,7 +148,7 @@ class CheckScriptsTest {
     }
 
     private Tool.Result run(String commands) {
-        String script = "set -euo pipefail; . \"$0/changed.sh\"; . \"$0/summary.sh\"; cd \"$1\"; " + commands;
+        String script = "set -euo pipefail; for f in run changed summary; do . \"$0/$f.sh\"; done; cd \"$1\"; " + commands;
         return Tool.run(
                 "/usr/bin/env",
                 List.of("bash", "-c", script, HOME.resolve("bin/lib").toString(), repository.toString()),

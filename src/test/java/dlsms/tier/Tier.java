@@ -14,33 +14,27 @@ public final class Tier {
 
     private Tier() {}
 
-    /** Runs in {@code bin/check --all}: the test needs a browser, an outside server or real node processes. */
+    /** Runs in {@code bin/check --all}: the test is slow, or needs a browser, a server or node processes. */
     @Tag("all")
     @net.jqwik.api.Tag("all")
     @Retention(RetentionPolicy.RUNTIME)
     @Target({ElementType.TYPE, ElementType.METHOD})
     public @interface All {}
 
-    /** Runs in {@code bin/check --all} if code that affects upgrades has changed, and in {@code --release}. */
-    @Tag("upgrade")
-    @net.jqwik.api.Tag("upgrade")
-    @Retention(RetentionPolicy.RUNTIME)
-    @Target({ElementType.TYPE, ElementType.METHOD})
-    public @interface Upgrade {}
-
-    /** Runs in {@code bin/check --all} if code that affects the packages has changed, and in {@code --release}. */
-    @Tag("packaging")
-    @net.jqwik.api.Tag("packaging")
-    @Retention(RetentionPolicy.RUNTIME)
-    @Target({ElementType.TYPE, ElementType.METHOD})
-    public @interface Packaging {}
-
-    /** Runs only in {@code bin/check --release}. */
+    /** Runs only in {@code bin/check --release}, even if the test also has {@link All}. */
     @Tag("release")
     @net.jqwik.api.Tag("release")
     @Retention(RetentionPolicy.RUNTIME)
     @Target({ElementType.TYPE, ElementType.METHOD})
     public @interface Release {}
+
+    /**
+     * Returns how many trials or rows a repetitive test uses. {@code bin/check} and {@code --all} run a fraction of the full
+     * number; {@code --release}, {@code bin/test} and {@code bin/properties} run all.
+     */
+    public static int repetitions(int full) {
+        return Math.ceilDiv(full, Integer.getInteger("dlsms.repetitionDivisor", 1));
+    }
 
     /**
      * Fails if called in the quick tier. Code that starts a browser or a server calls this, so that a missing
