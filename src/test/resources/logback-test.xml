@@ -6,7 +6,7 @@
     </encoder>
   </appender>
   <logger name="com.tngtech.archunit" level="WARN"/>
-  <!-- It warns of each accessor that only the builders use, which ArchitectureTest doesn't read. -->
+  <!-- It warns of accessors in generated code, which ArchitectureTest doesn't read. -->
   <logger name="com.tngtech.archunit.core.importer.ClassFileImportRecord" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
   <logger name="io.grpc" level="WARN"/>

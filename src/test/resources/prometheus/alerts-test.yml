@@ -1,6 +1,6 @@
 # bin/check: promtool test rules. Each case: what the nodes say, and which alerts that raises.
 rule_files: [../../../../compose/prometheus/alerts.yml]
-evaluation_interval: 5s
+evaluation_interval: 30s
 tests:
   - name: four of five nodes answer
     interval: 5s

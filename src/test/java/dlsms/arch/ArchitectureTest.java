@@ -123,11 +123,11 @@ class ArchitectureTest {
             Set.of("raft", "rules", "seat", "seat.command", "seat.state", "seat.value", "hours", "lot", "time", "hash");
 
     private final PackageTable table = PackageTable.read();
-    // The classes under test, imported once because that takes longer than all the tests. Builders of generated
-    // messages are skipped, because they import the same as their messages. The field is not static, so that later
+    // The classes under test, imported once because that takes longer than all the tests. Of the generated code only
+    // the service stubs are read, because it is many times larger than ours. The field is not static, so that later
     // tests get the memory back.
     private final JavaClasses classes = new ClassFileImporter()
-            .withImportOption(file -> !(file.contains("/dlsms/wire/") && file.contains("Builder")))
+            .withImportOption(file -> !file.contains("/dlsms/wire/") || file.contains("Grpc"))
             .importPath("target/classes");
 
     @Test

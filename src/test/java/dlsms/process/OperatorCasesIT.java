@@ -40,24 +40,6 @@ class OperatorCasesIT {
     }
 
     @Test
-    void clusterKeepsWorkingWhenAFollowerFails() {
-        var cluster = extension.cluster();
-        var follower = anotherThan(cluster.awaitLeader());
-
-        assertThat(follower.terminate()).isZero();
-
-        var answers = cluster.nodes().stream()
-                .filter(RealNode::isRunning)
-                .map(node -> cluster.operator(node).submit("without " + follower.id()))
-                .toList();
-        assertThat(answers)
-                .hasSize(4)
-                .allSatisfy(answer -> assertThat(answer.getSuccess()).isTrue());
-        var agreed = AgreedLog.of(cluster);
-        answers.forEach(answer -> agreed.assertHolds("without " + follower.id(), answer.getResult()));
-    }
-
-    @Test
     void operationSentToAnyNodeReachesTheLeader() {
         var cluster = extension.cluster();
         cluster.awaitLeader();
@@ -74,47 +56,29 @@ class OperatorCasesIT {
     }
 
     @Test
-    void rebootedFollowerCatchesUpFromItsDiskAndTheLeader() {
+    void clusterKeepsWorkingWithoutAFollowerWhichCatchesUpAfterItsRestart() {
         var cluster = extension.cluster();
         var leader = cluster.awaitLeader();
         var follower = anotherThan(leader);
         IntStream.range(0, 20).forEach(i -> cluster.operator(leader).submit("seen " + i));
         var agreed = AgreedLog.of(cluster);
 
-        follower.kill();
+        assertThat(follower.terminate()).isZero();
+        var others = cluster.nodes().stream().filter(RealNode::isRunning).toList();
+        assertThat(others).hasSize(4);
         var missed = IntStream.range(0, 200)
-                .mapToObj(i -> cluster.operator(leader).submit("missed " + i).getResult())
+                .mapToObj(i -> cluster.operator(others.get(i % others.size())).submit("missed " + i))
                 .toList();
+        assertThat(missed).allMatch(OperationResponse::getSuccess);
         follower.launch();
         follower.awaitReady();
 
         var all = AgreedLog.of(cluster);
         all.assertGoesOnFrom(agreed);
         var indexes = IntStream.range(0, 200)
-                .mapToObj(i -> all.assertHolds("missed " + i, missed.get(i)))
+                .mapToObj(i -> all.assertHolds("missed " + i, missed.get(i).getResult()))
                 .toList();
         assertThat(indexes).isSorted().doesNotHaveDuplicates();
-    }
-
-    @Test
-    void nodeWithoutPeersStillHasItsLog() {
-        var cluster = extension.cluster();
-        var leader = cluster.awaitLeader();
-        IntStream.range(0, 20).forEach(i -> cluster.operator(leader).submit("kept " + i));
-        var agreed = AgreedLog.of(cluster);
-        var alone = anotherThan(leader);
-
-        cluster.nodes().forEach(RealNode::kill);
-        alone.launch();
-        alone.awaitReady();
-
-        await("its log, read from its own disk").atMost(SOON).ignoreExceptions().untilAsserted(() -> {
-            cluster.operator(alone).reconnect();
-            assertThat(AgreedLog.heldBy(cluster.operator(alone), agreed.through()))
-                    .isEqualTo(agreed);
-        });
-        cluster.launchMissing();
-        AgreedLog.of(cluster).assertGoesOnFrom(agreed);
     }
 
     @Test

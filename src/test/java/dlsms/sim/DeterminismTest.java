@@ -2,6 +2,7 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,9 +14,9 @@ import org.junit.jupiter.api.Test;
 /** Checks that a seed produces the same run on any machine, so that failures can be replayed. */
 class DeterminismTest {
     private static final long FROM = 100;
-    private static final long TO = 105;
+    private static final long TO = FROM + Tier.repetitions(6) - 1;
 
-    /** The first run of each seed. The seeds include every workload. */
+    /** The first run of each seed. The six seeds of a full run include every workload. */
     private static List<Report> first;
 
     @BeforeAll

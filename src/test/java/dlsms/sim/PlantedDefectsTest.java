@@ -2,6 +2,7 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Checks that each invariant detects its injected bug. {@link ClusterProperties} checks that there are no false alarms.
  */
+@Tier.Release
 class PlantedDefectsTest {
     private static final int SEEDS_MAX = 300;
     private static final Set<Fault> LOST_AND_SENT =

@@ -13,6 +13,7 @@ import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -95,6 +96,7 @@ class SeatProperties {
     }
 
     @Example
+    @Tier.Release
     void generatedStaysCarryRoomAnswersAsInTheModel() {
         Stream<List<Step>> found = NewerSteps.lists(STEPS_MAX)
                 .sampleStream()
@@ -172,6 +174,7 @@ class SeatProperties {
 
     /** The properties would prove nothing if nearly all random commands were refused for the same reason. */
     @Example
+    @Tier.Release
     void randomCommandsCoverEveryOutcomeAndEvent() {
         List<String> wanted = Stream.of(Outcome.class, SeatEvent.class)
                 .flatMap(SeatProperties::permitted)

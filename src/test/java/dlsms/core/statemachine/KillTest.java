@@ -13,6 +13,7 @@ import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
 import dlsms.core.storage.SeatStore;
 import dlsms.engine.raft.RecoveredState;
+import dlsms.tier.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Repeatedly kills a writing process with kill -9, at random points of a turn. */
 class KillTest {
 
-    private static final int ROUNDS = 20;
+    private static final int ROUNDS = Tier.repetitions(20);
     private static final int HEAP_MEGABYTES = 64;
     private static final int APPENDS_MAX = 120;
 

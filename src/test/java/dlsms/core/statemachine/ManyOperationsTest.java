@@ -3,6 +3,7 @@ package dlsms.core.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.storage.ChildProcess;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that past reservations use no heap and the log stays short. For a million operations, see
  * docs/contributing/benchmarks.md.
  */
+@Tier.Release
 class ManyOperationsTest {
 
     private static final int OPERATIONS = 100_000;

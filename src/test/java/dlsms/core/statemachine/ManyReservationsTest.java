@@ -3,12 +3,14 @@ package dlsms.core.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.storage.ChildProcess;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tier.Release
 class ManyReservationsTest {
 
     private static final int RESERVATIONS = 200_000;

@@ -2,6 +2,7 @@ package dlsms.core.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that kill -9 during a snapshot install leaves the complete old or new state, and never an older term. */
 class KilledInstallTest {
 
-    private static final int ROUNDS = 12;
+    private static final int ROUNDS = Tier.repetitions(12);
     private static final int HEAP_MEGABYTES = 64;
 
     @TempDir

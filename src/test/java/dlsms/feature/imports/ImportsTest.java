@@ -10,6 +10,7 @@ import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
 import dlsms.service.OneNode;
 import dlsms.service.Result;
+import dlsms.tier.Tier;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ImportsTest {
 
     private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");
-    private static final int PEOPLE = 20_000;
+    private static final int PEOPLE = Tier.repetitions(20_000);
 
     private OneNode one;
 
@@ -89,7 +90,7 @@ class ImportsTest {
     }
 
     @Test
-    void twentyThousandPeopleAreImportedAndASecondImportChangesNothing() {
+    void thousandsOfPeopleAreImportedAndASecondImportChangesNothing() {
         var text = new StringBuilder("Studierende im Wintersemester;;;\nMatrikelnummer;Nachname;Vorname;Status\n");
         IntStream.range(0, PEOPLE).forEach(i -> text.append("%07d;Müller%d;Jörg;Bachelor\n".formatted(i, i)));
         byte[] file = text.toString().getBytes(Charset.forName("windows-1252"));
@@ -98,7 +99,7 @@ class ImportsTest {
         ImportReport done = take(Imports.Kind.PEOPLE, file, false);
         assertThat(done.done()).isTrue();
         assertThat(done.codes()).hasSize(PEOPLE);
-        assertThat(done.codes().getLast().name()).isEqualTo("Jörg Müller19999");
+        assertThat(done.codes().getLast().name()).isEqualTo("Jörg Müller" + (PEOPLE - 1));
 
         ImportReport again = take(Imports.Kind.PEOPLE, file, false);
         assertThat(again.counts()).isEqualTo(new ImportReport.Counts(0, 0, PEOPLE, 10, 0));

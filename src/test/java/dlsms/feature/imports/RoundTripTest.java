@@ -9,6 +9,7 @@ import dlsms.feature.loans.TermLibrary;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.sample.LivingLibrary;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +40,7 @@ class RoundTripTest {
     private Path folder;
 
     @Test
+    @Tier.All
     void sampleLibraryIsTheSameInAnEmptyCluster() throws IOException {
         try (var source = WebNode.withSampleData(folder.resolve("source"))) {
             new LivingLibrary(source, 2, Duration.ofHours(1)).close();

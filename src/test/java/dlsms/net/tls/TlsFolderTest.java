@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -166,7 +168,7 @@ class TlsFolderTest {
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "EC", "Ed25519"})
     void rsaEcAndEd25519KeysAreReadFromPkcs8(String kind) throws Exception {
-        var key = KeyPairGenerator.getInstance(kind).generateKeyPair().getPrivate();
+        var key = newKey(kind);
         Path file = own.resolve("some.key");
         Files.writeString(file, pem(new JcaPKCS8Generator(key, null)));
         assertThat(Pem.key(file).getEncoded()).isEqualTo(key.getEncoded());
@@ -176,7 +178,7 @@ class TlsFolderTest {
     @Test
     void legacyOpensslKeyFormatsAreRead() throws Exception {
         Path file = own.resolve("old.key");
-        var rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
+        var rsa = newKey("RSA");
         Files.writeString(file, pem(rsa));
         assertThat(file).content().startsWith("-----BEGIN RSA PRIVATE KEY-----");
         assertThat(Pem.key(file)).isEqualTo(rsa);
@@ -214,8 +216,7 @@ class TlsFolderTest {
                 .build("secret".toCharArray());
         var text = new StringWriter();
         try (var writer = new JcaPEMWriter(text)) {
-            writer.writeObject(
-                    KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate(), secret);
+            writer.writeObject(newKey("RSA"), secret);
         }
         Files.writeString(node.resolve("node.key"), text.toString());
         refused("node.key has a password", "openssl pkey");
@@ -225,6 +226,15 @@ class TlsFolderTest {
         refused("node.key is not the key of", "node.crt");
         Files.delete(node.resolve("node.crt"));
         refused("there is no file", "node.crt");
+    }
+
+    /** RSA keys are short, because generating one of the default length takes seconds without the C2 compiler. */
+    private static PrivateKey newKey(String kind) throws NoSuchAlgorithmException {
+        var generator = KeyPairGenerator.getInstance(kind);
+        if (kind.equals("RSA")) {
+            generator.initialize(1024);
+        }
+        return generator.generateKeyPair().getPrivate();
     }
 
     private void refused(String... says) {
