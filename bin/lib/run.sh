@@ -131,11 +131,13 @@ build() {
 merge_libraries() (
   folder=$(mktemp -d "$home/target/trial.XXXXXX")
   trap 'rm -rf "$folder"' EXIT
-  if [[ $home/target/lib/shaded.jar -nt $home/pom.xml ]]; then
-    mkdir "$folder/lib" && cp "$home/target/lib/shaded.jar" "$folder/lib/"
-  else
+  mkdir "$folder/lib"
+  touch "$folder/began"
+  [[ ! $home/target/lib/shaded.jar -nt $home/pom.xml ]] || cp "$home/target/lib/shaded.jar" "$folder/lib/"
+  # An interrupted build may have left an incomplete jar.
+  "$java_home/bin/jar" --list --file "$folder/lib/shaded.jar" >/dev/null 2>&1 ||
     run_build "$home" "-Dbuild.folder=$folder" jar:jar shade:shade@libraries
-  fi
+  touch -r "$folder/began" "$folder/lib/shaded.jar" # so that it is outdated if pom.xml was edited meanwhile
   mv "$folder/lib/shaded.jar" "$shaded_jar"
 )
 

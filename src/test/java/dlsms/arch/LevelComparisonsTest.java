@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,14 +37,15 @@ class LevelComparisonsTest {
 
     private static final ClassDesc LEVEL = ClassDesc.of(Level.class.getName());
 
-    /** The classes that define the levels, and those that negotiate the cluster's level. */
+    /** The classes that define the levels, negotiate the cluster's level, or refuse commands that are too new. */
     private static final Set<String> ALLOWED =
-            Set.of("Level", "Behaviour", "LevelRaiser", "LevelRules", "StateComparison");
+            Set.of("Level", "Behaviour", "LevelRaiser", "LevelRules", "StateComparison", "Gateway");
 
     /** The constants that are valid as initial or reported values. */
     private static final Set<String> BOUNDS = Set.of("OLDEST", "NEWEST");
 
-    private static final Set<String> COMPARING_METHODS = Set.of("compareTo", "equals", "ordinal", "valueOf", "values");
+    private static final Set<String> COMPARING_METHODS =
+            Set.of("compareTo", "equals", "ordinal", "supports", "valueOf", "values");
 
     @Test
     void onlyTheClassesThatNegotiateTheLevelCompareLevels() throws IOException {
@@ -64,7 +66,7 @@ class LevelComparisonsTest {
         try (InputStream examples = getClass().getResourceAsStream("LevelComparisonsTest$Examples.class")) {
             assertThat(comparingMethods(ClassFile.of().parse(examples.readAllBytes())))
                     .containsExactlyInAnyOrder(
-                            "byConstant", "byOrder", "byIdentity", "byParameters", "byNumber", "bySwitch");
+                            "byConstant", "byOrder", "byIdentity", "byParameters", "byNumber", "bySwitch", "byNewest");
         }
     }
 
@@ -97,6 +99,10 @@ class LevelComparisonsTest {
             };
         }
 
+        boolean byNewest(Predicate<Level> isSupported) {
+            return isSupported.test(Level.NEWEST);
+        }
+
         String allowed(Level level) {
             return level.has(Behaviour.UNDO) ? "level " + level.number() : "below " + Level.NEWEST.number();
         }
@@ -125,10 +131,16 @@ class LevelComparisonsTest {
         Set<Integer> levelSlots = levelParameters(method);
         boolean isOnTop = false; // the value on top of the stack is a level or its number
         boolean isOperand = false; // that value is one, or it is a constant or variable that was pushed onto one
+        boolean isNewestOnTop = false; // it changes with each release, so it may only be reported as a number
         for (Instruction instruction : code) {
-            if (namesOrComparesLevel(instruction) || isOperand && isConditional(instruction)) {
+            if (namesOrComparesLevel(instruction)
+                    || isOperand && isConditional(instruction)
+                    || isNewestOnTop && !readsNumber(instruction)) {
                 return true;
             }
+            isNewestOnTop = instruction instanceof FieldInstruction field
+                    && field.owner().matches(LEVEL)
+                    && field.name().equalsString("NEWEST");
             if (instruction instanceof StoreInstruction store && isOnTop) {
                 levelSlots.add(store.slot());
             } else if (instruction instanceof StoreInstruction store) {
@@ -165,6 +177,12 @@ class LevelComparisonsTest {
         };
     }
 
+    private static boolean readsNumber(Instruction instruction) {
+        return instruction instanceof InvokeInstruction call
+                && call.owner().matches(LEVEL)
+                && call.name().equalsString("number");
+    }
+
     private static boolean isConditional(Instruction instruction) {
         return instruction instanceof BranchInstruction && instruction.opcode() != Opcode.GOTO
                 || instruction instanceof LookupSwitchInstruction
@@ -176,9 +194,7 @@ class LevelComparisonsTest {
             case FieldInstruction field ->
                 (field.opcode() == Opcode.GETFIELD || field.opcode() == Opcode.GETSTATIC)
                         && field.typeSymbol().equals(LEVEL);
-            case InvokeInstruction call ->
-                call.typeSymbol().returnType().equals(LEVEL)
-                        || call.owner().matches(LEVEL) && call.name().equalsString("number");
+            case InvokeInstruction call -> call.typeSymbol().returnType().equals(LEVEL) || readsNumber(call);
             case LoadInstruction load -> levelSlots.contains(load.slot());
             default -> false;
         };

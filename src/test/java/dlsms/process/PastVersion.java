@@ -18,11 +18,17 @@ import java.util.Optional;
  */
 public record PastVersion(String commit) {
 
-    /** Builds a version with its own scripts. Early releases train in one of these two shell functions. */
+    /**
+     * Builds a version with its own scripts, including all libraries in target/lib. Skips the training run, which early
+     * releases start from one of two shell functions.
+     */
     private static final String BUILD = """
             . "$0/bin/lib/run.sh"; home=$0; find_jdk
             build_cache() { :; }; build_archives() { :; }
-            build_once""";
+            build_once
+            if declare -F merge_libraries && ! [ -f "$home/target/lib/shaded.jar" ]; then
+              run_build "$home" package
+            fi""";
 
     private static final String TRAIN = """
             . "$0/bin/lib/run.sh"; home=$0; find_jdk
