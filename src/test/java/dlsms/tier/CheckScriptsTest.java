@@ -148,7 +148,8 @@ class CheckScriptsTest {
     }
 
     private Tool.Result run(String commands) {
-        String script = "set -euo pipefail; for f in run changed summary; do . \"$0/$f.sh\"; done; cd \"$1\"; " + commands;
+        String script =
+                "set -euo pipefail; for f in run changed summary; do . \"$0/$f.sh\"; done; cd \"$1\"; " + commands;
         return Tool.run(
                 "/usr/bin/env",
                 List.of("bash", "-c", script, HOME.resolve("bin/lib").toString(), repository.toString()),
