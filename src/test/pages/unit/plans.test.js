@@ -105,6 +105,11 @@ test('seats are numbered in reading order and spread evenly', () => {
   assert.deepEqual(draft.items.map(({ text, x }) => `${text} ${x}`), ['B10 2200', 'B08 200', 'B09 1200']);
 });
 
+test('an opened plan needs saving only if it has seats without a position', () => {
+  assert.equal(new Draft(row(400, 800), []).isChanged, false);
+  assert.equal(new Draft([...row(400, 800), { id: 3, label: 'A3' }], []).isChanged, true);
+});
+
 test('edits during a save stay unsaved, and new seats get their ids', () => {
   const draft = selectedRow(400, 800);
   draft.addRows(1, 1, 'A3', []);

@@ -53,7 +53,9 @@ export class Draft {
     const others = seats.filter((seat) => !seat.position);
     this.addedCount = others.length;
     const columns = Math.max(10, Math.min(Math.ceil(Math.sqrt(others.length)), Math.floor(whole / this.cell) - 1));
-    this.items = [...this.items, ...this.inRows(others.map((seat) => this.seat(seat, 0, 0)), columns)];
+    if (others.length) {
+      this.items = [...this.items, ...this.inRows(others.map((seat) => this.seat(seat, 0, 0)), columns)];
+    }
   }
 
   key() {
