@@ -58,7 +58,6 @@
     <greenmail.version>2.1.13</greenmail.version>
     <ical4j.version>4.4.0</ical4j.version>
     <s3proxy.version>4.1.0</s3proxy.version>
-    <selenium.version>4.53.0</selenium.version>
     <axe-core.version>4.10.2</axe-core.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -360,12 +359,6 @@
       <groupId>com.unboundid</groupId>
       <artifactId>unboundid-ldapsdk</artifactId>
       <version>${unboundid-ldapsdk.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <version>${selenium.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Used only for the axe script that it contains. -->

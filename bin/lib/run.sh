@@ -58,7 +58,8 @@ is_built() {
 
 # Builds are too short for the C2 JIT compiler to pay off. Without it, compiling takes a third less CPU time.
 tune_maven() {
-  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
+  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xms1g -XX:NewRatio=1 \
+--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
 }
 
 progress() { printf '%4d s  %s\n' "$SECONDS" "$1"; }

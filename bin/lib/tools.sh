@@ -59,9 +59,7 @@ get_tools() {
   need "command -v shellcheck" "the shell scripts" shellcheck
   need "command -v zsh" "completion in zsh" zsh
   need "command -v gcc && echo '#include <stdio.h>' | gcc -E -" "disks that fail and clocks that jump" gcc libc6-dev
-  need "command -v chromium-headless-shell && command -v chromedriver" "the pages in a browser" \
-    chromium-headless-shell chromium-driver
-  need "command -v firefox-esr" "the pages in Firefox" --no-install-recommends firefox-esr
+  need "command -v chromium-headless-shell" "the pages in a browser" chromium-headless-shell
   need "command -v curl" "the documented curl commands" curl
   need "command -v age" "encrypted backups" age
   need "command -v npm" "the pages' scripts and the OpenAPI document" npm
@@ -86,6 +84,7 @@ get_tools() {
 
 # Gets the additional programs that bin/check --release needs.
 get_release_tools() {
+  need "command -v firefox-esr" "the pages in Firefox" --no-install-recommends firefox-esr
   # The recommended package apache2 would start a service.
   need "ls /usr/lib/apache2/modules/mod_auth_{mellon,gssapi}.so" "signing in through Apache" \
     --no-install-recommends apache2-bin libapache2-mod-auth-mellon libapache2-mod-auth-gssapi

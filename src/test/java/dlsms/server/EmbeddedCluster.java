@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Nodes with sample data, by default five, inside the test's JVM, with real sockets and disks. They share loaded classes and
- * compiled code, so they are much cheaper than processes, but they can't be killed.
+ * Nodes with sample data, by default five, inside the test's JVM, with real sockets and disks. They share loaded
+ * classes and compiled code, so they are much cheaper than processes, but they can't be killed.
  */
 public final class EmbeddedCluster implements AutoCloseable {
     private static final int SIZE = 5;

@@ -29,8 +29,8 @@ public final class Tier {
     public @interface Release {}
 
     /**
-     * Returns how many trials or rows a repetitive test uses. {@code bin/check} and {@code --all} run a fraction of the full
-     * number; {@code --release}, {@code bin/test} and {@code bin/properties} run all.
+     * Returns how many trials or rows a repetitive test uses. {@code bin/check} and {@code --all} use a fraction of the
+     * full number; {@code --release}, {@code bin/test} and {@code bin/properties} use all.
      */
     public static int repetitions(int full) {
         return Math.ceilDiv(full, Integer.getInteger("dlsms.repetitionDivisor", 1));

@@ -57,7 +57,10 @@ final class AppliedRecords {
      */
     static byte[] framed(AppliedRecord record) {
         // A level that this release doesn't know is above 0 too.
-        return Level.of(record.getLevel()).orElse(Level.NEWEST).has(Behaviour.STORED_LEVEL)
+        boolean isLevelStored = Level.of(record.getLevel())
+                .map(level -> level.has(Behaviour.STORED_LEVEL))
+                .orElse(true);
+        return isLevelStored
                 ? Frame.wrapBeyondFirstRelease(MetaKey.APPLIED, record.toByteArray())
                 : Frame.wrap(MetaKey.APPLIED, record.toByteArray());
     }
