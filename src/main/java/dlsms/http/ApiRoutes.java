@@ -8,6 +8,10 @@ import dlsms.service.Problem;
 import dlsms.service.Result;
 import dlsms.service.WallClocks;
 import dlsms.service.grpc.DirectCalls;
+import dlsms.wire.v1.BookingRules;
+import dlsms.wire.v1.BookingRulesServiceGrpc;
+import dlsms.wire.v1.ListBookingRulesRequest;
+import dlsms.wire.v1.ListBookingRulesResponse;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -30,12 +34,14 @@ final class ApiRoutes {
     static final String LAST_EVENT_ID = "Last-Event-ID";
     private static final String JSON = "application/json";
 
+    private final DirectCalls calls;
     private final MethodCaller methods;
     private final MethodCaller methodsForOldClients;
     private final OldClients oldClients;
     private final WallClocks clocks;
 
     ApiRoutes(DirectCalls calls, WallClocks clocks, OldClients oldClients) {
+        this.calls = calls;
         this.methods = new MethodCaller(calls);
         this.methodsForOldClients = MethodCaller.of(calls, oldClients);
         this.oldClients = oldClients;
@@ -103,10 +109,28 @@ final class ApiRoutes {
         Message request = LinkCookie.completed(context, sent);
         SessionCookie.prepare(context, request);
         if (OldClients.sent(context.request())) {
-            oldClients.countCall();
-            methodsForOldClients.call(binding, 200, context, () -> request);
+            callForOldClient(binding, context, request);
         } else {
             methods.call(binding, 200, context, () -> request);
+        }
+    }
+
+    private void callForOldClient(HttpBinding binding, RoutingContext context, Message request) {
+        oldClients.countCall();
+        if (request instanceof BookingRules rules) {
+            MethodCaller.callInternally(
+                    calls,
+                    BookingRulesServiceGrpc.getListBookingRulesMethod().getFullMethodName(),
+                    ListBookingRulesRequest.getDefaultInstance(),
+                    context,
+                    list -> methodsForOldClients.call(
+                            binding,
+                            200,
+                            context,
+                            () -> oldClients.withHiddenRules(rules, (ListBookingRulesResponse) list)),
+                    problem -> Responses.problem(context, problem));
+        } else {
+            methodsForOldClients.call(binding, 200, context, () -> request);
         }
     }
 

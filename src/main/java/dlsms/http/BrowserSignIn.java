@@ -1,6 +1,5 @@
 package dlsms.http;
 
-import com.google.protobuf.Message;
 import dlsms.core.seat.Refusal;
 import dlsms.feature.account.LogIns;
 import dlsms.integration.auth.ConfirmationTokens;
@@ -75,32 +74,16 @@ final class BrowserSignIn {
                 .setStaySignedIn(VisitCookies.wantsToStay(context, page))
                 .build();
         SessionCookie.prepare(context, request);
-        Context thread = context.vertx().getOrCreateContext();
-        calls.begin(
+        MethodCaller.callInternally(
+                calls,
                 AccountServiceGrpc.getCreateSessionMethod().getFullMethodName(),
                 request,
-                MethodCaller.caller(context, thread),
-                new DirectCalls.Answers() {
-                    @Override
-                    public boolean isReady() {
-                        return true;
-                    }
-
-                    @Override
-                    public void send(Message session) {
-                        thread.runOnContext(nothing -> {
-                            SessionCookie.moved(context, (Session) session);
-                            go(context, next.target(Optional.of((Session) session), withQuery(page, "signed-in")));
-                        });
-                    }
-
-                    @Override
-                    public void end(DirectCalls.End end) {
-                        end.problem()
-                                .ifPresent(problem -> thread.runOnContext(
-                                        nothing -> refused(context, person, problem.reason(), page, next)));
-                    }
-                });
+                context,
+                session -> {
+                    SessionCookie.moved(context, (Session) session);
+                    go(context, next.target(Optional.of((Session) session), withQuery(page, "signed-in")));
+                },
+                problem -> refused(context, person, problem.reason(), page, next));
     }
 
     private void refused(RoutingContext context, Person person, String reason, String page, Redirect next) {

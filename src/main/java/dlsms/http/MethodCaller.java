@@ -3,6 +3,7 @@ package dlsms.http;
 import com.google.protobuf.Message;
 import dlsms.service.CallGuard;
 import dlsms.service.CallTerms;
+import dlsms.service.Problem;
 import dlsms.service.grpc.DirectCalls;
 import dlsms.service.grpc.IdentityCache;
 import io.vertx.core.Context;
@@ -11,6 +12,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -107,6 +109,36 @@ public final class MethodCaller {
         } catch (BadInputException e) {
             Responses.problem(context, Problems.of(e));
         }
+    }
+
+    /**
+     * Calls a unary method for the sender of a request, without answering that request. Must be called on the event
+     * loop, where one of the two consumers runs later.
+     */
+    static void callInternally(
+            DirectCalls calls,
+            String method,
+            Message request,
+            RoutingContext context,
+            Consumer<Message> onResponse,
+            Consumer<Problem> onProblem) {
+        Context thread = context.vertx().getOrCreateContext();
+        calls.begin(method, request, caller(context, thread), new DirectCalls.Answers() {
+            @Override
+            public boolean isReady() {
+                return true;
+            }
+
+            @Override
+            public void send(Message response) {
+                thread.runOnContext(nothing -> onResponse.accept(response));
+            }
+
+            @Override
+            public void end(DirectCalls.End end) {
+                end.problem().ifPresent(problem -> thread.runOnContext(nothing -> onProblem.accept(problem)));
+            }
+        });
     }
 
     static DirectCalls.Caller caller(RoutingContext context, Context thread) {

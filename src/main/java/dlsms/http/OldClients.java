@@ -5,6 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
+import dlsms.wire.v1.BookingRules;
+import dlsms.wire.v1.ListBookingRulesResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
@@ -106,6 +108,26 @@ public final class OldClients {
     /** Returns the JSON of an error as the sender of the request can read it. */
     static String problem(HttpServerRequest request, String json) {
         return sent(request) ? ERRORS.restrict("Problem", json).orElse(json) : json;
+    }
+
+    /**
+     * Adds the stored rules of the same scope that old clients can't see. Setting rules replaces all rules of a scope,
+     * so a client that changes one rule would otherwise delete these.
+     */
+    BookingRules withHiddenRules(BookingRules sent, ListBookingRulesResponse stored) {
+        Map<String, Field> visible = schemas.get().get("BookingRules");
+        var completed = sent.toBuilder();
+        stored.getBookingRulesList().stream()
+                .filter(rules -> scope(rules).equals(scope(sent)))
+                .flatMap(rules -> rules.getAllFields().entrySet().stream())
+                .filter(rule -> !visible.containsKey(rule.getKey().getName()))
+                .filter(rule -> !sent.getAllFields().containsKey(rule.getKey()))
+                .forEach(rule -> completed.setField(rule.getKey(), rule.getValue()));
+        return completed.build();
+    }
+
+    private static List<String> scope(BookingRules rules) {
+        return List.of(rules.getBranch(), rules.getArea(), rules.getGroup(), rules.getFirstDay(), rules.getLastDay());
     }
 
     /** Returns the JSON of a message, or empty if the pinned schemas can't represent it. */

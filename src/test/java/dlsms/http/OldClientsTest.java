@@ -120,6 +120,28 @@ class OldClientsTest {
     }
 
     @Test
+    void settingRulesKeepsThoseThatTheClientCannotSee() throws IOException {
+        try (var node = start(OldClients.of("0.3"))) {
+            var staff = JsonCalls.staff(node);
+            staff.ok("POST /v1/bookingRules:set", "{'minutes_min':30, 'minutes_max':60, 'gap_minutes':15}");
+            staff.ok("POST /v1/bookingRules:set", "{'branch':'Main Library', 'extensions_max':2}");
+
+            String changed = "{\"minutes_max\":90}";
+            var set = node.send(post(old(staff.request("/v1/bookingRules:set")), changed), ofText());
+            var anonymous = node.send(post(old(node.request("/v1/bookingRules:set")), changed), ofText());
+
+            assertThat(set.statusCode()).as(set.body()).isEqualTo(200);
+            assertThat(anonymous.statusCode()).isEqualTo(401);
+            assertThat(staff.get("/v1/bookingRules")
+                            .getAsJsonArray("booking_rules")
+                            .get(0)
+                            .toString())
+                    .contains("\"minutes_max\":90", "\"gap_minutes\":15")
+                    .doesNotContain("minutes_min", "extensions_max");
+        }
+    }
+
+    @Test
     void everyKindOfResponseIsRestricted() throws IOException {
         var clients = new OldClients(() -> """
                 ListSeatsResponse seats:Seat
