@@ -176,6 +176,7 @@ class StudentsPageIT {
     }
 
     @Test
+    @Tier.Release
     void openPageShowsChangesMadeByOtherUsers() {
         browser.ask(WATCH_SEAT, SEAT);
         var millis = new ArrayList<Long>();

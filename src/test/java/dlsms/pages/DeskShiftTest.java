@@ -157,7 +157,9 @@ class DeskShiftTest {
         browser.picture(Librarian.PICTURES.resolve("staff-role.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.press("dialog button.main");
-        browser.await("#content > .sheets", "Desk assistant");
+        browser.awaitThat("""
+                return [...document.querySelectorAll('#content > .sheets tr')]
+                  .some((row) => row.innerText.includes('Bob Smith') && row.innerText.includes('Desk assistant'))""");
 
         assertThat(staff.get("/v1/users/2").getAsJsonArray("staff_branches")).hasSize(1);
         assertThat(browser.complaints()).isEmpty();

@@ -177,7 +177,6 @@ class FirstPageTest {
     }
 
     @Test
-    @Tier.Release
     void signedInUserCanCallTheApiFromItsDocumentationPage() {
         browser.open(node.uri("/api"));
         browser.await(".opblock-tag-section", "SeatService");

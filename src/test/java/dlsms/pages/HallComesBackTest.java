@@ -7,7 +7,6 @@ import dlsms.browser.Cable;
 import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
-import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Checks that an unattended hall screen recovers from outages, upgrades and expired tokens. */
 @NeedsBrowser
 @PageFixture(width = 1280, height = 720)
-@Tier.Release
 class HallComesBackTest {
 
     /** A script that advances the page's clock by two minutes. */

@@ -240,7 +240,6 @@ class StudentPagesTest {
     }
 
     @Test
-    @Tier.Release
     void cameraScansASeatsQrCode() {
         // Fakes the barcode detector and the camera, because the test browser has neither.
         String played = "window.BarcodeDetector = class {"
@@ -256,7 +255,6 @@ class StudentPagesTest {
     }
 
     @Test
-    @Tier.Release
     void favouriteSeatIsReservedFirst() {
         alice.signIn("/");
         browser.press("li[data-seat='43'] button");

@@ -36,12 +36,12 @@ class NodeFaultsIT {
 
     private static final int WRITES = 30;
     private static final int WATCHERS = 20;
-    private static final int STARTS_MAX = 3;
     private static final String BRANCH = "/v1/branches/Main%20Library/";
     private static final String NO_MAJORITY = "1 of 3 nodes answers, 2 are needed";
 
     private static RealCluster cluster;
     private static ReservationLoad load;
+    private static boolean hasRepeatedAStart;
 
     @RegisterExtension
     static final SharedClusterSteps steps = new SharedClusterSteps(() -> cluster);
@@ -157,10 +157,11 @@ class NodeFaultsIT {
         load.awaitMore(WRITES);
     }
 
-    /** Tries again if the node gave up connecting to the others, which can take too long on a busy machine. */
+    /** One start may be repeated, because connecting to the others can take too long on a busy machine. */
     private static void assertStartsFullyReady(RealNode node) {
         String line = restart(node);
-        for (int attempt = 1; attempt < STARTS_MAX && line.endsWith(" lacks=leader"); attempt++) {
+        if (line.endsWith(" lacks=leader") && !hasRepeatedAStart) {
+            hasRepeatedAStart = true;
             node.terminate();
             line = restart(node);
         }

@@ -34,6 +34,11 @@ class SwitchingIT {
     private Map<String, String> variables;
 
     @Test
+    void smallLibrarySwitches() throws IOException {
+        followGuide(1, 10, 2_000);
+    }
+
+    @Test
     @Timeout(1_800)
     void largeLibrarySwitches() throws IOException {
         followGuide(5, 300, 200_000);

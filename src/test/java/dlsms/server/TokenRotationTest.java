@@ -7,6 +7,7 @@ import dlsms.client.ClientSettings;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
 import dlsms.process.FreePorts;
+import dlsms.tier.Tier;
 import dlsms.wire.library.AuthServiceGrpc;
 import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.library.LoginRequest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rotates the token secret with a rolling restart of three nodes, as in the runbook. No user may be signed out. */
+@Tier.Release
 class TokenRotationTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(120);

@@ -2,6 +2,7 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.TreeSet;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that the presence and room invariants are exercised. They would hold trivially if all commands were refused.
  */
+@Tier.Release
 class RegularsTest {
     private static final int SEEDS_MAX = 100;
     private static final List<String> KINDS = List.of(

@@ -66,7 +66,8 @@ final class Apache implements AutoCloseable {
     /** Uses the files of a released version instead of the current ones. */
     void useFilesOf(String commit) throws IOException {
         shipped = Files.createDirectory(folder.resolve("released"));
-        Files.createFile(shipped.resolve("server.conf"));
+        var server = Tool.run("/usr/bin/git", List.of("show", commit + ":package/apache/server.conf"));
+        Files.writeString(shipped.resolve("server.conf"), server.exitCode() == 0 ? server.output() : ""); // since 0.4
         for (String name : List.of("nodes.conf", "mellon.conf", "shib.conf")) {
             var file = Tool.run("/usr/bin/git", List.of("show", commit + ":package/apache/" + name));
             assumeTrue(file.exitCode() == 0, "the repository lacks " + commit);

@@ -91,7 +91,14 @@ class ApacheSamlIT {
 
     @ParameterizedTest
     @EnumSource
-    void signOutWorksWithTheReleasedFiles(Module module) throws Exception {
+    void signOutWorksWithTheFilesOfRelease04(Module module) throws Exception {
+        apache.useFilesOf("f5eb84e");
+        signOutWorksAfterTheModuleHasLostItsSession(module);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void signOutWorksWithTheFilesOfRelease03(Module module) throws Exception {
         apache.useFilesOf("b6fc068");
         start(module);
         SamlBrowser shared = signedIn("ada");

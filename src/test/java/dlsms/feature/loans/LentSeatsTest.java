@@ -10,7 +10,6 @@ import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.pages.StudentAtPage;
 import dlsms.tier.NeedsBrowser;
-import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +93,6 @@ class LentSeatsTest {
 
     @Test
     @NeedsBrowser
-    @Tier.Release
     void studentStaffAndHallPagesShowLentSeats(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
             Browser browser = alice.browser;

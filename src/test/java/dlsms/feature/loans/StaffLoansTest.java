@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
  */
 @NeedsBrowser
 @PageFixture(width = 1280, height = 900)
-@Tier.Release
 class StaffLoansTest {
 
     private static final String ALICE = "S2021001";
@@ -40,14 +40,24 @@ class StaffLoansTest {
     private StaffAtLoans staff;
     private int clerk;
 
-    @Test
-    void staffManageLockersFromCreationToAnOverdueKey() throws Exception {
+    @BeforeEach
+    void createClerk() {
         library = new TermLibrary(node);
         clerk = library.account("clerk", "Kim Clerk", Role.STUDENT);
         String rights = "{\"staff_of\":{\"branches\":[\"Main Library\"]}}";
         node.send(WebNode.patch(node.byStaff("/v1/users/" + clerk), rights));
         staff = new StaffAtLoans(node, browser, clerk);
+    }
 
+    @Test
+    void staffAddLockersAndLendASeat() {
+        addPlaces();
+        lendASeatThatIsReserved();
+    }
+
+    @Test
+    @Tier.Release
+    void staffManageLockersFromCreationToAnOverdueKey() throws Exception {
         addPlaces();
         lendASeatThatIsReserved();
         int allocation = announce();

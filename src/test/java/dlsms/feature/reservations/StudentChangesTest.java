@@ -199,7 +199,6 @@ class StudentChangesTest {
     }
 
     @Test
-    @Tier.Release
     void weeklyGroupReservationCanSkipAFullWeek() {
         alice.othersTake(A1 + 1, at(soon, 0), Duration.ofHours(20));
         for (int seat = A1; seat < A1 + 24; seat++) {
