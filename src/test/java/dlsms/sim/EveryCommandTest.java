@@ -21,14 +21,13 @@ class EveryCommandTest {
 
     /** Seeds known to cover all commands. If a code change makes them miss a command, more seeds are tried. */
     private static final List<Scenario> KNOWN = List.of(
-            scenario(Workload.STEPS, 6),
-            scenario(Workload.STEPS, 36),
-            scenario(Workload.STEPS, 38),
+            scenario(Workload.STEPS, 8),
+            scenario(Workload.STEPS, 17),
+            scenario(Workload.STEPS, 21),
             scenario(Workload.STEPS, 39),
-            scenario(Workload.LOANS, 6),
             scenario(Workload.LOANS, 7),
-            scenario(Workload.LOANS, 10),
-            scenario(Workload.DRAWS, 6));
+            scenario(Workload.LOANS, 21),
+            scenario(Workload.DRAWS, 1));
 
     private final CommandCounts accepted = new CommandCounts();
 
