@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
+import dlsms.core.seat.value.TypedText;
 import dlsms.wire.v1.BookingRules;
 import dlsms.wire.v1.ListBookingRulesResponse;
 import io.vertx.core.http.HttpHeaders;
@@ -127,7 +128,9 @@ public final class OldClients {
     }
 
     private static List<String> scope(BookingRules rules) {
-        return List.of(rules.getBranch(), rules.getArea(), rules.getGroup(), rules.getFirstDay(), rules.getLastDay());
+        return Stream.of(rules.getBranch(), rules.getArea(), rules.getGroup(), rules.getFirstDay(), rules.getLastDay())
+                .map(TypedText::key)
+                .toList();
     }
 
     /** Returns the JSON of a message, or empty if the pinned schemas can't represent it. */

@@ -20,17 +20,18 @@ class ChaosIT {
 
     @Test
     void clientHistoryIsLinearizableInAShortRunWithALightLoad() {
-        assertLinearizable(Duration.ofSeconds(15), 10);
+        String command = "mvn verify -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=ChaosIT";
+        assertLinearizable(Duration.ofSeconds(15), 10, command + " -Ddlsms.seed=" + SEED);
     }
 
     @Test
     @Tier.Release
     void clientHistoryIsLinearizableUnderAllFaults() {
-        assertLinearizable(LONG_RUN, 1);
+        assertLinearizable(LONG_RUN, 1, "bin/chaos --minutes " + LONG_RUN.toSeconds() / 60.0 + " --seed " + SEED);
     }
 
-    private static void assertLinearizable(Duration lasts, int slowdown) {
-        String repeat = "repeat with: bin/chaos --minutes " + lasts.toSeconds() / 60.0 + " --seed " + SEED;
+    private static void assertLinearizable(Duration lasts, int slowdown, String command) {
+        String repeat = "repeat with: " + command;
         // Printed first, because the run may end with an exception.
         System.out.println(repeat);
         var report = new ChaosRun(new ChaosRun.Settings(SEED, lasts, List.of(Fault.values()), slowdown)).run();

@@ -142,6 +142,22 @@ class OldClientsTest {
     }
 
     @Test
+    void hiddenRulesAreKeptInAnySpellingOfTheScope() throws IOException {
+        try (var node = start(OldClients.of("0.3"))) {
+            var staff = JsonCalls.staff(node);
+            staff.ok("POST /v1/bookingRules:set", "{'branch':'Main Library', 'group':'Law', 'gap_minutes':5}");
+
+            String changed = "{\"branch\":\" main library\", \"group\":\"Law\", \"minutes_max\":70}";
+            node.send(post(old(staff.request("/v1/bookingRules:set")), changed), ofText());
+
+            assertThat(staff.get("/v1/bookingRules").getAsJsonArray("booking_rules"))
+                    .singleElement()
+                    .asString()
+                    .contains("\"minutes_max\":70", "\"gap_minutes\":5");
+        }
+    }
+
+    @Test
     void everyKindOfResponseIsRestricted() throws IOException {
         var clients = new OldClients(() -> """
                 ListSeatsResponse seats:Seat

@@ -80,7 +80,7 @@ public enum Behaviour {
     LOCAL_START_STEPS(Level.TWO),
     /** The limit on days in advance applies to the opening day on which a slot ends. */
     ADVANCE_LIMIT_BY_LAST_OPENING_DAY(Level.TWO),
-    /** A reservation whose check-in deadline has passed is refused, unless it is marked late, and is no no-show. */
+    /** A reservation past its check-in deadline is refused unless marked late; a late one is never a no-show. */
     LATE_RESERVATIONS_REFUSED(Level.TWO),
     /** A slot that has begun starts when the seat became free, and its length is compared in whole minutes. */
     STARTED_SLOTS_ADJUSTED(Level.TWO),
@@ -173,7 +173,7 @@ public enum Behaviour {
     RULES_BIND_GUESTS(Level.THREE),
     /** A confirmation that a room needs can't be withdrawn too late. */
     BINDING_GUEST_CONFIRMATIONS(Level.THREE),
-    /** A guest list has one entry for each entered identifier, and accounts count the changes of theirs. */
+    /** A guest list has one entry for each entered identifier, and each account counts its identifier changes. */
     GUEST_ENTRY_PER_IDENTIFIER(Level.THREE),
     /** A seat can have several closures, which are added and removed individually. */
     MULTIPLE_CLOSURES(Level.THREE),
