@@ -220,7 +220,8 @@ final class CommandTexts {
         return (terms.texts().isEmpty() ? "" : " " + line(terms.texts().toString()))
                 + terms.days()
                         .map(days -> " from " + days.first() + " to " + days.last())
-                        .orElse("");
+                        .orElse("")
+                + (terms.weekdays().isEmpty() ? "" : " on " + terms.weekdays());
     }
 
     private static String describe(SeatCommand.SetOpeningHours hours) {

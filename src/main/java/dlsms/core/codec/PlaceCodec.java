@@ -12,6 +12,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Micros;
 import dlsms.wire.command.AreaPlan;
 import dlsms.wire.command.ChangePlace;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
@@ -38,6 +39,7 @@ final class PlaceCodec {
                 .days()
                 .ifPresent(days -> record.setFirstDay(days.first().toEpochDay())
                         .setLastDay(days.last().toEpochDay()));
+        rules.terms().weekdays().forEach(day -> record.addWeekdays(day.getValue()));
         rules.since().forEach((rule, moment) -> record.putSince(rule.name(), Micros.of(moment)));
         return record.setExplanation(rules.terms().explanation()).build();
     }
@@ -56,7 +58,11 @@ final class PlaceCodec {
                 record.getNumber(),
                 new Scope(record.getBranch(), record.getArea(), record.getGroup()),
                 byRule(record.getValuesMap(), Function.identity()),
-                new RuleTerms(byRule(record.getTextsMap(), Function.identity()), days, record.getExplanation()),
+                new RuleTerms(
+                        byRule(record.getTextsMap(), Function.identity()),
+                        days,
+                        record.getWeekdaysList().stream().map(DayOfWeek::of).toList(),
+                        record.getExplanation()),
                 byRule(record.getSinceMap(), Micros::toInstant));
     }
 

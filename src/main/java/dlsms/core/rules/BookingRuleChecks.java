@@ -18,7 +18,6 @@ import dlsms.core.seat.state.RuleBook;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
-import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -35,35 +34,34 @@ public final class BookingRuleChecks {
 
     private BookingRuleChecks() {}
 
-    /** Replaces all rules of one scope and period. */
+    /** Replaces all rules of one scope, period and choice of weekdays. */
     static Decision set(RuleContext context, SeatCommand.SetBookingRules command) {
         return context.at(command.scope(), scope -> set(context, command, scope));
     }
 
     private static Decision set(RuleContext context, SeatCommand.SetBookingRules command, Scope scope) {
         RuleBook book = context.state().rules();
-        Optional<BookingRules> before = book.get(scope, command.terms().days());
-        return book.numberFor(scope, command.terms().days())
+        Optional<BookingRules> before = book.get(scope, command.terms());
+        return book.numberFor(scope, command.terms())
                 .map(number -> new BookingRules(number, scope, command.values(), command.terms(), new TreeMap<>()))
                 .map(after -> context.has(Behaviour.RULE_TERMS) ? after.replacing(before, context.now()) : after)
                 .map(after -> Decision.set(Cause.BOOKING_RULES_SET, before, after, after.isEmpty()))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
     }
 
-    /** Returns a refusal if the rules forbid this slot in every part of a place. Staff of the branch are exempt. */
+    /** Returns a refusal if the rules bind the user and forbid this slot in every part of a place. */
     public static Optional<Outcome.Rejected> refused(
             SeatState state, Scope place, Optional<User> user, Slot slot, Instant now) {
         Rights own = user.map(User::rights).orElse(Rights.NONE);
-        if (own.has(Permission.DESK)
-                && (own.applyTo(place.branch()) || place.branch().isEmpty())) {
-            return Optional.empty();
-        }
         String group = User.groupOf(user);
         RuleBook book = state.rules();
         List<Optional<Outcome.Rejected>> all = Stream.concat(
                         Stream.of(place),
                         book.all().stream().map(BookingRules::scope).filter(place::holds))
-                .map(part -> refused(book.asked(part.of(group), slot.start()), state, part, slot, now))
+                .map(part -> book.asked(part.of(group), slot.start()))
+                .map(rules -> StaffRights.isExempt(own, rules)
+                        ? Optional.<Outcome.Rejected>empty()
+                        : refused(rules, state, rules.scope(), slot, now))
                 .toList();
         return all.stream().allMatch(Optional::isPresent) ? all.getFirst() : Optional.empty();
     }

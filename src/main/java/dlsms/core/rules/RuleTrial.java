@@ -71,6 +71,7 @@ public final class RuleTrial {
             case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> false;
             case LATE_RETURN_COUNTS, LEAVING_COUNTS, PRESENCE, NETWORKS, PRESENCE_ON_RETURN -> false;
             case OFFER_MINUTES, HOLD_MINUTES, CONFIRM_MINUTES, APPROVAL_HOURS, DAILY_DRAW, ROOM_QUESTION -> false;
+            case LIMITS_FOR_DESK_STAFF -> false;
         };
     }
 

@@ -91,7 +91,7 @@ public final class SeatRules {
      * @param now the time of the log entry, which decreases only through {@code SeatEvent.TimeSetBack}
      */
     public Decision decide(SeatState state, Actor actor, Instant now, SeatCommand command) {
-        var context = new RuleContext(state, withRights(state, actor, command), now);
+        var context = new RuleContext(state, withRights(state, actor, now, command), now);
         boolean isForOthers =
                 command instanceof SeatCommand.ForStaff && !context.actor().staff()
                         || command instanceof SeatCommand.ForOperators
@@ -133,8 +133,8 @@ public final class SeatRules {
     /**
      * Returns the actor with the rights for this command. A staff role counts only in its own branches.
      */
-    public Actor withRights(SeatState state, Actor actor, SeatCommand command) {
-        return staffRights.withRights(state, actor, command);
+    public Actor withRights(SeatState state, Actor actor, Instant now, SeatCommand command) {
+        return staffRights.withRights(state, actor, now, command);
     }
 
     private Decision decide(RuleContext context, SeatCommand command) {

@@ -1,6 +1,8 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
@@ -29,7 +31,9 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
 import dlsms.core.seat.value.WaitlistId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,7 +41,7 @@ import java.util.stream.Stream;
 
 /**
  * Treats a user who has a staff role as staff for the commands that the role permits in its branches, and as a student
- * otherwise.
+ * otherwise. Under {@link BookingRule#LIMITS_FOR_DESK_STAFF}, desk staff are also students for their own seats.
  */
 final class StaffRights {
 
@@ -48,7 +52,7 @@ final class StaffRights {
     }
 
     /** Returns the actor with the rights that apply to this command. */
-    Actor withRights(SeatState state, Actor actor, SeatCommand command) {
+    Actor withRights(SeatState state, Actor actor, Instant now, SeatCommand command) {
         Rights rights =
                 state.user(actor.user()).map(user -> rights(state, user)).orElse(Rights.NONE);
         if (actor.operates() || rights.isNone() || rights.role() != Role.STUDENT) {
@@ -60,7 +64,23 @@ final class StaffRights {
                 : rights.has(isManagement(command) ? Permission.MANAGE : Permission.DESK)
                         && asked.stream()
                                 .allMatch(branch -> branch.map(rights::applyTo).orElse(rights.everywhere()));
-        return isPermitted ? new Actor(actor.user(), Role.STAFF, actor.name(), actor.reason()) : actor;
+        return isPermitted && !isLimited(state, actor.user(), rights, now, command)
+                ? new Actor(actor.user(), Role.STAFF, actor.name(), actor.reason())
+                : actor;
+    }
+
+    /** Returns whether somebody with these rights is exempt from a place's effective rules for their own seats. */
+    static boolean isExempt(Rights rights, BookingRules rules) {
+        String branch = rules.scope().branch();
+        return rights.has(Permission.DESK)
+                && (branch.isEmpty() || rights.applyTo(branch))
+                && (rights.has(Permission.MANAGE) || !rules.isOn(BookingRule.LIMITS_FOR_DESK_STAFF));
+    }
+
+    /** Returns whether the command is about the user's own seat, in a place where the rules bind them. */
+    private boolean isLimited(SeatState state, UserId user, Rights rights, Instant now, SeatCommand command) {
+        return state.rules().isSet(BookingRule.LIMITS_FOR_DESK_STAFF)
+                && new OwnSeats(state, user, now, past).rulesOf(command).anyMatch(rules -> !isExempt(rights, rules));
     }
 
     /**

@@ -141,7 +141,12 @@ public enum BookingRule {
     /** A day's seats are drawn among the entries when {@link #AHEAD_DAYS_MAX} releases the day. */
     DAILY_DRAW(Kind.FLAG),
     /** A question that users may answer when they reserve a room. */
-    ROOM_QUESTION(RuleText.QUESTION);
+    ROOM_QUESTION(RuleText.QUESTION),
+
+    // The following rules exist from level 4 on.
+
+    /** Desk staff who don't manage the branch are treated like students for their own seats. */
+    LIMITS_FOR_DESK_STAFF(Kind.FLAG);
 
     private static final int DAY_MINUTES = 1_440;
     private static final int BASIC_STEP_MINUTES_MAX = 60;

@@ -209,7 +209,7 @@ public final class SeatMachine implements StateMachine {
 
     private SeatAnswer decide(Request request, LogPosition position, long stampMicros) {
         Instant stamp = Micros.toInstant(stampMicros);
-        Actor actor = rules.withRights(state, request.actor(), request.command());
+        Actor actor = rules.withRights(state, request.actor(), stamp, request.command());
         Decision decision = rules.apply(
                 state,
                 stamp,

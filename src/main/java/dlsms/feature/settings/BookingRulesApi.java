@@ -38,13 +38,19 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
 
     @Override
     public void listBookingRules(ListBookingRulesRequest request, StreamObserver<ListBookingRulesResponse> to) {
-        Replies.send(
-                to,
-                incoming -> settings.all(incoming.read()),
-                all -> ListBookingRulesResponse.newBuilder()
-                        .addAllBookingRules(
-                                all.stream().map(BookingRulesApi::message).toList())
-                        .build());
+        Replies.send(to, incoming -> settings.all(incoming.read()), BookingRulesApi::list);
+    }
+
+    private static ListBookingRulesResponse list(List<dlsms.core.seat.BookingRules> all) {
+        var response = ListBookingRulesResponse.newBuilder();
+        for (dlsms.core.seat.BookingRules each : all) {
+            if (each.terms().weekdays().isEmpty()) {
+                response.addBookingRules(message(each));
+            } else {
+                response.addWeekdayRules(message(each));
+            }
+        }
+        return response.build();
     }
 
     @Override
@@ -122,10 +128,11 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
             }
         }
         return days(message)
-                .map(days -> new SeatCommand.SetBookingRules(
-                        new Scope(message.getBranch(), message.getArea(), message.getGroup()),
-                        values,
-                        new RuleTerms(texts, days, message.getExplanation())));
+                .flatMap(days -> HoursMessages.weekdays("weekdays", message.getWeekdaysList())
+                        .map(weekdays -> new SeatCommand.SetBookingRules(
+                                new Scope(message.getBranch(), message.getArea(), message.getGroup()),
+                                values,
+                                new RuleTerms(texts, days, weekdays, message.getExplanation()))));
     }
 
     private static Result<Optional<RuleTerms.Days>> days(BookingRules message) {
@@ -141,6 +148,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .setBranch(rules.scope().branch())
                 .setArea(rules.scope().area())
                 .setGroup(rules.scope().group())
+                .addAllWeekdays(HoursMessages.weekdays(rules.terms().weekdays()))
                 .setExplanation(rules.terms().explanation());
         rules.terms()
                 .days()
@@ -166,6 +174,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                     .setBranch(set.scope().branch())
                     .setArea(set.scope().area())
                     .setGroup(set.scope().group())
+                    .addAllWeekdays(HoursMessages.weekdays(set.terms().weekdays()))
                     .setExplanation(set.terms().explanation());
             set.terms()
                     .days()

@@ -87,7 +87,11 @@ public final class BookingSettings {
                 .map(all -> new SeatCommand.SetBookingRules(
                         typed.scope(),
                         typed.values(),
-                        new RuleTerms(texts, terms.days(), terms.explanation().strip())));
+                        new RuleTerms(
+                                texts,
+                                terms.days(),
+                                terms.weekdays(),
+                                terms.explanation().strip())));
     }
 
     private static Result<String> clean(BookingRule rule, String typed) {

@@ -96,6 +96,17 @@ public final class HoursMessages {
         });
     }
 
+    static List<Weekday> weekdays(List<DayOfWeek> days) {
+        return days.stream().map(day -> Weekday.forNumber(day.getValue())).toList();
+    }
+
+    static Result<List<DayOfWeek>> weekdays(String field, List<Weekday> days) {
+        return days.contains(Weekday.WEEKDAY_UNSPECIFIED) || days.contains(Weekday.UNRECOGNIZED)
+                ? Convert.badValue(field, field + " must name some of MONDAY to SUNDAY")
+                : Result.ok(
+                        days.stream().map(day -> DayOfWeek.of(day.getNumber())).toList());
+    }
+
     private static Result<Weekly> weekly(WeeklyHours hours) {
         boolean noDays = hours.getDaysList().isEmpty()
                 || hours.getDaysList().contains(Weekday.WEEKDAY_UNSPECIFIED)

@@ -147,13 +147,13 @@ public final class RuleTrials {
             }
             decision.events().forEach(state::apply);
             var after = (BookingRules) ((Outcome.Changed) decision.outcome()).record();
-            Optional<RuleTerms.Days> period = proposal.terms().days();
-            BookingRules before = baseline.rules().get(after.scope(), period).orElse(BookingRules.NONE);
+            RuleTerms terms = proposal.terms();
+            BookingRules before = baseline.rules().get(after.scope(), terms).orElse(BookingRules.NONE);
             // The saved rules of a future period must cover the same days as the proposal that replaces them.
             var unchanged = new SeatCommand.SetBookingRules(
                     proposal.scope(),
                     new TreeMap<>(before.values()),
-                    new RuleTerms(before.terms().texts(), period, ""));
+                    new RuleTerms(before.terms().texts(), terms.days(), terms.weekdays(), ""));
             rules.decide(baseline, Actor.SYSTEM, gateway.now(), forTrial(baseline, unchanged, since, tried.size()))
                     .events()
                     .forEach(baseline::apply);
@@ -205,7 +205,7 @@ public final class RuleTrials {
         return new SeatCommand.SetBookingRules(
                 proposal.scope(),
                 proposal.values(),
-                new RuleTerms(terms.texts(), Optional.of(all), terms.explanation()));
+                new RuleTerms(terms.texts(), Optional.of(all), terms.weekdays(), terms.explanation()));
     }
 
     /** Returns a copy of the user without any reservation history. */
@@ -273,11 +273,12 @@ public final class RuleTrials {
     /** Returns whether the proposed rules apply to the reservation. */
     private static boolean isInScope(SeatState state, BookingRules rules, Reservation reservation) {
         Scope scope = rules.scope();
-        LocalDate day = state.rules().day(scope, reservation.slot().start());
         Optional<Seat> seat = state.seat(reservation.seat());
         String group = User.groupOf(state.user(reservation.user()));
         return seat.filter(scope::has).isPresent()
-                && rules.terms().days().stream().allMatch(days -> days.has(day))
+                && rules.terms()
+                        .applyOn(state.rules()
+                                .day(Scope.of(seat.get()), reservation.slot().start()))
                 && (scope.group().isEmpty() || scope.group().equals(group));
     }
 }

@@ -35,6 +35,7 @@ import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
+import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -172,9 +173,10 @@ final class RecordColumns {
                                     rules -> rules.terms()
                                             .days()
                                             .map(days -> days.last().toString())),
+                            new Column<>("weekdays", RecordColumns::weekdays)
+                                    .auditedOnlyIf(rules -> weekdays(rules).isPresent()),
                             text("explanation", rules -> rules.terms().explanation())),
-                    Stream.of(BookingRule.values())
-                            .map(rule -> new Column<BookingRules>(rule.field(), rules -> value(rules, rule))))
+                    Stream.of(BookingRule.values()).map(RecordColumns::column))
             .toList();
 
     static final List<Column<OpeningHours>> OPENING_HOURS = List.of(
@@ -227,6 +229,21 @@ final class RecordColumns {
         Stream<Column<Seat>> texts = Stream.of(SeatText.values())
                 .map(field -> text(field.field(), seat -> seat.details().texts().getOrDefault(field, "")));
         return Stream.concat(columns.stream(), Stream.concat(quantities, texts)).toList();
+    }
+
+    /** Returns a rule's column. Older releases must seal the same audit rows, so newer rules appear only if set. */
+    private static Column<BookingRules> column(BookingRule rule) {
+        var column = new Column<BookingRules>(rule.field(), rules -> value(rules, rule));
+        return rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0
+                ? column
+                : column.auditedOnlyIf(rules -> value(rules, rule).isPresent());
+    }
+
+    private static Optional<String> weekdays(BookingRules rules) {
+        List<DayOfWeek> days = rules.terms().weekdays();
+        return days.isEmpty()
+                ? Optional.empty()
+                : Optional.of(days.stream().map(DayOfWeek::name).collect(Collectors.joining(", ")));
     }
 
     private static Optional<?> value(BookingRules rules, BookingRule rule) {

@@ -9,13 +9,13 @@ import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.state.RuleBook;
 import dlsms.core.seat.value.Level;
 import dlsms.feature.settings.RuleFiles;
 import java.time.LocalDate;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +124,7 @@ class DatedRulesTest {
         old.does(RuleFiles.commands("{minutes_max: 240, minutes_min: 30}").getFirst());
         assertThat(old.state
                         .rules()
-                        .get(Scope.ALL, Optional.empty())
+                        .get(Scope.ALL, RuleTerms.NONE)
                         .orElseThrow()
                         .since())
                 .containsOnlyKeys(BookingRule.MINUTES_MIN);

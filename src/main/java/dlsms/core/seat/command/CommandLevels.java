@@ -99,6 +99,12 @@ final class CommandLevels {
     }
 
     private static Behaviour needs(SeatCommand.SetBookingRules rules) {
+        if (!rules.terms().weekdays().isEmpty()) {
+            return Behaviour.WEEKDAY_RULES;
+        }
+        if (rules.values().containsKey(BookingRule.LIMITS_FOR_DESK_STAFF)) {
+            return Behaviour.DESK_STAFF_LIMITS;
+        }
         if (BookingRule.includeFurtherRules(rules.values())
                 || BookingRule.includeFurtherRules(rules.terms().texts())) {
             return Behaviour.FURTHER_BOOKING_RULES;

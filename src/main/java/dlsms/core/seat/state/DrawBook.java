@@ -95,7 +95,7 @@ public final class DrawBook {
     }
 
     private BookingRules rules(Scope area, LocalDate day) {
-        return state.rules().at(area, state.calendars().at(area).begin(day));
+        return state.rules().at(area, day);
     }
 
     /** Returns when the next entries are due. */

@@ -4,9 +4,12 @@ import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,14 +25,16 @@ import java.util.function.Supplier;
 
 /**
  * The booking rules of all scopes. For each rule, the value of the narrowest scope applies. Within one scope, rules for
- * a date range override undated rules, and a range that begins later overrides an earlier one. Not thread-safe.
+ * a date range override undated rules, and a range that begins later overrides an earlier one. Among rules for the
+ * same dates, those for fewer weekdays override those for more. Not thread-safe.
  */
 public final class RuleBook {
 
     private static final Comparator<BookingRules> PRECEDENCE = Comparator.comparing((BookingRules each) ->
                     each.terms().days().map(RuleTerms.Days::first).orElse(LocalDate.MIN))
             .reversed()
-            .thenComparing(each -> each.terms().days().map(RuleTerms.Days::last).orElse(LocalDate.MAX));
+            .thenComparing(each -> each.terms().days().map(RuleTerms.Days::last).orElse(LocalDate.MAX))
+            .thenComparing(each -> each.terms().weekdays(), RuleBook::compareWeekdays);
 
     private final Supplier<Calendars> calendars;
     private final TreeMap<Integer, BookingRules> byNumber = new TreeMap<>();
@@ -37,15 +42,16 @@ public final class RuleBook {
     private final TreeSet<LocalDate> changes = new TreeSet<>(); // days on which rules begin or cease to apply
     private final Set<BookingRule> anywhere = EnumSet.noneOf(BookingRule.class);
     private final Set<BookingRule> local = EnumSet.noneOf(BookingRule.class);
+    private boolean hasWeekdays;
 
-    // Caches the effective rules by period and scope, because one command looks up the same rules many times.
+    // Caches the effective rules by first day and scope, because one command looks up the same rules many times.
     private final TreeMap<LocalDate, TreeMap<Scope, InEffect>> cache = new TreeMap<>();
     private Optional<InEffect> latest = Optional.empty();
 
     /**
      * The effective rules of a scope.
      *
-     * @param from the first day of the period in which these rules don't change
+     * @param from see {@link #firstDayLike}
      * @param sources for each rule, the record that supplies its value
      */
     public record InEffect(LocalDate from, BookingRules rules, Map<BookingRule, BookingRules> sources) {}
@@ -53,6 +59,16 @@ public final class RuleBook {
     /** @param calendars supplies the time zones, which determine local days */
     RuleBook(Supplier<Calendars> calendars) {
         this.calendars = calendars;
+    }
+
+    /** Orders fewer weekdays before more, and equally many by the first day in which they differ. */
+    private static int compareWeekdays(List<DayOfWeek> one, List<DayOfWeek> other) {
+        if (one.isEmpty() || other.isEmpty()) {
+            return Boolean.compare(one.isEmpty(), other.isEmpty());
+        }
+        return one.size() != other.size()
+                ? Integer.compare(one.size(), other.size())
+                : Arrays.compare(one.toArray(DayOfWeek[]::new), other.toArray(DayOfWeek[]::new));
     }
 
     void put(BookingRules rules) {
@@ -70,6 +86,7 @@ public final class RuleBook {
         changes.clear();
         anywhere.clear();
         local.clear();
+        hasWeekdays = false;
         cache.clear();
         latest = Optional.empty();
         for (BookingRules each : byNumber.values().stream().sorted(PRECEDENCE).toList()) {
@@ -78,6 +95,7 @@ public final class RuleBook {
                     .days()
                     .ifPresent(days ->
                             changes.addAll(List.of(days.first(), days.last().plusDays(1))));
+            hasWeekdays |= !each.terms().weekdays().isEmpty();
             each.rules().forEach(anywhere::add);
             if (!each.scope().branch().isEmpty()) {
                 each.rules().forEach(local::add);
@@ -90,16 +108,23 @@ public final class RuleBook {
         return Collections.unmodifiableCollection(byNumber.values());
     }
 
-    /** Returns the rules set for exactly this scope and date range, if any. */
-    public Optional<BookingRules> get(Scope scope, Optional<RuleTerms.Days> days) {
+    /** Returns the rules set for exactly this scope and the dates and weekdays of the terms, if any. */
+    public Optional<BookingRules> get(Scope scope, RuleTerms terms) {
         return byScope.getOrDefault(scope, List.of()).stream()
-                .filter(each -> each.terms().days().equals(days))
+                .filter(each -> each.terms().areForSameDays(terms))
                 .findFirst();
     }
 
     /** Returns the effective rules for a reservation that starts at this moment. The result is cached. */
     public BookingRules at(Scope scope, Instant moment) {
         return byNumber.isEmpty() ? BookingRules.NONE : cached(scope, moment).rules();
+    }
+
+    /** Returns the effective rules of a day. The result is cached. */
+    public BookingRules at(Scope scope, LocalDate day) {
+        return byNumber.isEmpty()
+                ? BookingRules.NONE
+                : cachedFrom(scope, firstDayLike(day)).rules();
     }
 
     /** Returns the scope that supplies the rule's effective value, or empty if the rule is not set. */
@@ -110,7 +135,10 @@ public final class RuleBook {
     }
 
     private InEffect cached(Scope scope, Instant moment) {
-        LocalDate from = changes.isEmpty() ? LocalDate.MIN : periodOf(day(scope, moment));
+        return cachedFrom(scope, hasDays() ? firstDayLike(day(scope, moment)) : LocalDate.MIN);
+    }
+
+    private InEffect cachedFrom(Scope scope, LocalDate from) {
         if (latest.isEmpty()
                 || !latest.get().from().equals(from)
                 || !latest.get().rules().scope().equals(scope)) {
@@ -120,18 +148,20 @@ public final class RuleBook {
         return latest.get();
     }
 
-    /** Returns the local date of {@code moment} in the scope's time zone. */
+    /** Returns the day whose rules apply at {@code moment}: its local date in the scope's time zone. */
     public LocalDate day(Scope scope, Instant moment) {
         return calendars.get().at(scope.of("")).day(moment);
     }
 
-    private LocalDate periodOf(LocalDate day) {
-        return Optional.ofNullable(changes.floor(day)).orElse(LocalDate.MIN);
+    /** Returns the first day that lies in the same date ranges and, if any rule depends on it, has the same weekday. */
+    private LocalDate firstDayLike(LocalDate day) {
+        LocalDate first = Optional.ofNullable(changes.floor(day)).orElse(LocalDate.MIN);
+        return hasWeekdays ? first.with(TemporalAdjusters.nextOrSame(day.getDayOfWeek())) : first;
     }
 
     /** Returns whether any rules apply only on certain days. */
     public boolean hasDays() {
-        return !changes.isEmpty();
+        return hasWeekdays || !changes.isEmpty();
     }
 
     /** Returns whether the rule is set in any scope. */
@@ -155,17 +185,17 @@ public final class RuleBook {
         var sources = new EnumMap<BookingRule, BookingRules>(BookingRule.class);
         for (Scope place : scope.nearestFirst().reversed()) {
             for (BookingRules each : byScope.getOrDefault(place, List.of()).reversed()) {
-                if (each.terms().days().stream().allMatch(days -> days.has(day))) {
+                if (each.terms().applyOn(day)) {
                     merged = merged.with(each);
                     each.rules().forEach(rule -> sources.put(rule, each));
                 }
             }
         }
-        return new InEffect(periodOf(day), merged, sources);
+        return new InEffect(firstDayLike(day), merged, sources);
     }
 
     /** Returns the record number of these rules, or an unused one for new rules. Empty if no number is left. */
-    public Optional<Integer> numberFor(Scope scope, Optional<RuleTerms.Days> days) {
-        return get(scope, days).map(BookingRules::number).or(() -> PlaceTable.freeNumber(byNumber.keySet()));
+    public Optional<Integer> numberFor(Scope scope, RuleTerms terms) {
+        return get(scope, terms).map(BookingRules::number).or(() -> PlaceTable.freeNumber(byNumber.keySet()));
     }
 }

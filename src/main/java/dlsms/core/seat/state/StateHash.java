@@ -219,6 +219,7 @@ final class StateHash {
                 .days()
                 .ifPresent(days ->
                         hash.add(days.first().toEpochDay()).add(days.last().toEpochDay()));
+        rules.terms().weekdays().forEach(day -> hash.add(day.name()));
         if (!rules.terms().explanation().isEmpty()) {
             hash.add(rules.terms().explanation());
         }

@@ -204,7 +204,16 @@ public enum Behaviour {
     /** A key passes on by itself to its holder's next loan, and reminders to return it wait for opening hours. */
     SCHEDULED_KEY_HANDLING(Level.THREE),
     /** An overdue loan can still be extended. */
-    LATE_LOAN_EXTENSIONS(Level.THREE);
+    LATE_LOAN_EXTENSIONS(Level.THREE),
+
+    /** Booking rules can be limited to days of the week. */
+    WEEKDAY_RULES(Level.FOUR),
+    /** The booking rule {@code limits_for_desk_staff} exists. */
+    DESK_STAFF_LIMITS(Level.FOUR),
+    /** Where the rules leave no time at which a seat can be reserved, the refusal says to sit down instead. */
+    SITTING_DOWN_ONLY_REFUSAL(Level.FOUR),
+    /** A retry is also recognized by the hash of what the caller sent, even if it results in another command. */
+    RETRIES_BY_INPUT(Level.FOUR);
 
     private final Level level;
 
