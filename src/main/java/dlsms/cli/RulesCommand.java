@@ -9,11 +9,13 @@ import dlsms.wire.v1.BookingRulesServiceGrpc;
 import dlsms.wire.v1.BookingRulesTrial;
 import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ListBookingRulesRequest;
+import dlsms.wire.v1.ListBookingRulesResponse;
 import dlsms.wire.v1.TryBookingRulesRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,10 +30,11 @@ final class RulesCommand {
     @Command(name = "list", description = "Lists the booking rules of the library, its branches and its areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
-            List<BookingRules> all = client.call(
-                            BookingRulesServiceGrpc.getListBookingRulesMethod(),
-                            ListBookingRulesRequest.getDefaultInstance())
-                    .getBookingRulesList();
+            ListBookingRulesResponse found = client.call(
+                    BookingRulesServiceGrpc.getListBookingRulesMethod(), ListBookingRulesRequest.getDefaultInstance());
+            List<BookingRules> all = Stream.concat(
+                            found.getBookingRulesList().stream(), found.getWeekdayRulesList().stream())
+                    .toList();
             output.print(() -> TextTable.of(HEADER, all, RulesCommand::row), () -> Json.list(all, Json::of));
             return ExitCode.OK.number();
         }
@@ -46,7 +49,8 @@ final class RulesCommand {
                 "Without branch, the rules apply to all seats. Omitted fields are inherited from the"
                         + " enclosing place. A list of such objects sets the rules of several places and groups.",
                 "With first_day and last_day, the rules apply only on those days and replace only rules"
-                        + " that were set for the same days. An object without any rule removes the existing rules."
+                        + " that were set for the same days. An object without any rule removes the existing rules.",
+                "Likewise, \"weekdays\": [\"SATURDAY\", \"SUNDAY\"] limits the rules to some days of the week."
             })
     int set(
             @Mixin ClusterOptions cluster,
@@ -92,7 +96,7 @@ final class RulesCommand {
             name = "import",
             description = {
                 "Imports booking rules from a spreadsheet with one rule in each row.",
-                "Columns: branch, area, group, first_day, last_day, rule, value, explanation."
+                "Columns: branch, area, group, first_day, last_day, rule, value, explanation, weekdays."
             })
     int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
         return table.importTable(ImportServiceGrpc.getImportBookingRulesMethod(), options, Optional.empty());
@@ -132,8 +136,15 @@ final class RulesCommand {
                 rules.getBranch().isEmpty() ? "all" : rules.getBranch(),
                 rules.getArea().isEmpty() ? "all" : rules.getArea(),
                 rules.getGroup().isEmpty() ? "all" : rules.getGroup(),
-                rules.getFirstDay().isEmpty() ? "all" : rules.getFirstDay() + " to " + rules.getLastDay(),
+                days(rules),
                 values.isEmpty() ? "-" : values);
+    }
+
+    private static String days(BookingRules rules) {
+        String dates = rules.getFirstDay().isEmpty() ? "" : rules.getFirstDay() + " to " + rules.getLastDay();
+        String weekdays = rules.getWeekdaysList().stream().map(Enum::name).collect(Collectors.joining(","));
+        String days = (dates + " " + weekdays).strip();
+        return days.isEmpty() ? "all" : days;
     }
 
     /** Quotes a value that is empty or contains whitespace, because the output separates rules with spaces. */

@@ -5,7 +5,9 @@ import dlsms.core.seat.User;
 import dlsms.engine.node.Clock;
 import dlsms.engine.node.Deadline;
 import dlsms.net.gate.CallerAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -16,6 +18,7 @@ import java.util.function.BooleanSupplier;
  * @param freshness the consistency that reads require
  * @param gone returns whether the caller has stopped waiting before the timeout; must be thread-safe
  * @param from the caller's address
+ * @param inputHash a hash of the request message, or empty; see {@link Gateway#orFirstOutcome}
  */
 public record Call(
         Actor actor,
@@ -23,7 +26,18 @@ public record Call(
         Duration timeout,
         Freshness freshness,
         BooleanSupplier gone,
-        CallerAddress from) {
+        CallerAddress from,
+        String inputHash) {
+
+    public Call(
+            Actor actor,
+            String requestId,
+            Duration timeout,
+            Freshness freshness,
+            BooleanSupplier gone,
+            CallerAddress from) {
+        this(actor, requestId, timeout, freshness, gone, from, "");
+    }
 
     /** Creates a call that is never cancelled and whose address is unknown. */
     public Call(Actor actor, String requestId, Duration timeout, Freshness freshness) {
@@ -54,12 +68,12 @@ public record Call(
 
     /** Returns a copy of this call with a different actor. */
     public Call by(Actor other) {
-        return new Call(other, requestId, timeout, freshness, gone, from);
+        return new Call(other, requestId, timeout, freshness, gone, from, inputHash);
     }
 
     /** Returns a copy of this call with a reason to show to the affected users. */
     public Call because(String reason) {
-        return new Call(actor.because(reason), requestId, timeout, freshness, gone, from);
+        return new Call(actor.because(reason), requestId, timeout, freshness, gone, from, inputHash);
     }
 
     /** Returns a copy of this call with a different request id, for one step of a larger operation. */
@@ -67,14 +81,28 @@ public record Call(
         return new Call(actor, part, timeout, freshness, gone, from);
     }
 
+    /** Returns a copy of this call for a further step, with a request id derived from this call's, if it has one. */
+    public Call part(String name) {
+        return as(
+                requestId.isEmpty()
+                        ? ""
+                        : UUID.nameUUIDFromBytes((requestId + name).getBytes(StandardCharsets.UTF_8))
+                                .toString());
+    }
+
+    /** Returns a copy of this call whose retries are recognized by this hash, whatever command they result in. */
+    public Call withInputHash(String hash) {
+        return new Call(actor, requestId, timeout, freshness, gone, from, hash);
+    }
+
     /** Returns a copy of this call with the given remaining time as its timeout. */
     public Call within(Duration left) {
-        return new Call(actor, requestId, left, freshness, gone, from);
+        return new Call(actor, requestId, left, freshness, gone, from, inputHash);
     }
 
     /** Returns a copy of this call that reads this node's possibly stale state, once {@code minIndex} is applied. */
     public Call here(long minIndex) {
-        return new Call(actor, requestId, timeout, new Freshness(true, minIndex), gone, from);
+        return new Call(actor, requestId, timeout, new Freshness(true, minIndex), gone, from, inputHash);
     }
 
     /** Returns the deadline of this call, counting the timeout from now. */

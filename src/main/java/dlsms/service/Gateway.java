@@ -84,11 +84,36 @@ public final class Gateway implements AutoCloseable {
                         reason.isEmpty() ? Optional.empty() : tooNew(Behaviour.CHANGE_REASONS),
                         tooNew(command.since()))
                 .then(valid -> {
+                    String inputHash = has(Behaviour.RETRIES_BY_INPUT) ? call.inputHash() : "";
                     byte[] bytes = CommandCodec.encode(
-                            new Request(call.requestId(), call.actor(), command.storedAt(machine.level())));
+                            new Request(call.requestId(), call.actor(), command.storedAt(machine.level()), inputHash));
                     boolean repeatable = !call.requestId().isEmpty();
                     return attempt(new Attempt<>(bytes, wanted, repeatable, false, call.deadline(node.clock())));
                 });
+    }
+
+    /**
+     * Completes a write that resolves its input against the state before it proposes a command. That step can fail for
+     * a retry, because the first attempt or somebody else has changed the state. So if the write has failed, but an
+     * earlier attempt with the same request id and input hash has succeeded, that attempt's outcome is the result.
+     *
+     * @param show turns the outcome into the result, as the write does
+     */
+    public <R> CompletableFuture<Result<R>> orFirstOutcome(
+            Call call,
+            CompletableFuture<Result<R>> write,
+            Function<Result<Outcome>, CompletableFuture<Result<R>>> show) {
+        if (call.inputHash().isEmpty()) {
+            return write;
+        }
+        return write.thenCompose(result -> !result.isRefusal()
+                ? write
+                : read(call, state -> machine.outcomeOf(call.actor().user(), call.requestId(), call.inputHash()))
+                        .thenCompose(read -> read instanceof Result.Ok<Optional<Outcome>>(var first, var basis)
+                                        && first.isPresent()
+                                        && !(first.get() instanceof Outcome.Rejected)
+                                ? show.apply(new Result.Ok<>(first.get(), new Result.Basis(basis.index(), true)))
+                                : write));
     }
 
     /** Returns whether the cluster's level has the behaviour. */

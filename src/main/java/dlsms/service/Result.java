@@ -42,6 +42,12 @@ public sealed interface Result<T> {
         return basis().index();
     }
 
+    /** Returns whether the call has failed for another reason than that the cluster gave no answer. */
+    default boolean isRefusal() {
+        return this instanceof Failed<T>(Failure failure, Basis ignored)
+                && !(failure instanceof Failure.Unavailable || failure instanceof Failure.NoMajority);
+    }
+
     static <T> Result<T> ok(T value) {
         return new Ok<>(value, Basis.NONE);
     }

@@ -235,3 +235,12 @@ function useLocalNames(answer) {
 export function key() {
   return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('-');
 }
+
+/**
+ * Returns all booking rules that staff have set, including those for some weekdays.
+ * @returns {Promise<import('dlsms/api').components['schemas']['BookingRules'][]>}
+ */
+export async function allRules() {
+  const { booking_rules: regular = [], weekday_rules: forWeekdays = [] } = await ask('/v1/bookingRules');
+  return [...regular, ...forWeekdays];
+}

@@ -69,6 +69,17 @@ export const shortDay = (moment) => format(moment, { weekday: 'short', day: 'num
 export const weekday = (number, length = 'long') =>
   format(new Date(Date.UTC(2024, 0, number)), { weekday: length, timeZone: 'UTC' });
 
+/** The days of the week as the API names them. */
+export const weekdays = /** @type {const} */ (
+  ['MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY', 'SATURDAY', 'SUNDAY']);
+
+/** @param {string} day such as `2026-12-24` */
+export const weekdayOf = (day) => weekdays[(new Date(day).getUTCDay() + 6) % 7];
+
+/** @param {readonly string[]} days as the API names them @param {'long' | 'short'} [length] */
+export const weekdayList = (days, length) => new Intl.ListFormat(locale)
+  .format(weekdays.flatMap((each, at) => (days.includes(each) ? [weekday(at + 1, length)] : [])));
+
 /**
  * Formats a date with its year, for periods that last months.
  * @param {Date} moment

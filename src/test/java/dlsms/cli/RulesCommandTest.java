@@ -21,7 +21,8 @@ class RulesCommandTest {
     private static final String RULES = """
             [{"branch": "Main Library", "slots": "13:00-18:00; 8:00-13:00", "groups_excluded": ""},
              {"branch": "Main Library", %s, "reservation_needed": true, "explanation": "Exam weeks"},
-             {"branch": "Main Library", "first_day": "2027-06-14", "last_day": "2027-07-09", "minutes_max": 300}]
+             {"branch": "Main Library", "first_day": "2027-06-14", "last_day": "2027-07-09", "minutes_max": 300},
+             {"branch": "Main Library", "weekdays": ["SUNDAY", "SATURDAY"], "minutes_max": 200}]
             """.formatted(WINTER);
 
     @TempDir
@@ -39,7 +40,8 @@ class RulesCommandTest {
                             "Main Library all all all slots=\"08:00-13:00, 13:00-18:00\" groups_excluded=\"\"",
                             "Main Library all all 2027-01-18 to 2027-02-12 explanation=\"Exam weeks\""
                                     + " reservation_needed=true",
-                            "Main Library all all 2027-06-14 to 2027-07-09 minutes_max=300");
+                            "Main Library all all 2027-06-14 to 2027-07-09 minutes_max=300",
+                            "Main Library all all SATURDAY,SUNDAY minutes_max=200");
 
             String saved = node.type("rules", "list", "--json").out();
             typed(node, "set", "{\"branch\": \"Main Library\", " + WINTER + "}");

@@ -141,6 +141,30 @@ class OldClientsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3", "0.4"})
+    void rulesForWeekdaysAreNeitherListedNorReplaced(String release) throws IOException {
+        try (var node = start(OldClients.of(release))) {
+            var staff = JsonCalls.staff(node);
+            staff.ok("POST /v1/bookingRules:set", "{'minutes_max':60, 'limits_for_desk_staff':true}");
+            staff.ok("POST /v1/bookingRules:set", "{'weekdays':['SUNDAY'], 'minutes_max':30, 'gap_minutes':5}");
+            JsonObject before = staff.get("/v1/bookingRules");
+
+            JsonObject listed = json(node.send(old(staff.request("/v1/bookingRules")), ofText()));
+            assertThat(listed.keySet()).containsExactly("booking_rules");
+            assertThat(listed.getAsJsonArray("booking_rules"))
+                    .singleElement()
+                    .asString()
+                    .contains("\"minutes_max\":60");
+            String changed =
+                    listed.getAsJsonArray("booking_rules").get(0).toString().replace(":60", ":70");
+            node.send(post(old(staff.request("/v1/bookingRules:set")), changed), ofText());
+
+            assertThat(staff.get("/v1/bookingRules"))
+                    .hasToString(before.toString().replace(":60", ":70"));
+        }
+    }
+
     @Test
     void hiddenRulesAreKeptInAnySpellingOfTheScope() throws IOException {
         try (var node = start(OldClients.of("0.3"))) {

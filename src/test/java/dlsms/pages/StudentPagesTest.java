@@ -13,9 +13,16 @@ import dlsms.core.seat.BookingRule;
 import dlsms.integration.auth.ActionLink;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
 import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
@@ -269,6 +276,45 @@ class StudentPagesTest {
         browser.press("button.chip:last-of-type");
         browser.press(".any .main");
         browser.await(".mine", "Seat 43");
+    }
+
+    @Test
+    @Tier.Release
+    void slotsOfTheChosenWeekdayAreOfferedAndExplained() {
+        alice.staff("/v1/bookingRules:set", "{\"slots\":\"08:00-13:00, 13:00-18:00\"}");
+        alice.staff("/v1/bookingRules:set", "{\"weekdays\":[\"SATURDAY\",\"SUNDAY\"],\"slots\":\"09:00-14:00\"}");
+        LocalDate saturday = LocalDate.ofInstant(alice.node.one.clock.now(), ZoneOffset.UTC)
+                .plusDays(1)
+                .with(TemporalAdjusters.next(DayOfWeek.SATURDAY));
+        alice.signIn("/");
+        browser.press(".when");
+        browser.press("select[name=day] option[value='%s']".formatted(saturday.plusDays(2)));
+        browser.await("select[name=start]", "8:00");
+        browser.press("select[name=day] option[value='%s']".formatted(saturday));
+        browser.await("select[name=start]", "9:00");
+        assertThat(browser.texts("select[name=start] option")).hasSize(1);
+        browser.open(alice.node.uri("/#me"));
+        browser.await(".me", "In effect on Saturday and Sunday.");
+        browser.await(".me", "08:00–13:00");
+        browser.ask("document.querySelector('.me .rules').scrollIntoView({block: 'center'})");
+        alice.check("weekday-rules");
+    }
+
+    @Test
+    @Tier.Release
+    void whereNobodyCanReserveThePageOffersToSitDown() throws IOException {
+        alice.staff("/v1/bookingRules:set", Files.readString(Path.of("docs/using/rules/sitting-down-only.json")));
+        alice.signIn("/");
+        browser.await(".dock", "Seats can’t be reserved here.");
+        browser.awaitNo(".dock .main");
+        alice.check("sitting-only");
+        browser.press("li[data-seat='41'] button");
+        browser.await(".sheet .main", "Sit here until");
+        browser.press(".sheet .main");
+        browser.await(".mine", "Seat 41");
+        browser.open(alice.node.uri("/#me"));
+        browser.await(".me", "Seats can’t be reserved here.");
+        assertThat(browser.texts(".me .rules").toString()).doesNotContain("Check in within", "desk staff");
     }
 
     /** A limit at its maximum value restricts nobody, so the page omits it. */

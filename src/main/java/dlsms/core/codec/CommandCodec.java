@@ -1,5 +1,6 @@
 package dlsms.core.codec;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
@@ -7,6 +8,7 @@ import dlsms.engine.node.NodeTooOldException;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.Membership;
 import dlsms.wire.command.Command;
+import java.util.HexFormat;
 
 /** Encodes and decodes the requests in the log. Thread-safe. */
 public final class CommandCodec {
@@ -19,6 +21,9 @@ public final class CommandCodec {
     public static byte[] encode(Request request) {
         var command =
                 Command.newBuilder().setRequestId(request.requestId()).setActor(ValueCodec.encode(request.actor()));
+        if (!request.inputHash().isEmpty()) {
+            command.setInputHash(ByteString.copyFrom(HexFormat.of().parseHex(request.inputHash())));
+        }
         CommandEncoder.put(command, request.command());
         return command.build().toByteArray();
     }
@@ -33,7 +38,10 @@ public final class CommandCodec {
         try {
             Command decoded = Command.parseFrom(command);
             return new Request(
-                    decoded.getRequestId(), ValueCodec.decode(decoded.getActor()), CommandDecoder.decode(decoded));
+                    decoded.getRequestId(),
+                    ValueCodec.decode(decoded.getActor()),
+                    CommandDecoder.decode(decoded),
+                    HexFormat.of().formatHex(decoded.getInputHash().toByteArray()));
         } catch (InvalidProtocolBufferException e) {
             throw new CorruptDataException("a command of " + command.length + " bytes can't be decoded", e);
         }

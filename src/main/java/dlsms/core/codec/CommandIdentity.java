@@ -29,10 +29,10 @@ public final class CommandIdentity {
      *
      * @param encoded the whole request as it is stored in the log
      */
-    public static byte[] of(byte[] encoded, SeatCommand command) {
-        // Most commands need no re-encoding: their bytes directly follow the request id and the actor.
-        return variesBetweenAttempts(command)
-                ? withoutVaryingParts(command)
+    public static byte[] of(byte[] encoded, Request request) {
+        // Most commands need no re-encoding: their bytes are all that follows the request id and the actor.
+        return variesBetweenAttempts(request.command()) || !request.inputHash().isEmpty()
+                ? withoutVaryingParts(request.command())
                 : Arrays.copyOfRange(encoded, bodyOffset(encoded), encoded.length);
     }
 

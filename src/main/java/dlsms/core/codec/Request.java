@@ -7,5 +7,12 @@ import dlsms.core.seat.command.SeatCommand;
  * A command in the log, with its caller.
  *
  * @param requestId chosen by the caller so that a retry is applied only once; may be empty
+ * @param inputHash a hash of what the caller sent, in hexadecimal, or empty. It identifies a retry that the node has
+ *     resolved to another command, because the state has changed since the first attempt
  */
-public record Request(String requestId, Actor actor, SeatCommand command) {}
+public record Request(String requestId, Actor actor, SeatCommand command, String inputHash) {
+
+    public Request(String requestId, Actor actor, SeatCommand command) {
+        this(requestId, actor, command, "");
+    }
+}

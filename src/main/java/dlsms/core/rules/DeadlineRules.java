@@ -6,6 +6,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.value.Behaviour;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -56,6 +57,9 @@ final class DeadlineRules {
     }
 
     private static Optional<Outcome.Rejected> tooLateToReserve(BookingRules rules, RuledRequest asked) {
+        if (rules.allowOnlySittingDown() && asked.context().has(Behaviour.SITTING_DOWN_ONLY_REFUSAL)) {
+            return Optional.of(Refusal.ONLY_SITTING_DOWN.rejected());
+        }
         Instant askedAt = asked.path() == BookingPath.DRAW ? DailyDraw.requestTime(asked) : asked.now();
         if (rules.isOn(BookingRule.RESERVE_BEFORE_DAYS)) {
             int days = rules.get(BookingRule.RESERVE_BEFORE_DAYS);

@@ -68,6 +68,11 @@ public record BookingRules(
         return positive(flag).isPresent();
     }
 
+    /** Returns whether every start is either too late or too early to reserve, so that users can only sit down. */
+    public boolean allowOnlySittingDown() {
+        return isOn(BookingRule.ONLY_FOR_NOW) && isOn(BookingRule.RESERVE_BEFORE_MINUTES);
+    }
+
     /** Returns the rule's string value, or empty if the rule is not set or is disabled by an empty string. */
     public Optional<String> text(BookingRule rule) {
         return Optional.ofNullable(terms.texts().get(rule)).filter(text -> !text.isEmpty());

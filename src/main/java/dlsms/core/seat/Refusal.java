@@ -274,7 +274,9 @@ public enum Refusal {
     /** The request id was already used for a different request. */
     REQUEST_ID_REUSED(Kind.EXISTS, "Request ID was already used for another request"),
     /** A capacity limit has been reached. Reports the limit's name in {@link Policy} and its value. */
-    LIMIT_REACHED(Kind.EXHAUSTED, "Limit reached: %s is %s");
+    LIMIT_REACHED(Kind.EXHAUSTED, "Limit reached: %s is %s"),
+    /** The rules leave no time at which a seat can be reserved. */
+    ONLY_SITTING_DOWN(Kind.PRECONDITION, "Seats can't be reserved here: sit down at a free one");
 
     private final Kind kind;
     private final String text;

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -70,11 +71,11 @@ final class RequestDeduplicator {
         table.forget(stampMicros, SECONDS_KEPT);
         int actor = request.actor().user().value();
         int hash = hash(actor, request.requestId());
-        byte[] commandHash = commandHash(encoded, request.command());
+        byte[] commandHash = commandHash(encoded, request);
         Optional<RememberedRequest> first = find(hash, actor, request.requestId());
         if (first.isPresent()) {
             RememberedRequest before = first.get();
-            return Arrays.equals(before.commandHash(), commandHash)
+            return hasCommand(before, commandHash) || hasInput(before, request.inputHash())
                     ? SeatAnswer.decode(before.answer())
                     : new SeatAnswer(Refusal.REQUEST_ID_REUSED.rejected(), position);
         }
@@ -104,6 +105,23 @@ final class RequestDeduplicator {
     Optional<SeatAnswer> answerTo(UserId user, String requestId) {
         return find(hash(user.value(), requestId), user.value(), requestId)
                 .map(request -> SeatAnswer.decode(request.answer()));
+    }
+
+    /** Like {@link #answerTo(UserId, String)}, but only if the request had this input hash. */
+    Optional<SeatAnswer> answerTo(UserId user, String requestId, String inputHash) {
+        return find(hash(user.value(), requestId), user.value(), requestId)
+                .filter(request -> hasInput(request, inputHash))
+                .map(request -> SeatAnswer.decode(request.answer()));
+    }
+
+    private static boolean hasCommand(RememberedRequest request, byte[] commandHash) {
+        return Arrays.equals(request.commandHash(), 0, COMMAND_HASH_BYTES, commandHash, 0, COMMAND_HASH_BYTES);
+    }
+
+    private static boolean hasInput(RememberedRequest request, String inputHash) {
+        byte[] stored = request.commandHash();
+        return !inputHash.isEmpty()
+                && inputHash.equals(HexFormat.of().formatHex(stored, COMMAND_HASH_BYTES, stored.length));
     }
 
     private Optional<RememberedRequest> find(int hash, int actor, String requestId) {
@@ -145,7 +163,12 @@ final class RequestDeduplicator {
                 .getInt();
     }
 
-    private byte[] commandHash(byte[] encoded, SeatCommand command) {
-        return Arrays.copyOf(sha256.digest(CommandIdentity.of(encoded, command)), COMMAND_HASH_BYTES);
+    /** Returns the hash of the command, followed by the request's input hash if it has one. */
+    private byte[] commandHash(byte[] encoded, Request request) {
+        byte[] input = HexFormat.of().parseHex(request.inputHash());
+        return ByteBuffer.allocate(COMMAND_HASH_BYTES + input.length)
+                .put(sha256.digest(CommandIdentity.of(encoded, request)), 0, COMMAND_HASH_BYTES)
+                .put(input)
+                .array();
     }
 }

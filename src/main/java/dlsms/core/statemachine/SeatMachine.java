@@ -320,6 +320,11 @@ public final class SeatMachine implements StateMachine {
         return requestIds.answerTo(user, requestId).map(SeatAnswer::outcome);
     }
 
+    /** Like {@link #outcomeOf(UserId, String)}, but only if the request had this input hash. */
+    public Optional<Outcome> outcomeOf(UserId user, String requestId, String inputHash) {
+        return requestIds.answerTo(user, requestId, inputHash).map(SeatAnswer::outcome);
+    }
+
     /**
      * Returns a log index since which the branch's seats and reservations have not changed. Nodes of a cluster with the
      * same version show the same seats as taken, except for seats that become free as time passes. The version may

@@ -8,7 +8,8 @@ import dlsms.engine.raft.LogPosition;
  *
  * @param actor the caller; request ids are separate for each caller
  * @param idHash hash of actor and request id
- * @param commandHash distinguishes a retry from a different command with the same id
+ * @param commandHash distinguishes a retry from a different command with the same id. The request's input hash, if it
+ *     has one, is appended
  * @param answer the encoded answer
  * @param position position of the applied entry
  * @param stampMicros time stamp of that entry

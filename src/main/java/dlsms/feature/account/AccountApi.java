@@ -166,7 +166,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                                 request.getUser(),
                                 user -> assignment(incoming, user, changed)
                                         .thenCompose(given -> given.then(assignment -> accounts.change(
-                                                incoming.call("").because(request.getReason()),
+                                                incoming.resolving(request).because(request.getReason()),
                                                 user,
                                                 change(changed, assignment)))))),
                 AccountApi::user);

@@ -1,9 +1,14 @@
 package dlsms.feature.account;
 
+import dlsms.core.seat.Application;
+import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.Loan;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
 import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.SeatState;
@@ -136,8 +141,8 @@ public final class Accounts {
         return gateway.read(
                         call,
                         state -> state.userByStudentId(reference.substring(STUDENT.length()))
-                                .or(() -> changedByFirstAttempt(call))
                                 .map(User::id)
+                                .or(() -> userOfFirstAttempt(call))
                                 .filter(call.actor()::mayAskFor))
                 .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
                         .orElseGet(() -> !call.actor().rights().isNone()
@@ -151,13 +156,25 @@ public final class Accounts {
         return resolve(call, reference).thenCompose(result -> result.then(next));
     }
 
-    /** A retry must find its account even if the first attempt has erased it or changed its student ID. */
-    private Optional<User> changedByFirstAttempt(Call call) {
+    /** A retry must find its account even if that has been erased, or has got another student ID, since. */
+    private Optional<UserId> userOfFirstAttempt(Call call) {
         return gateway.machine()
                 .outcomeOf(call.actor().user(), call.requestId())
-                .flatMap(outcome -> outcome instanceof Outcome.Changed changed && changed.record() instanceof User user
-                        ? Optional.of(user)
-                        : Optional.empty());
+                .flatMap(Accounts::userOf);
+    }
+
+    private static Optional<UserId> userOf(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Changed(User user) -> Optional.of(user.id());
+            case Outcome.Changed(DrawEntry entry) -> Optional.of(entry.user());
+            case Outcome.Changed(Loan loan) -> Optional.of(loan.user());
+            case Outcome.Changed(Application application) -> Optional.of(application.user());
+            case Outcome.Reserved(Reservation made) -> Optional.of(made.user());
+            case Outcome.ReservedSeveral(List<Reservation> made) ->
+                made.stream().findFirst().map(Reservation::user);
+            case Outcome.WaitlistJoined(WaitlistEntry entry) -> Optional.of(entry.user());
+            default -> Optional.empty();
+        };
     }
 
     private static Result<UserId> bad(String text) {

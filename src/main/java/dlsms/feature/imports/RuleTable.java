@@ -16,30 +16,36 @@ import dlsms.integration.sheet.SheetReader;
 import dlsms.integration.sheet.TimeCells;
 import dlsms.service.Problem;
 import dlsms.service.Result;
+import java.time.DayOfWeek;
+import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A spreadsheet of booking rules. Each row sets one rule for a place, a group and a date range. Not thread-safe. */
+/** A spreadsheet of booking rules. Each row sets one rule for a place, a group and some days. Not thread-safe. */
 final class RuleTable {
 
     private static final Column RULE = Column.of("rule", "Regel", "规则");
     private static final Column VALUE = Column.of("value", "Wert", "值");
     private static final Column EXPLANATION = Column.of("explanation", "Erklärung", "Begründung", "说明");
+    private static final Column WEEKDAYS = Column.of("weekdays", "Weekday", "Wochentage", "Wochentag", "星期");
+
+    /** The columns that say where a rule applies, without the weekdays, which files of release 0.4 don't have. */
     private static final List<Column> TARGET =
             List.of(SeatTable.BRANCH, SeatTable.AREA, PeopleColumns.GROUP, DayRangeCells.FIRST, DayRangeCells.LAST);
 
     static final TableSource SOURCE = new TableSource(
             "BOOKING_RULES",
             new SheetReader(
-                    Stream.concat(TARGET.stream(), Stream.of(RULE, VALUE, EXPLANATION))
+                    Stream.concat(TARGET.stream(), Stream.of(RULE, VALUE, EXPLANATION, WEEKDAYS))
                             .toList(),
                     RULE),
             line -> RemarkLines.isOne(line, RULE));
@@ -56,10 +62,10 @@ final class RuleTable {
     private Optional<SheetFile.Line> previous = Optional.empty();
 
     /** The place, group and days to which a set of rules applies. */
-    record Target(Scope scope, Optional<RuleTerms.Days> days) {
+    record Target(Scope scope, Optional<RuleTerms.Days> days, List<DayOfWeek> weekdays) {
 
         static Target of(BookingRules rules) {
-            return new Target(rules.scope(), rules.terms().days());
+            return new Target(rules.scope(), rules.terms().days(), rules.terms().weekdays());
         }
 
         String title() {
@@ -67,7 +73,8 @@ final class RuleTable {
                     + (scope.area().isEmpty() ? "" : ", " + scope.area())
                     + (scope.group().isEmpty() ? "" : ", group " + scope.group())
                     + days.map(range -> ", " + range.first() + " to " + range.last())
-                            .orElse("");
+                            .orElse("")
+                    + (weekdays.isEmpty() ? "" : ", on " + cell(weekdays));
         }
     }
 
@@ -125,6 +132,7 @@ final class RuleTable {
         var terms = new RuleTerms(
                 texts,
                 days(line),
+                weekdays(line),
                 cells.text(line, EXPLANATION, TextRule.EXPLANATION).orElse(""));
         var typed = new SetBookingRules(scope(line), values, terms);
         return cells.problemCount() == problems ? checked(line, typed) : Optional.empty();
@@ -164,6 +172,24 @@ final class RuleTable {
                                 dates.day(line, DayRangeCells.LAST).map(last -> new RuleTerms.Days(first, last)));
     }
 
+    private List<DayOfWeek> weekdays(SheetFile.Line line) {
+        String cell = line.cell(WEEKDAYS);
+        if (cell.isEmpty()) {
+            return List.of();
+        }
+        List<DayOfWeek> days = TimeCells.weekdays(cell);
+        if (days.isEmpty()) {
+            cells.problem(line, WEEKDAYS, "'" + cell + "' must be days of the week, such as Saturday, Sunday");
+        }
+        return days;
+    }
+
+    private static String cell(List<DayOfWeek> weekdays) {
+        return weekdays.stream()
+                .map(day -> day.getDisplayName(TextStyle.FULL, Locale.ENGLISH))
+                .collect(Collectors.joining(", "));
+    }
+
     private Scope scope(SheetFile.Line line) {
         String branch = line.cell(SeatTable.BRANCH);
         if (branch.isEmpty() && hasSeenBranch) { // as with merged cells
@@ -183,7 +209,7 @@ final class RuleTable {
 
     /** Finds a cell that may be merged with the one above. Reading it as empty would apply the rule too widely. */
     private static Optional<Column> emptiedCell(SheetFile.Line above, SheetFile.Line line) {
-        List<Column> changed = TARGET.stream()
+        List<Column> changed = Stream.concat(TARGET.stream(), Stream.of(WEEKDAYS))
                 .filter(column -> !line.cell(column).equals(above.cell(column)))
                 .toList();
         return changed.stream().map(line::cell).allMatch(String::isEmpty)
@@ -196,7 +222,7 @@ final class RuleTable {
         Scope scope = storedNames.computeIfAbsent(
                 rule.scope(),
                 typed -> job.read(state -> state.places().find(typed).orElse(typed)));
-        var target = new Target(scope, rule.terms().days());
+        var target = new Target(scope, rule.terms().days(), rule.terms().weekdays());
         cells.once(line, RULE, target + Column.key(line.cell(RULE)));
         RuleSet earlier = sets.getOrDefault(target, new RuleSet(line.row(), rule));
         var values = new TreeMap<>(earlier.command().values());
@@ -211,7 +237,8 @@ final class RuleTable {
         if (explanations.size() > 1) {
             cells.problem(line, EXPLANATION, "an earlier row for " + target.title() + " has another explanation");
         }
-        var terms = new RuleTerms(texts, target.days(), explanations.isEmpty() ? "" : explanations.getFirst());
+        var terms = new RuleTerms(
+                texts, target.days(), target.weekdays(), explanations.isEmpty() ? "" : explanations.getFirst());
         sets.put(target, new RuleSet(earlier.row(), new SetBookingRules(scope, values, terms)));
     }
 
@@ -237,11 +264,12 @@ final class RuleTable {
         return all;
     }
 
-    /** Returns the titles and rows of an export. */
+    /** Returns the titles and rows of an export. The last column, for weekdays, is there only if a rule has some. */
     static List<List<String>> rows(List<BookingRules> all) {
         List<List<String>> rows = new ArrayList<>(List.of(SOURCE.reader().names()));
         var generalFirst = Comparator.comparing(BookingRules::scope)
-                .thenComparing(set -> set.terms().days().isPresent());
+                .thenComparing(set -> set.terms().days().isPresent())
+                .thenComparing(set -> !set.terms().weekdays().isEmpty());
         for (BookingRules set : all.stream().sorted(generalFirst).toList()) {
             Scope scope = set.scope();
             RuleTerms terms = set.terms();
@@ -256,8 +284,13 @@ final class RuleTable {
                             last,
                             rule,
                             value,
-                            terms.explanation())));
+                            terms.explanation(),
+                            cell(terms.weekdays()))));
         }
-        return rows;
+        boolean hasWeekdays =
+                all.stream().anyMatch(set -> !set.terms().weekdays().isEmpty());
+        return hasWeekdays
+                ? rows
+                : rows.stream().map(row -> row.subList(0, row.size() - 1)).toList();
     }
 }

@@ -107,7 +107,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     public void retryMessages(RetryMessagesRequest request, StreamObserver<RetryMessagesResponse> to) {
         Replies.send(
                 to,
-                incoming -> queues.retry(incoming.call("")),
+                incoming -> queues.retry(incoming.resolving(request)),
                 count -> RetryMessagesResponse.newBuilder().setMessages(count).build());
     }
 
@@ -144,7 +144,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 request.hasToken() ? Optional.of(request.getToken()) : Optional.empty());
         Replies.send(
                 to,
-                incoming -> queues.set(incoming.call(""), wanted),
+                incoming -> queues.set(incoming.resolving(request), wanted),
                 webhook -> webhook(webhook).setSecret(webhook.secret()).build());
     }
 
@@ -152,8 +152,8 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     public void deleteWebhook(DeleteWebhookRequest request, StreamObserver<Empty> to) {
         Replies.send(
                 to,
-                incoming -> queues.remove(incoming.call(""), request.getWebhook()),
-                webhook -> Empty.getDefaultInstance());
+                incoming -> queues.remove(incoming.resolving(request), request.getWebhook()),
+                name -> Empty.getDefaultInstance());
     }
 
     @Override
@@ -169,7 +169,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
         Replies.send(
                 to,
                 incoming -> Convert.instant("from_time", request.getFromTime())
-                        .then(from -> queues.replay(incoming.call(""), request.getWebhook(), from)),
+                        .then(from -> queues.replay(incoming.resolving(request), request.getWebhook(), from)),
                 replayed -> {
                     var response = ReplayWebhookResponse.newBuilder().setMessages(replayed.messages());
                     replayed.next().map(Convert::timestamp).ifPresent(response::setNextTime);

@@ -144,13 +144,20 @@ public final class MessageQueues {
                     Webhook webhook =
                             request.webhook(replaced, gateway.machine().level(), gateway.now());
                     return gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook);
-                }));
+                }))
+                // A retry has made a secret of its own, which was not stored.
+                .thenCompose(result -> result.basis().replayed()
+                        ? result.thenShow(unused -> find(call.here(result.index()), request.name()))
+                        : CompletableFuture.completedFuture(result));
     }
 
-    public CompletableFuture<Result<Webhook>> remove(Call call, String name) {
-        return find(call, name)
+    /** Removes a webhook, and returns its name. */
+    public CompletableFuture<Result<String>> remove(Call call, String name) {
+        CompletableFuture<Result<String>> attempt = find(call, name)
                 .thenCompose(result -> result.then(
-                        webhook -> gateway.propose(call, new MessagingCommand.RemoveWebhook(name), answer -> webhook)));
+                        webhook -> gateway.propose(call, new MessagingCommand.RemoveWebhook(name), answer -> name)));
+        return gateway.orFirstOutcome(
+                call, attempt, first -> CompletableFuture.completedFuture(first.map(outcome -> name)));
     }
 
     private CompletableFuture<Result<Webhook>> find(Call call, String name) {
@@ -212,7 +219,8 @@ public final class MessageQueues {
         CompletableFuture<Result<Integer>> queued = CompletableFuture.completedFuture(Result.ok(0));
         for (int at = 0; at < repeated.size(); at += MESSAGES_PER_ENTRY_MAX) {
             List<PersonalNotice> part = repeated.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, repeated.size()));
-            queued = queued.thenCompose(before -> before.then(count -> queue(call, name, part)));
+            Call step = at == 0 ? call : call.part(Integer.toString(at)).withInputHash(call.inputHash());
+            queued = queued.thenCompose(before -> before.then(count -> queue(step, name, part)));
         }
         return queued.thenApply(result -> result.map(count -> new Replayed(repeated.size(), next)));
     }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 /**
  * What all users of one group see of an area on one day. Immutable.
  *
- * @param later the rules of the coming days on which they change
+ * @param ruleDay the day whose rules apply now
+ * @param later the rules of the days, from today on, on which they change
  * @param otherAreas the rules of the branch's areas in which they differ from {@code rules}
  */
 record PlaceView(
@@ -22,6 +23,7 @@ record PlaceView(
         Scope area,
         Calendar calendar,
         LocalDate today,
+        LocalDate ruleDay,
         RuleBook.InEffect rules,
         SortedMap<LocalDate, RuleBook.InEffect> later,
         List<BookingRules> otherAreas) {
@@ -33,10 +35,11 @@ record PlaceView(
     static PlaceView of(SeatState state, PlaceCatalogue catalogue, Scope scope, Instant now) {
         Calendar calendar = state.calendars().at(scope.of(""));
         LocalDate today = calendar.day(now);
-        RuleBook.InEffect rules = state.rules().asked(scope, today);
+        LocalDate ruleDay = state.rules().day(scope, now);
+        RuleBook.InEffect rules = state.rules().asked(scope, ruleDay);
         var later = new TreeMap<LocalDate, RuleBook.InEffect>();
         RuleBook.InEffect before = rules;
-        for (int days = 1; days < DAYS; days++) {
+        for (int days = 0; days < DAYS; days++) {
             RuleBook.InEffect then = state.rules().asked(scope, today.plusDays(days));
             if (!then.sources().equals(before.sources())) {
                 later.put(today.plusDays(days), then);
@@ -45,10 +48,16 @@ record PlaceView(
         }
         List<BookingRules> otherAreas = catalogue
                 .areasOf(scope.branch())
-                .map(other -> state.rules().asked(other.of(scope.group()), today))
+                .map(other -> state.rules()
+                        .asked(other.of(scope.group()), state.rules().day(other, now)))
                 .filter(other -> !other.sources().equals(rules.sources()))
                 .map(RuleBook.InEffect::rules)
                 .toList();
-        return new PlaceView(catalogue, scope.of(""), calendar, today, rules, later, otherAreas);
+        return new PlaceView(catalogue, scope.of(""), calendar, today, ruleDay, rules, later, otherAreas);
+    }
+
+    /** Returns whether the view is still of the current day. */
+    boolean isCurrent(SeatState state, Instant now) {
+        return today.equals(calendar.day(now)) && ruleDay.equals(state.rules().day(area, now));
     }
 }

@@ -35,7 +35,7 @@ final class PlaceViews {
     /** @param scope the area and the user group */
     PlaceView of(SeatState state, Scope scope, Instant now) {
         PlaceView view = views.get(scope);
-        if (view == null || !view.today().equals(view.calendar().day(now))) {
+        if (view == null || !view.isCurrent(state, now)) {
             view = PlaceView.of(state, catalogue, scope, now);
         }
         views.putLast(scope, view);

@@ -162,7 +162,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     public void arrive(ArriveRequest request, StreamObserver<ArriveResponse> to) {
         Replies.send(
                 to,
-                incoming -> screens.arrive(incoming.call(""), request.getTicket())
+                incoming -> screens.arrive(incoming.resolving(request), request.getTicket())
                         .thenApply(result -> result.map(there -> there.stream()
                                 .map(each -> ReservationMessages.forCaller(
                                         each, incoming.read().actor()))

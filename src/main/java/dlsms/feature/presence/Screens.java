@@ -142,11 +142,17 @@ public final class Screens {
     /** Checks the caller in for the reservations that were due when they scanned the screen. */
     public CompletableFuture<Result<List<Reservations.Detail>>> arrive(Call call, String ticket) {
         UserId user = call.actor().user();
-        return Proofs.valid(codes.checkTicket(ticket, call.from(), gateway.now()))
+        CompletableFuture<Result<List<Reservation>>> attempt = Proofs.valid(
+                        codes.checkTicket(ticket, call.from(), gateway.now()))
                 .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
                         .thenCompose(read -> read.then(
                                 live -> gateway.runAsync(() -> Proofs.recent(gateway, user, live, scan.time()))
-                                        .thenCompose(recent -> arrive(call, scan, recent)))))
+                                        .thenCompose(recent -> arrive(call, scan, recent)))));
+        return gateway.orFirstOutcome(
+                        call,
+                        attempt,
+                        first -> CompletableFuture.completedFuture(
+                                first.map(outcome -> ((Outcome.ReservedSeveral) outcome).reservations())))
                 .thenCompose(there -> gateway.readAfter(
                         call,
                         there,

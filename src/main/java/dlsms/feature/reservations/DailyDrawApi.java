@@ -5,6 +5,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.feature.account.Accounts;
+import dlsms.service.Call;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
@@ -55,13 +56,14 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
 
     private CompletableFuture<Result<DailyDraws.Entered>> enter(
             CallContext incoming, SeatWish wish, EnterDailyDrawRequest request) {
+        Call call = incoming.resolving(request);
         return Result.each(request.getWeekdaysList(), DailyDrawApi::weekday)
                 .then(weekdays -> rooms.invite(
-                        incoming.read(),
+                        call,
                         wish.user(),
                         new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                        party ->
-                                draws.enter(incoming.call(""), new DrawCommand.EnterDraw(wish.with(party), weekdays))));
+                        party -> draws.enter(call, new DrawCommand.EnterDraw(wish.with(party), weekdays)),
+                        first -> draws.entered(call, first)));
     }
 
     private static Result<DayOfWeek> weekday(int number) {

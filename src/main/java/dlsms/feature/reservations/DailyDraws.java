@@ -3,6 +3,7 @@ package dlsms.feature.reservations;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.DrawResult;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
@@ -12,6 +13,7 @@ import dlsms.core.seat.state.DrawBook;
 import dlsms.core.seat.state.SeatIndex;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.SeatAnswer;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -75,8 +77,12 @@ public final class DailyDraws {
     }
 
     private CompletableFuture<Result<Entered>> change(Call call, DrawCommand command) {
-        return gateway.change(call, command, DrawEntry.class)
-                .thenCompose(written -> gateway.readAfter(call, written, Entered::of));
+        return gateway.propose(call, command, SeatAnswer::outcome).thenCompose(written -> entered(call, written));
+    }
+
+    CompletableFuture<Result<Entered>> entered(Call call, Result<Outcome> written) {
+        return gateway.readAfter(
+                call, written.map(outcome -> (DrawEntry) ((Outcome.Changed) outcome).record()), Entered::of);
     }
 
     CompletableFuture<Result<Own>> ofUser(Call call, UserId user) {

@@ -102,7 +102,20 @@ public final class Proofs {
                 .thenApply(result -> result.flatMap(found -> found.filter(
                                 each -> Presence.of(each.rules()) != Presence.NONE)
                         .map(each -> code.isBlank() ? Result.ok(each.byAddress(call.from())) : check(call, code, each))
-                        .orElseGet(() -> Result.ok(Optional.empty()))));
+                        .orElseGet(() -> Result.ok(Optional.empty()))))
+                .thenCompose(result -> !result.isRefusal()
+                                || code.isBlank()
+                                || call.requestId().isEmpty()
+                        ? CompletableFuture.completedFuture(result)
+                        : unlessRetry(call, result));
+    }
+
+    /** A code may have expired since the first attempt. A retry needs no proof, as it gets that attempt's answer. */
+    private CompletableFuture<Result<Optional<Proof>>> unlessRetry(Call call, Result<Optional<Proof>> refused) {
+        return gateway.read(
+                        call.here(refused.index()),
+                        state -> gateway.machine().outcomeOf(call.actor().user(), call.requestId()))
+                .thenApply(read -> read.flatMap(first -> first.isPresent() ? Result.ok(Optional.empty()) : refused));
     }
 
     private Result<Optional<Proof>> check(Call call, String code, Target target) {

@@ -2,6 +2,7 @@ package dlsms.feature.reservations;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.SeatWish;
@@ -11,6 +12,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.feature.account.Accounts;
+import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -115,12 +117,14 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                             .thenApply(tried ->
                                     tried.map(detail -> ReservationMessages.ofTrial(detail, trial.entered())))));
         }
+        Call call = form.guests().isEmpty() ? incoming.call("") : incoming.resolving(request);
         return rooms.invite(
-                        incoming.read(),
+                        call,
                         user,
                         form,
-                        party -> reservations.reserve(
-                                incoming.call("").because(request.getReason()), command.apply(party)))
+                        party -> reservations.reserve(call.because(request.getReason()), command.apply(party)),
+                        first -> CompletableFuture.completedFuture(
+                                first.map(outcome -> ((Outcome.Reserved) outcome).reservation())))
                 .thenCompose(written -> reservations.detailed(incoming.read(), written))
                 .thenApply(written -> written.map(ReservationMessages::of));
     }
@@ -144,13 +148,15 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     private CompletableFuture<Result<SeveralReservations.Fitted>> reserveAny(
             CallContext incoming, SeatWish wish, ReserveAnySeatRequest request) {
         int together = request.getTogether() == 0 ? 1 : request.getTogether();
+        Call call = request.getGuestsCount() == 0 ? incoming.call("") : incoming.resolving(request);
         return rooms.invite(
-                incoming.read(),
+                call,
                 wish.user(),
                 new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
                 party -> several.reserveAny(
-                        incoming.call("").because(request.getReason()),
-                        new SeatCommand.ReserveAny(wish.with(party), together, request.getJoinWaitlist())));
+                        call.because(request.getReason()),
+                        new SeatCommand.ReserveAny(wish.with(party), together, request.getJoinWaitlist())),
+                first -> several.fitted(call, first));
     }
 
     @Override
@@ -176,11 +182,13 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             List<SeatCommand.SeatTime> wanted,
             BatchCreateReservationsRequest request) {
         int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
+        Call call = incoming.resolving(request);
         return rooms.invite(
-                incoming.read(),
+                call,
                 user,
                 new Rooms.Form(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                party -> several.reserve(incoming.call(""), user, wanted, weeks, party));
+                party -> several.reserve(call, user, wanted, weeks, party),
+                first -> several.detailed(call, first));
     }
 
     private static Result<SeatCommand.SeatTime> seatTime(SeatTime wanted) {
@@ -326,8 +334,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         };
         write(
                 to,
-                incoming -> problem.then(
-                        kind -> reservations.reportProblem(incoming.call(""), id, kind, request.getCode())));
+                incoming -> problem.then(kind -> reservations.reportProblem(
+                        incoming.resolving(request.toBuilder().clearCode().build()), id, kind, request.getCode())));
     }
 
     @Override

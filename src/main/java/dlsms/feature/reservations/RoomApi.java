@@ -33,7 +33,7 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         var id = new ReservationId(request.getReservationId());
         Replies.send(
                 to,
-                incoming -> rooms.change(incoming.call(""), id, request.getPeople(), request.getGuestsList())
+                incoming -> rooms.change(incoming.resolving(request), id, request.getPeople(), request.getGuestsList())
                         .thenCompose(written -> reservations.detailed(incoming.read(), written)),
                 ReservationMessages::of);
     }

@@ -2,6 +2,7 @@ package dlsms.feature.reservations;
 
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Guest;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.ProfileField;
@@ -83,10 +84,18 @@ public final class Rooms {
     /** The party for a dry run, and its guests as the host entered them. */
     record Trial(PartyWish party, List<String> entered) {}
 
-    /** Finds the accounts of guests and runs a write that invites them, unless the host has invited one too often. */
+    /**
+     * Finds the accounts of guests and runs a write that invites them, unless the host has invited one too often.
+     *
+     * @param show turns the outcome of an earlier attempt into the result; see {@link Gateway#orFirstOutcome}
+     */
     <T> CompletableFuture<Result<T>> invite(
-            Call call, UserId host, Form form, Function<PartyWish, CompletableFuture<Result<T>>> write) {
-        return guests(call, host, form)
+            Call call,
+            UserId host,
+            Form form,
+            Function<PartyWish, CompletableFuture<Result<T>>> write,
+            Function<Result<Outcome>, CompletableFuture<Result<T>>> show) {
+        CompletableFuture<Result<T>> attempt = guests(call, host, form)
                 .thenCompose(result -> result.map(found -> entries(found, Party.NONE))
                         .then(guests -> invitations.limit(call, host, guests, () -> write.apply(form.with(guests)))))
                 .whenComplete((result, error) -> {
@@ -94,6 +103,7 @@ public final class Rooms {
                         LOG.info("event=room-question-answered");
                     }
                 });
+        return gateway.orFirstOutcome(call, attempt, show);
     }
 
     /**
@@ -208,6 +218,15 @@ public final class Rooms {
     }
 
     public CompletableFuture<Result<Reservation>> change(Call call, ReservationId id, int people, List<String> named) {
+        return gateway.orFirstOutcome(
+                call,
+                resolveAndChange(call, id, people, named),
+                first -> CompletableFuture.completedFuture(
+                        first.map(outcome -> (Reservation) ((Outcome.Changed) outcome).record())));
+    }
+
+    private CompletableFuture<Result<Reservation>> resolveAndChange(
+            Call call, ReservationId id, int people, List<String> named) {
         return gateway.read(call, state -> state.reservation(id))
                 .thenCompose(read -> read.then(room -> {
                     UserId host =

@@ -41,17 +41,14 @@ public final class SeveralReservations {
                         validate(wanted, weeks),
                         tooManyInvitations(wanted.size() * (long) weeks, party))
                 .then(valid -> gateway.read(call, state -> weekly(state, wanted, weeks)))
-                .thenCompose(result -> result.then(all -> gateway.propose(
-                        call,
-                        new SeatCommand.ReserveSeveral(user, all, party),
-                        Outcome.ReservedSeveral.class,
-                        Outcome.ReservedSeveral::reservations)))
-                .thenCompose(made -> gateway.readAfter(
-                        call,
-                        made,
-                        (state, reservations) -> reservations.stream()
-                                .map(each -> Reservations.detail(state, each))
-                                .toList()));
+                .thenCompose(result -> result.then(all ->
+                        gateway.propose(call, new SeatCommand.ReserveSeveral(user, all, party), SeatAnswer::outcome)))
+                .thenCompose(written -> detailed(call, written));
+    }
+
+    CompletableFuture<Result<List<Reservations.Detail>>> detailed(Call call, Result<Outcome> written) {
+        return gateway.readAfter(
+                call, written, (state, outcome) -> fitted(state, outcome).reservations());
     }
 
     /** The reservations of the seats that fit, or else the user's place on the waitlist. */
@@ -63,7 +60,11 @@ public final class SeveralReservations {
                         Inputs.between("together", command.together(), 1, SeatCommand.ReserveAny.TOGETHER_MAX),
                         tooManyInvitations(command.together(), command.wish().party()))
                 .then(valid -> gateway.propose(call, command, SeatAnswer::outcome))
-                .thenCompose(written -> gateway.readAfter(call, written, SeveralReservations::fitted));
+                .thenCompose(written -> fitted(call, written));
+    }
+
+    CompletableFuture<Result<Fitted>> fitted(Call call, Result<Outcome> written) {
+        return gateway.readAfter(call, written, (state, outcome) -> fitted(state, outcome));
     }
 
     private static Fitted fitted(SeatState state, Outcome outcome) {

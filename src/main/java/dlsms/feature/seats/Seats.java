@@ -27,14 +27,12 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -304,17 +302,13 @@ public final class Seats {
         if (details.equals(SeatChange.NONE)) {
             return add(call, command);
         }
-        String part = call.requestId().isEmpty()
-                ? ""
-                : UUID.nameUUIDFromBytes((call.requestId() + "details").getBytes(StandardCharsets.UTF_8))
-                        .toString();
         return validate(details)
                 .or(() -> gateway.tooNew(details.since()))
                 .<CompletableFuture<Result<SeatView>>>map(
                         failure -> CompletableFuture.completedFuture(Result.failed(failure)))
                 .orElseGet(() -> add(call, command)
-                        .thenCompose(result -> result.then(added ->
-                                change(call.as(part), added.seat().id(), details, SeatCommand.WhenReserved.REFUSE))));
+                        .thenCompose(result -> result.then(added -> change(
+                                call.part("details"), added.seat().id(), details, SeatCommand.WhenReserved.REFUSE))));
     }
 
     public CompletableFuture<Result<SeatView>> add(Call call, SeatCommand.AddSeat command) {

@@ -103,7 +103,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 incoming -> HoursMessages.week(request)
                         .then(week -> HoursMessages.special(request.getSpecialDaysList())
                                 .then(special -> settings.set(
-                                        incoming.call("").because(request.getReason()),
+                                        incoming.resolving(request).because(request.getReason()),
                                         scope,
                                         new OpeningSettings.Usual(request.getTimeZone(), week),
                                         special,
@@ -145,7 +145,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 incoming -> HoursMessages.dates("dates", request.getDatesList())
                         .then(dates -> settings.holidays()
                                 .close(
-                                        incoming.call(""),
+                                        incoming.resolving(request),
                                         scope,
                                         request.getFile().toByteArray(),
                                         dates,

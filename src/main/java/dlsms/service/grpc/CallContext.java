@@ -1,7 +1,9 @@
 package dlsms.service.grpc;
 
+import com.google.protobuf.Message;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.value.UserId;
+import dlsms.engine.hash.Sha256;
 import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
@@ -9,7 +11,10 @@ import dlsms.service.CallTimes;
 import dlsms.service.Result;
 import io.grpc.Context;
 import io.grpc.Deadline;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 public final class CallContext {
 
     static final Context.Key<CallContext> KEY = Context.key("dlsms-incoming");
+
+    private static final int INPUT_HASH_BYTES = 16;
 
     private final CallGuard.Admitted admitted;
     private final CallOrigin origin;
@@ -52,6 +59,20 @@ public final class CallContext {
         String id = requestId.isEmpty() ? terms.requestId() : requestId;
         Duration left = CallTimes.beforeEnd(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
         return new Call(admitted.actor(), id, left, terms.freshness(), context::isCancelled, origin.address());
+    }
+
+    /**
+     * Creates the {@link Call} for a write whose command depends on the state or the clock, so that a retry must be
+     * recognized by its request message. The message must not contain a password, because its hash is logged.
+     */
+    public Call resolving(Message request) {
+        Call call = call("");
+        if (call.requestId().isEmpty()) {
+            return call;
+        }
+        MessageDigest sha256 = Sha256.digest();
+        sha256.update(request.getDescriptorForType().getFullName().getBytes(StandardCharsets.UTF_8));
+        return call.withInputHash(HexFormat.of().formatHex(sha256.digest(request.toByteArray()), 0, INPUT_HASH_BYTES));
     }
 
     /** Returns whether the caller was signed out after the call began. */

@@ -4,7 +4,7 @@
  */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { ask } from '../api.js';
+import { allRules, ask } from '../api.js';
 import { count, say } from '../words.js';
 import { desk, glance, may, path } from './desk.js';
 
@@ -36,10 +36,10 @@ export async function loadAttention() {
     return;
   }
   const number = ++numbers.asked;
-  /** @type {[{reservations: import('./desk.js').Reservation[]}, {booking_rules: Schemas['BookingRules'][]}]} */
+  /** @type {[{reservations: import('./desk.js').Reservation[]}, Schemas['BookingRules'][]]} */
   const [{ reservations }, all] = await Promise.all([
-    may('manage') ? ask(`${path(branch)}/approvals`) : { reservations: [] }, ask('/v1/bookingRules')]);
-  const rules = all.booking_rules.filter((each) => !each.branch || each.branch === branch);
+    may('manage') ? ask(`${path(branch)}/approvals`) : { reservations: [] }, allRules()]);
+  const rules = all.filter((each) => !each.branch || each.branch === branch);
   /** @type {Schemas['AreaPresence'][]} */
   const areas = rules.some((each) => each.presence === 'code') ? (await ask(`${path(branch)}/presence`)).areas : [];
   if (number > numbers.answered) {

@@ -2,8 +2,7 @@
 
 import { locale } from '../words.js';
 
-export const weekdays = /** @type {const} */ (
-  ['MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY', 'SATURDAY', 'SUNDAY']);
+export { weekdays } from '../times.js';
 
 /**
  * Returns the localised name of a weekday. The reference date, 21 December 2026, is a Monday.

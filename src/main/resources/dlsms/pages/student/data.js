@@ -12,6 +12,7 @@ import { askOverview, openDays, pathOf } from './overview.js';
 import { areasOf, endOutage, learnSeat, names, page, roomIds, seatAndArea, show, signedInAs } from './page.js';
 import { daysAfter } from './reservations/slots.js';
 import { daysMax } from './reservations/starts.js';
+import { rulesOn } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
@@ -31,8 +32,15 @@ const rules = new Map();
 
 useZone(localStorage.getItem(zones) ?? undefined);
 
-/** @param {{branch?: string, area?: string}} place */
-export const rulesAt = (place) => rules.get(placeOf(place)) ?? {};
+/**
+ * Returns a place's rules for today. For a later reservation in the area on the page, returns those of its day.
+ * @param {{branch?: string, area?: string, start_time?: string}} place
+ */
+export function rulesAt(place) {
+  const isLater = place.start_time && time(place.start_time) > libraryNow();
+  return isLater && placeOf(place) === placeOf(page) && Object.keys(page.laterRules).length
+    ? rulesOn(date(time(place.start_time))) : rules.get(placeOf(place)) ?? {};
+}
 
 /** @param {{branch?: string, area?: string}} place */
 const placeOf = ({ branch, area }) => String([branch, area]);

@@ -14,14 +14,16 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.state.RuleBook;
 import dlsms.core.seat.value.Level;
 import dlsms.feature.settings.RuleFiles;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests rules that apply on certain dates, the timestamps of rule changes, and the level that newer rules need. */
+/** Tests rules that apply on certain days, the timestamps of rule changes, and the level that newer rules need. */
 class DatedRulesTest {
 
     private static final Scope SILENT = new Scope("Main", "Silent");
@@ -56,6 +58,42 @@ class DatedRulesTest {
         accepted(ann.checksIn(night));
         campus.waitsUntil("2026-03-09 00:30");
         accepted(ann.changesEnd(night, campus.at("03:00")));
+    }
+
+    @Test
+    void fewerWeekdaysWinAmongTheRulesForTheSameDates() {
+        campus.sets("{weekdays: ['SUNDAY'], minutes_max: 30}");
+        campus.sets("{weekdays: ['SUNDAY', 'SATURDAY'], minutes_max: 60}");
+        campus.sets("{weekdays: ['FRIDAY', 'SATURDAY'], minutes_max: 90}");
+        campus.sets("{minutes_max: 240}");
+        campus.sets("{" + WEEK + ", weekdays: ['SATURDAY'], minutes_max: 45}");
+        campus.sets("{" + WEEK + ", minutes_max: 120}");
+        RuleBook book = campus.library.state.rules();
+        Map.of("05", 240, "06", 90, "07", 90, "08", 30, "13", 120, "14", 45, "15", 120, "16", 240, "22", 30)
+                .forEach((day, minutes) -> assertThat(Stream.of(
+                                        inEffect(SILENT, "2026-03-" + day).rules(),
+                                        book.at(SILENT, LocalDate.parse("2026-03-" + day)),
+                                        book.at(SILENT, campus.at("2026-03-" + day + " 12:00")))
+                                .map(rules -> rules.get(BookingRule.MINUTES_MAX)))
+                        .as(day)
+                        .containsOnly(minutes));
+    }
+
+    @Test
+    void weekdaysInAnyOrderNameTheSameRulesAndAllSevenNameTheRegularOnes() {
+        campus.sets("[{minutes_max: 240}, {weekdays: ['SATURDAY', 'SUNDAY'], minutes_max: 60}]");
+        campus.sets("{weekdays: ['SUNDAY', 'SATURDAY', 'SUNDAY']}");
+        campus.sets("{weekdays: " + List.of(DayOfWeek.values()) + ", minutes_max: 120}");
+        assertThat(campus.library.state.rules().all()).hasSize(1);
+        assertThat(minutesMax(SILENT, "2026-03-07")).isEqualTo(120);
+        assertThat(levelOf("{weekdays: ['SUNDAY'], minutes_max: 60}")).isEqualTo(Level.FOUR);
+    }
+
+    @Test
+    void extensionFollowsTheRulesForTheReservationsWeekday() {
+        campus.sets("{weekdays: ['SATURDAY'], minutes_max: 60}");
+        Reservation saturday = accepted(ann.reserves(DESK, campus.from("2026-03-07 09:00", "10:00")));
+        refused(Refusal.LONGER_THAN_ALLOWED, ann.changesEnd(saturday, campus.at("2026-03-07 11:00")));
     }
 
     @Test
@@ -139,7 +177,9 @@ class DatedRulesTest {
             case FLAG -> "false";
             case TEXT -> rule == BookingRule.PRESENCE ? "'none'" : "''";
         };
-        Level newer = rule.compareTo(BookingRule.GAP_MINUTES) < 0 ? Level.TWO : Level.THREE;
+        Level newer = rule.compareTo(BookingRule.GAP_MINUTES) < 0
+                ? Level.TWO
+                : rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0 ? Level.THREE : Level.FOUR;
         assertThat(levelOf("{" + rule.field() + ": " + value + "}"))
                 .isEqualTo(rule.compareTo(BookingRule.HOLD_MINUTES) > 0 ? newer : Level.ONE);
     }

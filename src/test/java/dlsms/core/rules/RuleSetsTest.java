@@ -4,11 +4,14 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.RuleBook;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -76,6 +80,17 @@ class RuleSetsTest {
     @MethodSource("names")
     void ruleSetBehavesAsDocumented(String name) throws IOException {
         campus.sets(sets().get(name));
+        RuleBook book = library.state.rules();
+        assertThat(book.all())
+                .allMatch(
+                        set -> book.at(
+                                        set.scope(),
+                                        set.terms()
+                                                .days()
+                                                .map(RuleTerms.Days::first)
+                                                .orElse(LocalDate.EPOCH))
+                                .isOn(BookingRule.LIMITS_FOR_DESK_STAFF),
+                        "binds desk staff");
         if (WALKS.containsKey(name)) {
             WALKS.get(name).accept(this);
         } else {

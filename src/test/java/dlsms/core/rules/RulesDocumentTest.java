@@ -138,6 +138,7 @@ class RulesDocumentTest {
                     case CHECK_IN_EARLY_MINUTES, CHECK_IN_LATE_MINUTES, CANCEL_BEFORE_MINUTES, CONFIRM_MINUTES -> null;
                     case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> null;
                     case NO_CHECK_IN, OFFER_MINUTES, PRESENCE, NETWORKS, PRESENCE_ON_RETURN, ROOM_QUESTION -> null;
+                    case LIMITS_FOR_DESK_STAFF -> null;
                 });
     }
 

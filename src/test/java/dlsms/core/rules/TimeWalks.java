@@ -23,6 +23,8 @@ final class TimeWalks {
 
     static final Map<String, Consumer<Campus>> ALL = Map.of(
             "fixed-slots", campus -> new TimeWalks(campus).fixedSlots(),
+            "weekend-shifts", campus -> new TimeWalks(campus).weekendShifts(),
+            "sitting-down-only", campus -> new TimeWalks(campus).sittingDownOnly(),
             "half-hours-and-growing-pauses", campus -> new TimeWalks(campus).halfHoursAndGrowingPauses(),
             "two-meal-breaks", campus -> new TimeWalks(campus).twoMealBreaks(),
             "twenty-a-term", campus -> new TimeWalks(campus).twentyATerm(),
@@ -244,5 +246,30 @@ final class TimeWalks {
                 ann.sitsDown(DESK, campus.library.now().plus(Duration.ofHours(1))));
         accepted(ann.cancels(last));
         accepted(ann.reserves(DESK, lastDay));
+    }
+
+    private void weekendShifts() {
+        accepted(ann.reserves(DESK, campus.from("2026-03-06 08:00", "13:00")));
+        refused(Refusal.NOT_A_SLOT, ann.reserves(DESK, campus.from("2026-03-07 08:00", "13:00")));
+        accepted(ann.reserves(DESK, campus.from("2026-03-07 09:00", "14:00")));
+        accepted(ann.reserves(DESK, campus.from("2026-03-08 14:00", "19:00")));
+        refused(Refusal.NOT_A_SLOT, ann.reserves(DESK, campus.from("2026-03-09 09:00", "14:00")));
+    }
+
+    private void sittingDownOnly() {
+        for (String start : List.of("08:00", "08:01", "09:00", "2026-03-03 09:00")) {
+            Slot slot = campus.from(start, "11:00");
+            refused(Refusal.ONLY_SITTING_DOWN, ann.reserves(DESK, slot));
+            refused(Refusal.ONLY_SITTING_DOWN, ann.reservesAny(slot, Campus.anyIn("Silent")));
+        }
+        Reservation first = accepted(ann.sitsDown(DESK, campus.at("10:00")));
+        campus.waitsUntil("09:00");
+        accepted(ann.changesEnd(first, campus.at("11:00")));
+        refused(Refusal.LONGER_THAN_ALLOWED, ann.changesEnd(first, campus.at("12:30")));
+        Reservation moved = accepted(ann.moves(first, Campus.TABLE));
+        campus.waitsUntil("09:30");
+        accepted(ann.checksOut(moved));
+        campus.waitsUntil("09:32");
+        assertThat(accepted(ann.undoes(moved)).status()).isEqualTo(Reservation.Status.CHECKED_IN);
     }
 }

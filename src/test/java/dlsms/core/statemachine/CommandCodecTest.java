@@ -131,7 +131,8 @@ class CommandCodecTest {
     }
 
     private static byte[] identity(String requestId, Actor actor, SeatCommand command) {
-        return CommandIdentity.of(CommandCodec.encode(new Request(requestId, actor, command)), command);
+        var request = new Request(requestId, actor, command);
+        return CommandIdentity.of(CommandCodec.encode(request), request);
     }
 
     @Test

@@ -74,6 +74,19 @@ class RuleImportsTest {
     }
 
     @Test
+    void rulesForWeekdaysSurviveAnExport() {
+        String titles = "rule,value,Wochentage\n";
+        assertThat(tables.take(KIND, titles + "minutes_max,60,\nminutes_max,90,Sa-So"))
+                .contains(DONE);
+        assertThat(tables.rows(KIND))
+                .containsExactly("\"\",,,,,minutes_max,60,,", "\"\",,,,,minutes_max,90,,\"Saturday, Sunday\"");
+        assertThat(tables.take(KIND, tables.export(KIND, "XLSX")).toString()).contains(DONE, "\"unchanged\":2");
+        assertThat(tables.take(KIND, titles + "minutes_max,90,soon")).contains("must be days of the week");
+        assertThat(tables.take(KIND, titles + "minutes_max,90,Sunday\naway_minutes,5,"))
+                .contains("repeat this cell");
+    }
+
+    @Test
     void anyErrorPreventsTheWholeImport() {
         Map.of(
                         ",,,,,minute_max,5",

@@ -101,6 +101,20 @@ class MessageQueuesTest {
         return Dispatch.value(queues.set(CALL, name, url, List.of(extraKinds)).join());
     }
 
+    @Test
+    void retriesReturnTheStoredSecretAndRemoveOnlyOnce() {
+        String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/seats";
+        Call adding = CALL.as("add").withInputHash("01");
+        Webhook added = Dispatch.value(queues.set(adding, "sms", url, List.of()).join());
+        assertThat(Dispatch.value(queues.set(adding, "sms", url, List.of()).join())
+                        .secret())
+                .isEqualTo(added.secret());
+
+        Call removing = CALL.as("remove").withInputHash("02");
+        assertThat(queues.remove(removing, "sms").join().basis().replayed()).isFalse();
+        assertThat(queues.remove(removing, "sms").join()).isInstanceOf(Result.Ok.class);
+    }
+
     private void reserve() {
         Instant start = node.gateway.now().plusSeconds(3_600);
         var command = new SeatCommand.Reserve(new UserId(3), new SeatId(5), new Slot(start, start.plusSeconds(3_600)));

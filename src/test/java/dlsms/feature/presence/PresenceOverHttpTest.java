@@ -70,6 +70,28 @@ class PresenceOverHttpTest {
     }
 
     @Test
+    void retrySucceedsAfterItsCodeOrTicketHasExpired() {
+        lane.rules("'presence':'code'");
+        String hers = lane.reserve(ALICE, seat);
+        String his = lane.reserve(BOB, lane.seat("'area':'A'"));
+        lane.reserve(3, lane.seat("'area':'A'"));
+        String code = digits("A");
+        String ticket = ticket();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            sendWithSameId(ALICE, hers + ":checkIn", "{'code':'%s'}".formatted(code));
+            sendWithSameId(BOB, his + ":reportProblem", "{'kind':'BROKEN','code':'%s'}".formatted(code));
+            sendWithSameId(3, "/v1/presence:arrive", "{'ticket':'%s'}".formatted(ticket));
+            node.one.clock.forward(Duration.ofMinutes(12));
+        }
+    }
+
+    private void sendWithSameId(int student, String path, String body) {
+        var response = node.send(
+                WebNode.post(node.by(student, path).header("Idempotency-Key", "once"), body.replace('\'', '"')));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    }
+
+    @Test
     void sitDownMoveAndTheOriginalApiAlsoRequireProofOfPresence() {
         lane.rules("'presence':'code'");
         assertThat(said(lane.sitDown(ALICE, seat))).isEqualTo("CODE_NEEDED");

@@ -43,8 +43,12 @@ class RulesPageTest {
 
     @BeforeEach
     void removeAllRules() {
-        for (var each : ask(node.byStaff("/v1/bookingRules")).getAsJsonArray("booking_rules")) {
-            each.getAsJsonObject().keySet().retainAll(List.of("branch", "area", "group", "first_day", "last_day"));
+        JsonObject all = ask(node.byStaff("/v1/bookingRules"));
+        all.getAsJsonArray("booking_rules").addAll(all.getAsJsonArray("weekday_rules"));
+        for (var each : all.getAsJsonArray("booking_rules")) {
+            each.getAsJsonObject()
+                    .keySet()
+                    .retainAll(List.of("branch", "area", "group", "first_day", "last_day", "weekdays"));
             set(each.toString());
         }
         browser.open(node.uri("/staff"));
@@ -81,6 +85,26 @@ class RulesPageTest {
         browser.await(".effect", "would not have prevented any");
         browser.pressText("Undo");
         browser.await(".effect", "No unsaved changes");
+    }
+
+    @Test
+    @Tier.Release
+    void weekendHasItsOwnRulesAndInheritsTheOthers() {
+        browser.pressText("Start from a preset");
+        browser.press("dialog [value=weekend-shifts]");
+        checkLayout("weekend-preset");
+        browser.pressText("Use this preset");
+        save();
+        browser.press(".add-scope");
+        browser.press("dialog [name=SUNDAY]");
+        browser.pressText("Continue");
+        browser.await("[data-rule=slots]", "From Main Library · Sat and Sun");
+        enter("minutes_max", "5");
+        save();
+        checkLayout("sunday");
+        assertThat(rules("day=2030-01-04")).contains("08:00-13:00").doesNotContain("minutes_max");
+        assertThat(rules("day=2030-01-05")).contains("09:00-14:00").doesNotContain("minutes_max");
+        assertThat(rules("day=2030-01-06")).contains("09:00-14:00", "\"minutes_max\":300");
     }
 
     @Test

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.rules.SeatChanges;
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlanShape;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.ImportReservations;
@@ -21,6 +23,7 @@ import dlsms.core.storage.Outbox;
 import dlsms.core.storage.SeatStore;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +78,21 @@ class ProjectorTest {
         assertThat(site.rows("SELECT event, before->>'ends_at', after->>'ends_at' FROM audit_log"
                         + " WHERE event = 'Extended'"))
                 .containsExactly("Extended|2026-11-02T10:00:00Z|2026-11-02T11:00:00Z");
+    }
+
+    @Test
+    void rulesForWeekdaysHaveARowOfTheirOwn() {
+        site.library.furnished(1, 1);
+        var flag = new TreeMap<>(Map.of(BookingRule.LIMITS_FOR_DESK_STAFF, 1));
+        var weekend = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY), "");
+        site.library.apply(new SeatCommand.SetBookingRules(Scope.ALL, flag));
+        site.library.apply(new SeatCommand.SetBookingRules(Scope.ALL, flag, weekend));
+        site.start("n1");
+        site.caughtUp();
+
+        assertThat(site.rows(
+                        "SELECT coalesce(weekdays, 'all') FROM booking_rules WHERE limits_for_desk_staff ORDER BY id"))
+                .containsExactly("all", "SATURDAY, SUNDAY");
     }
 
     @Test

@@ -1,6 +1,6 @@
 /** Turns audit log entries into sentences. */
 
-import { calendarDay, clock, date, deadline, shortDay, time } from '../../times.js';
+import { calendarDay, clock, date, deadline, shortDay, time, weekdayList } from '../../times.js';
 import { languageName, say } from '../../words.js';
 import { seatName } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueText } from '../settings/rule-catalogue.js';
@@ -249,6 +249,7 @@ function rulesChanged(before, after) {
   return [
     row.user_group && say('staff.group-named', { group: row.user_group }),
     row.first_day && `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}`,
+    row.weekdays && weekdayList(row.weekdays.split(', ')),
     ...ruleNames.filter((name) => (before[name] ?? null) !== (after[name] ?? null)).map((name) =>
       ((after[name] ?? null) === null ? say('did.rule-removed', { rule: inWords(name, before[name]) })
         : inWords(name, after[name]))),

@@ -37,6 +37,7 @@ const names = {
   time_zone: 'staff.time-zone',
   day: 'staff.column-day',
   weekday: 'staff.column-weekday',
+  weekdays: 'staff.column-weekday',
   number: 'staff.column-number',
   first_name: 'staff.column-first-name',
   last_name: 'staff.column-last-name',

@@ -1,7 +1,7 @@
 /** The setup checklist for a new library. It detects completed steps from the library's data. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
+import { allRules, ask } from '../../api.js';
 import { libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
 import { desk, glance, look, may, open, path, seatCount, show } from '../desk.js';
@@ -67,7 +67,7 @@ async function load() {
   const around = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
   const lately = `start_time=${around(-runsDays)}&end_time=${around(runsDays)}&over=true&page_size=1`;
   const [hours, rules, people, screens, signIn, used] = await Promise.all([
-    ask('/v1/openingHours'), ask('/v1/bookingRules'), ask('/v1/users'), ask('/v1/users?query=screen-'),
+    ask('/v1/openingHours'), allRules(), ask('/v1/users'), ask('/v1/users?query=screen-'),
     ask('/v1/sessions:ways'), branch ? ask(`${path(branch)}/reservations?${lately}`) : { reservations: [] },
   ]);
   if (number !== asked) {
@@ -78,7 +78,7 @@ async function load() {
   foundOf = branch;
   found = {
     hours: hours.opening_hours.filter(applies).some((/** @type {Schemas['OpeningHours']} */ each) => each.week?.length),
-    rules: rules.booking_rules.some(applies),
+    rules: rules.some(applies),
     people: people.users.some(isReader),
     screen: screens.users.some(isScreen),
     'sign-in': signIn.university,

@@ -111,6 +111,7 @@ export const topics = {
   groups: {
     groups_only: list('doctoral, staff'),
     groups_excluded: list('guest'),
+    limits_for_desk_staff: flag,
   },
   rooms: {
     people_min: number(1, 1_000),

@@ -1,6 +1,6 @@
 /** Validates the unsaved edits of the booking rules and sends them to the API. */
 
-import { ask, Problem } from '../../api.js';
+import { allRules, ask, Problem } from '../../api.js';
 import { say } from '../../words.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
 import { draft, edited, editsOf, isEmpty, isSameScope, keyOf, saved, scopeOf, unsaved } from './rule-draft.js';
@@ -63,7 +63,7 @@ export async function tryChanges() {
 }
 
 export async function loadRules() {
-  draft.all = (await ask('/v1/bookingRules')).booking_rules;
+  draft.all = await allRules();
 }
 
 /**

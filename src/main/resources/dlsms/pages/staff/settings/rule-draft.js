@@ -1,13 +1,14 @@
-/** Holds the saved booking rules and the unsaved edits of every scope (branch, area, group and period). */
+/** Holds the saved booking rules and the unsaved edits of every scope (branch, area, group, period and weekdays). */
 
-import { calendarDay } from '../../times.js';
+import { calendarDay, weekdayList, weekdayOf, weekdays } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, branchName } from '../desk.js';
 import { ruleNames } from './rule-catalogue.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {Partial<Schemas['BookingRules']> & Record<string, any>} Rules */
-/** @typedef {Partial<Record<'branch' | 'area' | 'group' | 'first_day' | 'last_day', string>>} Scope */
+/** @typedef {'branch' | 'area' | 'group' | 'first_day' | 'last_day' | 'weekdays'} ScopeField */
+/** @typedef {Partial<Pick<Schemas['BookingRules'], ScopeField>>} Scope */
 /** @typedef {import('./rule-catalogue.js').Value} Value */
 /** @typedef {{text: string, unit?: import('./rule-catalogue.js').Unit}} Typed */
 
@@ -40,13 +41,25 @@ export const draft = {
 };
 
 /** @param {Scope} scope */
-export const keyOf = (scope) => scopeFields.map((name) => scope[name] ?? '').join('\n');
+export const keyOf = (scope) => [...scopeFields.map((name) => scope[name]), scope.weekdays].join('\n');
 
 /** @param {Scope} one @param {Scope} other */
 export const isSameScope = (one, other) => keyOf(one) === keyOf(other);
 
-/** @param {Scope} rules @returns {Scope} */
-export const scopeOf = (rules) => Object.fromEntries(scopeFields.map((name) => [name, rules[name] ?? '']));
+/**
+ * Returns only the scope. It has no `weekdays` if it is for all of them, because older nodes don't know that field.
+ * @param {Scope} rules @returns {Scope}
+ */
+export const scopeOf = (rules) => ({
+  ...Object.fromEntries(scopeFields.map((name) => [name, rules[name] ?? ''])),
+  weekdays: daysOf(rules).length < weekdays.length ? rules.weekdays : undefined,
+});
+
+/** @param {Scope} scope @returns {readonly string[]} */
+const daysOf = (scope) => (scope.weekdays?.length ? scope.weekdays : weekdays);
+
+/** Whether a scope is limited to some dates or weekdays. @param {Scope} scope */
+export const hasDays = (scope) => Boolean(scope.first_day || scope.weekdays?.length);
 
 export const saved = (scope = draft.scope) => draft.all.find((each) => isSameScope(each, scope));
 
@@ -94,21 +107,28 @@ const rank = (scope) => (scope.group ? 3 : 0) + (scope.area ? 2 : scope.branch ?
  */
 const byPrecedence = (one, other) => rank(other) - rank(one)
   || (other.first_day ?? '').localeCompare(one.first_day ?? '')
-  || (one.last_day ?? '').localeCompare(other.last_day ?? '');
+  || (one.last_day ?? '').localeCompare(other.last_day ?? '')
+  || daysOf(one).length - daysOf(other).length
+  || dayNumbers(one).localeCompare(dayNumbers(other));
+
+/** @param {Scope} scope */
+const dayNumbers = (scope) => daysOf(scope).map((day) => weekdays.findIndex((each) => each === day)).join('');
 
 /**
  * Returns the edited rules that cover the selected place and group on a day, strongest first.
  * @param {string} day empty for only the undated rules
+ * @param {readonly string[]} days the weekdays, all of which the rules must cover
  */
-export const layersOn = (day) => knownScopes().map((each) => edited(each))
+export const layersOn = (day, days = [weekdayOf(day)]) => knownScopes().map((each) => edited(each))
   .filter((each) => scopeFields.slice(0, 3).every((name) => !each[name] || each[name] === draft.scope[name]))
   .filter((each) => !each.first_day || each.first_day <= day && day <= (each.last_day ?? ''))
+  .filter((each) => days.every((name) => daysOf(each).includes(name)))
   .sort(byPrecedence);
 
 /** Returns the edited rules of the selected scope, followed by those that it inherits from. */
 export function layers() {
   const own = edited();
-  return [own, ...layersOn(own.first_day ?? '').filter((each) => byPrecedence(own, each) < 0)];
+  return [own, ...layersOn(own.first_day ?? '', daysOf(own)).filter((each) => byPrecedence(own, each) < 0)];
 }
 
 /** @param {string} name @param {Rules[]} from */
@@ -123,4 +143,5 @@ export const scopeName = (scope) => [
   scope.area ? areaName(scope.area) : scope.branch ? branchName() : say('staff.all-libraries'),
   scope.group && say('staff.group-named', { group: scope.group }),
   scope.first_day && scope.last_day && `${calendarDay(scope.first_day)} – ${calendarDay(scope.last_day)}`,
+  scope.weekdays && weekdayList(scope.weekdays, 'short'),
 ].filter(Boolean).join(' · ');

@@ -6,7 +6,7 @@ import { count, say } from '../../words.js';
 import { show } from '../desk.js';
 import { value } from '../parts.js';
 import { catalogue, findRules, ruleLabel, ruleNames, topics, topicTitle } from './rule-catalogue.js';
-import { draft, edit, editsOf, layers, layersOn, sourceOf } from './rule-draft.js';
+import { draft, edit, editsOf, hasDays, layers, layersOn, sourceOf } from './rule-draft.js';
 import { focusRule, ruleRow } from './rule-row.js';
 
 /** The rules that are offered without a search. */
@@ -65,7 +65,7 @@ function found(from) {
  */
 function applying(from) {
   const valueOf = (/** @type {string} */ name) => sourceOf(name, from)?.[name];
-  const today = draft.scope.first_day ? [] : layersOn(date(libraryNow()));
+  const today = hasDays(draft.scope) ? [] : layersOn(date(libraryNow()));
   /** @type {Record<string, unknown>} */
   const isReplaced = {
     check_in_late_minutes: valueOf('no_check_in'), meal_from: valueOf('mealtimes'), meal_until: valueOf('mealtimes'),

@@ -1,4 +1,4 @@
-/** Copies an example rule set from /presets into the unsaved edits. Staff supply its areas, groups and dates. */
+/** Copies an example rule set from /presets into the unsaved edits. Staff supply its areas, groups and days. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -7,8 +7,8 @@ import { attempt, close, desk, open } from '../desk.js';
 import { areaChoices, field, form, select } from '../parts.js';
 import { ruleLabel, ruleNames, valueText } from './rule-catalogue.js';
 import { checkDays, invalid } from './rule-changes.js';
-import { draft, edit, scopeName } from './rule-draft.js';
-import { dayFields } from './rule-scopes.js';
+import { draft, edit, scopeName, scopeOf } from './rule-draft.js';
+import { dayFields, ticked, weekdayBoxes } from './rule-scopes.js';
 
 /** @typedef {import('./rule-draft.js').Rules} Rules */
 /** @typedef {import('./rule-draft.js').Scope} Scope */
@@ -64,7 +64,8 @@ const showPreset = ({ title, parts }, turnTo) => open(() => form(title, html`
   send: async (values) => {
     const chosen = parts.flatMap((part, index) => {
       const scope = target(part, (name) => values[`${index}-${name}`]);
-      return scope ? [{ part, scope }] : [];
+      const weekdays = part.weekdays ? ticked(values, `${index}-`) : draft.scope.weekdays;
+      return scope && (!part.weekdays || weekdays?.length) ? [{ part, scope: scopeOf({ ...scope, weekdays }) }] : [];
     });
     if (!chosen.length) {
       throw invalid(say('rules.preset-incomplete'));
@@ -86,7 +87,8 @@ const targetFields = (part, prefix) => html`
   ${part.area ? select(say('rules.area'), `${prefix}area`, [{ id: '', text: '–' }, ...areaChoices()])
     : html`<h3>${scopeName(draft.scope)}</h3>`}
   ${part.group ? field(say('staff.group'), `${prefix}group`, part.group, { max: 50 }) : nothing}
-  ${part.first_day ? dayFields(prefix) : nothing}`;
+  ${part.first_day ? dayFields(prefix) : nothing}
+  ${part.weekdays ? weekdayBoxes(prefix, part.weekdays) : nothing}`;
 
 /**
  * Returns the scope that staff chose for a part, or undefined if they left its fields empty.

@@ -28,7 +28,7 @@ const reasons = /** @type {Record<string, Text>} */ ({
   ONLY_FOR_GROUPS: 'staff.because-group', NOT_FOR_GROUP: 'staff.because-group',
   PAUSED_HERE: 'staff.because-paused', TOO_LATE_FOR_DAY: 'staff.because-late', GAP_TOO_SHORT: 'staff.because-gap',
   EXTENDED_ENOUGH: 'staff.because-extended', TOO_FEW_PEOPLE: 'staff.because-few', TOO_FEW_GUESTS: 'staff.because-few',
-  TOO_LATE_TO_CHECK_IN: 'staff.because-arrival',
+  TOO_LATE_TO_CHECK_IN: 'staff.because-arrival', ONLY_SITTING_DOWN: 'staff.because-reserved',
 });
 
 /**

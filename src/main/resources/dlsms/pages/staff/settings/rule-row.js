@@ -8,7 +8,9 @@ import { value } from '../parts.js';
 import {
   bestUnit, catalogue, isText, ruleHint, ruleLabel, unitName, unitSize, valueError, valueText,
 } from './rule-catalogue.js';
-import { changedFields, draft, edit, editsOf, layersOn, saved, scopeName, setTime, sourceOf } from './rule-draft.js';
+import {
+  changedFields, draft, edit, editsOf, hasDays, layersOn, saved, scopeName, setTime, sourceOf,
+} from './rule-draft.js';
 
 /** @typedef {import('./rule-catalogue.js').Value} Value */
 /** @typedef {import('./rule-catalogue.js').Unit} Unit */
@@ -50,8 +52,8 @@ function caveat(name, layers) {
   if (needs && layers[0][name] && !sourceOf(needs, layers)) {
     return say('rules.needs', { rule: ruleLabel(needs) });
   }
-  const today = draft.scope.first_day ? undefined : sourceOf(name, layersOn(date(libraryNow())));
-  return today?.first_day
+  const today = hasDays(draft.scope) ? undefined : sourceOf(name, layersOn(date(libraryNow())));
+  return today && hasDays(today)
     ? say('rules.overridden', { value: valueText(name, today[name]), scope: scopeName(today) }) : '';
 }
 
@@ -67,7 +69,7 @@ function origin(name, own, parent) {
     return since ? say('rules.since', { day: fullDate(time(since)) }) : '';
   }
   if (parent) {
-    return parent.branch || parent.group || parent.first_day
+    return parent.branch || parent.group || hasDays(parent)
       ? say('rules.from', { scope: scopeName(parent) }) : say('rules.from-all');
   }
   return say(byDefault === undefined ? 'rules.not-set' : 'rules.default');

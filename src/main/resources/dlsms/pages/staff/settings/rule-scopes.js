@@ -1,9 +1,10 @@
-/** Lets staff choose whose booking rules they edit: those of a place, a group of users or a period. */
+/** Lets staff choose whose booking rules they edit: those of a place, a group of users, a period or weekdays. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { weekday, weekdays } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { branchName, close, desk, open, worksEverywhere } from '../desk.js';
-import { areaChoices, field, form, select } from '../parts.js';
+import { areaChoices, box, field, form, select } from '../parts.js';
 import { checkDays } from './rule-changes.js';
 import { changedFields, draft, isSameScope, keyOf, knownScopes, scopeName } from './rule-draft.js';
 
@@ -35,20 +36,21 @@ function addScope(turnTo) {
   const current = places.find((each) => each.branch === draft.scope.branch && each.area === draft.scope.area);
   const groups = [...new Set(knownScopes().map((each) => each.group ?? '').filter(Boolean))];
   open(() => form(say('rules.add-scope'), html`
-    <p>${say('rules.scope-how')}</p>
+    <p>${say('rules.exception-how')}</p>
     ${select(say('staff.place'), 'place', places, current?.id)}
     <label class="field">${say('staff.group')}
       <input name="group" list="groups" maxlength="50" autocomplete="off" placeholder=${say('staff.everybody')}></label>
     <datalist id="groups">${groups.map((each) => html`<option value=${each}></option>`)}</datalist>
     ${dayFields()}
-    <p class="small">${say('rules.days-how')}</p>`, {
+    <p class="small">${say('rules.days-how')}</p>
+    ${weekdayBoxes()}`, {
     text: say('rules.continue'),
     send: async ({ place, ...rest }) => {
       if (rest.first_day || rest.last_day) {
         checkDays(rest);
       }
       close();
-      await turnTo({ ...places.find((each) => each.id === place), ...rest });
+      await turnTo({ ...places.find((each) => each.id === place), ...rest, weekdays: ticked(rest) });
     },
   }));
 }
@@ -57,3 +59,11 @@ export const dayFields = (prefix = '') => html`
   <div class="pair">
     ${field(say('staff.first-day'), `${prefix}first_day`, '', { type: 'date' })}
     ${field(say('staff.last-day'), `${prefix}last_day`, '', { type: 'date' })}</div>`;
+
+/** @param {string} prefix @param {readonly string[]} chosen */
+export const weekdayBoxes = (prefix = '', chosen = []) => html`
+  <fieldset class="rule-weekdays"><legend>${say('rules.weekdays')}</legend>
+    ${weekdays.map((day, at) => box(weekday(at + 1, 'short'), prefix + day, chosen.includes(day)))}</fieldset>`;
+
+/** Returns the days that staff have ticked in `weekdayBoxes`. @param {Record<string, string>} values */
+export const ticked = (values, prefix = '') => weekdays.filter((day) => values[prefix + day]);

@@ -2,6 +2,8 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
+import { firstOn } from '../../student/reservations/slots.js';
+import { date, libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { attempt, choose, desk, look, path, show } from '../desk.js';
@@ -9,7 +11,7 @@ import { field, fields, value } from '../parts.js';
 import { refreshSteps } from './first-steps.js';
 import { ruleNames } from './rule-catalogue.js';
 import { loadRules, saveChanges } from './rule-changes.js';
-import { changedFields, draft, edit, edited, isEmpty, isSameScope, scopeOf, unsaved } from './rule-draft.js';
+import { changedFields, draft, edit, edited, hasDays, isEmpty, isSameScope, scopeOf, unsaved } from './rule-draft.js';
 import { clearFilter, ruleList, ruleSearch } from './rule-list.js';
 import { choosePreset } from './rule-presets.js';
 import { effect, refreshEffect, studentText } from './rule-preview.js';
@@ -57,7 +59,8 @@ function turnTo(scope) {
 
 async function refresh() {
   const { scope } = draft;
-  const query = new URLSearchParams({ area: scope.area ?? '', group: scope.group ?? '', day: scope.first_day ?? '' });
+  const day = hasDays(scope) ? firstOn(scope.first_day || date(libraryNow()), scope.weekdays) : '';
+  const query = new URLSearchParams({ area: scope.area ?? '', group: scope.group ?? '', day });
   const [inEffect] = await Promise.all([ask(`${path(desk.branch)}/bookingRules?${query}`), loadRules()]);
   state.isKnown = true;
   if (scope === draft.scope) {
@@ -82,7 +85,7 @@ function editor() {
         <section class="card effect" id="rule-status" tabindex="-1"><h2>${status}</h2>
           ${changedScopes()}
           <div aria-live="polite">${changes ? effect() : nothing}</div>
-          <p class="small">${say('rules.exemptions')}</p>
+          <p class="small">${say('rules.who-is-exempt')}</p>
           ${changes ? html`
             ${field(say('rules.reason'), 'reason')}
             <div class="rule-tools"><button class="main">${say('staff.save')}</button>

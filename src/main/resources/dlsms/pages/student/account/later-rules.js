@@ -1,10 +1,12 @@
-/** Shows the booking rules of periods that have not begun yet, such as exam weeks. */
+/** Shows the booking rules of the coming week, and of periods that have not begun yet, such as exam weeks. */
 
-import { ask } from '../../api.js';
+import { allRules, ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, libraryNow } from '../../times.js';
+import { date, libraryNow, weekdayList, weekdayOf } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
+import { daysAfter, firstOn } from '../reservations/slots.js';
+import { rulesOn } from '../reservations/wish.js';
 import { ruleLists } from './rules.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
@@ -18,7 +20,7 @@ const state = {
    * @type {BookingRules | undefined}
    */
   loadedFor: undefined,
-  /** @type {{day: string, rules: BookingRules}[]} */
+  /** @type {{day: string, weekdays: string[], rules: BookingRules}[]} */
   periods: [],
 };
 
@@ -26,19 +28,48 @@ const state = {
 async function load(group) {
   const { branch, area, rules: current } = page;
   state.loadedFor = current;
-  /** @type {BookingRules[]} */
-  const all = (await ask('/v1/bookingRules')).booking_rules ?? [];
-  const days = all
+  const later = (await allRules())
     .filter((each) => (each.branch || branch) === branch && (each.area || area) === area
       && (each.group || group) === group)
-    .map((each) => each.first_day ?? '').filter((day) => day > date(libraryNow()));
+    .map((each) => ({ day: each.first_day ?? '', weekdays: each.weekdays ?? [] }))
+    .filter(({ day }) => day > date(libraryNow())).sort((one, other) => one.day.localeCompare(other.day));
+  const distinct = new Map(later.map((each) => [`${each.day} ${each.weekdays}`, each]));
   const path = `/v1/branches/${encodeURIComponent(branch)}/bookingRules?area=${encodeURIComponent(area)}`;
-  const periods = await Promise.all([...new Set(days)].sort().slice(0, periodsMax)
-    .map(async (day) => ({ day, rules: await ask(`${path}&day=${day}`) })));
+  const periods = await Promise.all([...distinct.values()].slice(0, periodsMax)
+    .map(async (each) => ({ ...each, rules: await ask(`${path}&day=${firstOn(each.day, each.weekdays)}`) })));
   if (state.loadedFor === current) {
     state.periods = periods;
     show();
   }
+}
+
+/**
+ * Returns the rules without the one for desk staff, unless it concerns the user.
+ * @param {BookingRules} rules @returns {BookingRules}
+ */
+function relevant(rules) {
+  const permissions = page.user?.permissions ?? [];
+  const isDeskStaff = permissions.includes('desk') && !permissions.includes('manage');
+  return isDeskStaff ? rules : { ...rules, limits_for_desk_staff: undefined };
+}
+
+/**
+ * Renders today's rules. If some depend on the weekday, renders all rules for each group of the next seven days.
+ * @param {string} group the user's group
+ */
+export function currentRules(group) {
+  const week = Array.from({ length: 7 }, (_, days) => daysAfter(date(libraryNow()), days));
+  if (!week.some((day) => rulesOn(day).sources?.some((each) => each.weekdays?.length))) {
+    return ruleLists(relevant(page.rules), group);
+  }
+  /** @type {Map<string, string[]>} */
+  const alike = new Map();
+  for (const day of week) {
+    const key = JSON.stringify(rulesOn(day));
+    alike.set(key, [...(alike.get(key) ?? []), day]);
+  }
+  return [...alike.values()].map((days) => html`
+    <h3>${weekdayList(days.map(weekdayOf))}</h3>${ruleLists(relevant(rulesOn(days[0])), group)}`);
 }
 
 /** @param {string} group the user's group */
@@ -46,6 +77,6 @@ export function laterRules(group) {
   if (state.loadedFor !== page.rules) {
     load(group).catch(() => {}); // today's rules remain readable offline
   }
-  const lists = state.periods.flatMap(({ day, rules }) => ruleLists(rules, group, day));
+  const lists = state.periods.flatMap(({ day, weekdays, rules }) => ruleLists(relevant(rules), group, day, weekdays));
   return lists.length ? html`<h3>${say('rule.upcoming')}</h3>${lists}` : nothing;
 }

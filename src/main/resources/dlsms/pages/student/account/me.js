@@ -10,8 +10,7 @@ import { count, language, languages, say, speak } from '../../words.js';
 import { messages, writeIn } from '../messages/messages.js';
 import { attempt, page, show, showProblem, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
-import { laterRules } from './later-rules.js';
-import { ruleLists } from './rules.js';
+import { currentRules, laterRules } from './later-rules.js';
 import { termsCard } from './terms-card.js';
 
 const signOut = () => attempt(async () => {
@@ -132,7 +131,7 @@ export function meTab() {
       <section class="card">
         <h2>${say('me.rules')}</h2>
         <p class="small">${[branch?.name, area?.name ?? page.area].filter(Boolean).join(' · ')}</p>
-        ${ruleLists(page.rules, user.group ?? '')}
+        ${currentRules(user.group ?? '')}
         ${laterRules(user.group ?? '')}
         ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}
       </section>

@@ -1,9 +1,9 @@
 /** Describes each of the user's booking rules in a sentence, with the rule's start date and reason. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, span, time, weekday } from '../../times.js';
+import { date, span, time, weekday, weekdayList } from '../../times.js';
 import { count, locale, say } from '../../words.js';
-import { items } from '../reservations/slots.js';
+import { isSittingOnly, items } from '../reservations/slots.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
 
@@ -73,7 +73,7 @@ const ofLength = (rules) => ({
 
 /** @param {BookingRules} rules @returns {Sentences} */
 const ofStart = ({ ahead_days_max: days, ...rules }) => (rules.only_for_now
-  ? { only_for_now: say('rule.only-for-now') } : {
+  ? { only_for_now: say(isSittingOnly(rules) ? 'rule.only-sitting-down' : 'rule.only-for-now') } : {
     start_step_minutes: rules.start_step_minutes && say('rule.step', { minutes: rules.start_step_minutes }),
     ahead_days_max: days === 0 ? say('rule.same-day')
       : days && count('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
@@ -112,6 +112,7 @@ function ofLimits(rules) {
       rules.sitting_down_is_free && hasQuota && say('rule.sitting-is-free'),
     no_shows_use_quota: rules.no_shows_use_quota && hasQuota && say('rule.missed-counts'),
     limits_for_guests: rules.limits_for_guests && hasQuota && say('rule.guests-count'),
+    limits_for_desk_staff: rules.limits_for_desk_staff && say('rule.desk-staff'),
   };
 }
 
@@ -121,11 +122,12 @@ function ofPresence(rules) {
     proofs[/** @type {'code'} */ (rules.presence)]);
   const meal = rules.meal_away_minutes;
   const hasBreaks = rules.away_minutes || meal;
+  const checksIn = !rules.no_check_in && !isSittingOnly(rules); // sitting down includes the check-in
   return {
     no_check_in: rules.no_check_in && say('rule.no-check-in'),
-    check_in_early_minutes: !rules.no_check_in
+    check_in_early_minutes: checksIn
       && rules.check_in_early_minutes && inMinutes('rule.early', rules.check_in_early_minutes),
-    check_in_late_minutes: !rules.no_check_in
+    check_in_late_minutes: checksIn
       && rules.check_in_late_minutes !== neverLate && inMinutes('rule.late', rules.check_in_late_minutes || 15),
     presence: proof && say(proof),
     away_minutes: lasting('rule.away', rules.away_minutes),
@@ -160,10 +162,11 @@ const ofWaitlist = (rules) => ({
  * @param {import('dlsms/api').components['schemas']['RuleSource']} [source]
  */
 function origin(source) {
-  const { first_day: first, last_day: last, set_time: set, explanation } = source ?? {};
+  const { first_day: first, last_day: last, weekdays, set_time: set, explanation } = source ?? {};
   return [
     first && last ? say('rule.days', { first: written(first, 'numeric'), last: written(last, 'numeric') })
       : set && say('rule.since', { day: written(date(time(set)), 'numeric') }),
+    weekdays?.length && say('rule.weekdays', { days: weekdayList(weekdays) }),
     explanation && say('news.reason', { reason: explanation }),
   ].filter(Boolean).join(' ');
 }
@@ -187,12 +190,15 @@ function sentencesOf(all, group, evenWidest) {
  * @param {BookingRules} rules
  * @param {string} group the user's group
  * @param {string} [from] the first day of a later period; only the rules that begin then are shown
+ * @param {string[]} weekdays the weekdays to which that period's rules are limited
  */
-export function ruleLists(rules, group, from) {
+export function ruleLists(rules, group, from, weekdays = []) {
   const sourceOf = (/** @type {string} */ name) => rules.sources?.find((each) => each.rule === name);
-  const begin = rules.sources?.filter((each) => from && each.first_day === from) ?? [];
+  const begin = rules.sources?.filter((each) => from && each.first_day === from
+    && String(each.weekdays ?? '') === String(weekdays)) ?? [];
   // A sentence can mention several rules, so a period's sentences are those that change without its rules.
-  const others = Object.fromEntries(Object.entries(rules).filter(([name]) => sourceOf(name)?.first_day !== from));
+  const others = Object.fromEntries(Object.entries(rules)
+    .filter(([name]) => !begin.some((each) => each.rule === name)));
   const unchanged = from ? sentencesOf(others, group, true).map(([, each]) => each) : [];
   const sentences = sentencesOf(rules, group, Boolean(from)).filter(([, each]) => !unchanged.includes(each));
   /** @type {Map<string, unknown[]>} */

@@ -11,10 +11,11 @@ import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
 import { invitations } from '../reservations/invitations.js';
 import { approvalWarning } from '../reservations/party.js';
 import { nearestTo } from '../seats/choice.js';
-import { watch } from '../data.js';
+import { rulesAt, watch } from '../data.js';
 import { reportButton } from './empty.js';
 import { areaName, attempt, called, go, learnSeat, page, whereIs } from '../page.js';
 import { ticket } from './proof.js';
+import { isSittingOnly } from '../reservations/slots.js';
 import { lengthChips } from '../reservations/when.js';
 import { canHave, endAt, wanted } from '../reservations/wish.js';
 
@@ -135,10 +136,11 @@ function taken(seat, now, wish) {
     ${next ? html`
       <p>${next.seat.area === seat.area ? say('desk.next', called(next.seat.id))
     : say('desk.next-area', { ...called(next.seat.id), area })}</p>
-      <button class="main wide" @click=${() => reserve(next.seat, wish.from, endAt(wish, next.now))}>
-        ${say('desk.reserve-next', { ...called(next.seat.id), time: ending(endAt(wish, next.now)) })}</button>`
+      ${isSittingOnly(rulesAt(next.seat)) ? html`<p class="small">${say('rule.only-sitting-down')}</p>` : html`
+        <button class="main wide" @click=${() => reserve(next.seat, wish.from, endAt(wish, next.now))}>
+          ${say('desk.reserve-next', { ...called(next.seat.id), time: ending(endAt(wish, next.now)) })}</button>`}`
     : html`<p>${say('desk.none')}</p>`}
-    ${now.kind === 'taken' ? html`
+    ${now.kind === 'taken' && !isSittingOnly(rulesAt(seat)) ? html`
       <button class="wide" @click=${() => wait(wish.from, wish.until, seat.id)}>
         ${say('seats.wait-this', called(seat.id))}</button>`
     : nothing}

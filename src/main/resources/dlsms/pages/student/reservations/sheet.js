@@ -5,13 +5,14 @@ import { words } from '../../room.js';
 import { isRoom, nameOf, overlaps } from '../../standing.js';
 import { clock, deadline, ending, period, time } from '../../times.js';
 import { say } from '../../words.js';
-import { moveTo, reserveAll, reserveAny, wait } from '../act.js';
+import { moveTo, reserveAll, reserveAny, sitDown, wait } from '../act.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
 import { featureName, toggleTimePicker } from '../seats/header.js';
 import { called, lazily, page, show } from '../page.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
 import { weekly, weeksWanted } from './several.js';
+import { isSittingOnly } from './slots.js';
 import { canHave, endAt, rulesThen } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
@@ -62,7 +63,7 @@ export function sheet(group, wish, area) {
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}
       ${isLost ? waysOut()?.neighbour(shown, wish, area) : nothing}
       ${isFree ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
-    : ['taken', 'short'].includes(now.kind) ? html`
+    : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? html`
         <button class="wide wait" @click=${() => wait(wish.from, wish.until, seat.id)}>
           ${say('seats.wait-this', called(seat.id))}</button>` : nothing}
     </section>`;
@@ -114,6 +115,12 @@ export function anySheet(group, wish, free) {
     </section>`;
 }
 
+/** Renders the explanation that replaces the main button where nobody can reserve. */
+export const sittingSheet = () => html`
+  <section class="sheet sitting">
+    <p>${say('rule.only-sitting-down')}</p><p class="small">${say('desk.select-own')}</p>
+  </section>`;
+
 /** Renders a disabled sheet while offline, because seats that were free may have been taken since. */
 export const waitingSheet = () => html`
   <div class="sheet">
@@ -155,6 +162,12 @@ function reserveButton(seats, from, until, isOpen) {
   if (other && !page.start && seats.length === 1) {
     return html`${approvalWarning(other)}
       <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move', called(seat.id))}</button>`;
+  }
+  if (isSittingOnly(rules)) {
+    return html`
+      <button class="main wide" @click=${() => sitDown(seat, until)}>${
+        say('desk.sit', { time: ending(until) })}</button>
+      <p class="small">${say('desk.at-once')}</p>`;
   }
   if (isShared && !isOpen) {
     return html`<button class="main wide" @click=${() => openSheet(seat)}>

@@ -1,6 +1,6 @@
 /** Computes the end times that the rules `slots` and `length_step_minutes` allow. */
 
-import { date, moment } from '../../times.js';
+import { date, moment, weekdayOf } from '../../times.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
 
@@ -20,6 +20,20 @@ export const items = (list) => (list ? list.split(', ') : []);
  */
 export const daysAfter = (day, days) =>
   new Date(Date.parse(day) + days * dayMinutes * minute).toISOString().slice(0, 10);
+
+/**
+ * Returns the first date from `day` on that is one of the weekdays.
+ * @param {string} day @param {readonly string[]} [weekdays] empty for all
+ * @returns {string}
+ */
+export const firstOn = (day, weekdays) =>
+  (!weekdays?.length || weekdays.includes(weekdayOf(day)) ? day : firstOn(daysAfter(day, 1), weekdays));
+
+/**
+ * Whether every start is either too late or too early to reserve, so that users can only sit down.
+ * @param {BookingRules} rules
+ */
+export const isSittingOnly = (rules) => Boolean(rules.only_for_now && rules.reserve_before_minutes);
 
 /**
  * Returns the slots that begin on a day, in order. An end at or before its start time falls on the next day.

@@ -9,7 +9,7 @@ import { nearestTo, neighbours } from '../seats/choice.js';
 import { watchArea } from '../data.js';
 import { areaName, called, page, show } from '../page.js';
 import { asksForPeople } from './party.js';
-import { daysAfter } from './slots.js';
+import { daysAfter, isSittingOnly } from './slots.js';
 import { canHave, endAt, possibleStarts, rulesThen, startAt } from './wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
@@ -38,7 +38,7 @@ export function neighbour({ seat }, wish, area) {
   }
   const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', called(next.seat.id));
   const take = () => (asksForPeople(next.seat, rulesThen()) || page.changing || page.together > 1 || page.weeks > 1
-    ? choose(next) : reserve(next.seat, wish.from, endAt(wish, next.now)));
+    || isSittingOnly(rulesThen()) ? choose(next) : reserve(next.seat, wish.from, endAt(wish, next.now)));
   return html`<button class="main wide beside" @click=${take}>${text}</button>`;
 }
 

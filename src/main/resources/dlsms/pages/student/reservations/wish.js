@@ -4,8 +4,8 @@ import { closes } from '../../standing.js';
 import { date, ending, libraryNow, moment, span, time } from '../../times.js';
 import { say } from '../../words.js';
 import { drawEntryOn, page, show } from '../page.js';
-import { daysAfter, possibleEnds } from './slots.js';
-import { ofDay, starts, stepOf } from './starts.js';
+import { daysAfter, isSittingOnly, possibleEnds } from './slots.js';
+import { daysMax, ofDay, starts, stepOf } from './starts.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
 /** @typedef {import('../../standing.js').Standing} Standing */
@@ -20,11 +20,17 @@ const leastMinutes = 15;
 const longDay = 16 * 60 * minute;
 
 /**
- * Returns the area's booking rules for a date.
+ * Returns the area's booking rules for a date. They are known for two weeks, and those for weekdays repeat after that.
  * @param {string} day
  */
 export function rulesOn(day) {
-  const since = Object.keys(page.laterRules).filter((first) => first <= day).sort().pop();
+  const changes = Object.keys(page.laterRules);
+  const repeats = changes.some((first) => page.laterRules[first].sources?.some((each) => each.weekdays?.length));
+  let known = day;
+  while (repeats && known > daysAfter(date(libraryNow()), daysMax)) {
+    known = daysAfter(known, -7);
+  }
+  const since = changes.filter((first) => first <= known).sort().pop();
   return since ? page.laterRules[since] : page.rules;
 }
 
@@ -122,8 +128,9 @@ export function possibleStarts() {
   return starts(page.open ?? [], rules, libraryNow());
 }
 
-/** Whether the rules allow a reservation that starts now. */
-export const canStartNow = () => !page.rules.reserve_before_minutes && !page.rules.reserve_before_days
+/** Whether the rules allow a stay that starts now. */
+export const canStartNow = () =>
+  (isSittingOnly(page.rules) || !page.rules.reserve_before_minutes && !page.rules.reserve_before_days)
   && (!page.rules.slots || Boolean(ends(fromNow(undefined), page.rules)?.length));
 
 /**

@@ -14,7 +14,8 @@ import { drawEntryOn, lazily, page, show } from '../page.js';
 import { sizeWanted } from './rooms.js';
 import { asksForPeople } from '../reservations/party.js';
 import { seatsWanted, weeksWanted } from '../reservations/several.js';
-import { anySheet, sheet, waitingSheet, waysOut } from '../reservations/sheet.js';
+import { anySheet, sheet, sittingSheet, waitingSheet, waysOut } from '../reservations/sheet.js';
+import { isSittingOnly } from '../reservations/slots.js';
 import { drawThen, fitStart, rulesThen, wanted } from '../reservations/wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
@@ -158,11 +159,12 @@ function kindOf(seats) {
 /** @param {Wish} wish @param {Shown[]} seats @param {boolean} isOld whether the seats may be outdated */
 function seatsPage(wish, seats, isOld) {
   const free = seats.filter((each) => each.fits && each.now.kind === 'free');
-  const found = propose(wish, seats, free);
-  const any = anySeats(wish, seats, found ?? []);
+  const isSitting = isSittingOnly(rulesThen()); // then users choose the seat by sitting down
+  const found = isSitting ? seats.filter(({ seat }) => seat.id === page.chosen) : propose(wish, seats, free);
+  const any = isSitting ? [] : anySeats(wish, seats, found ?? []);
   const group = any.length ? [] : found ?? [];
   leading = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  const alternatives = isOld || group.length ? nothing
+  const alternatives = isOld || group.length ? nothing : isSitting ? sittingSheet()
     : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
     : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats, !any.length) : nothing;
   const isList = page.isList[kindOf(seats)];
