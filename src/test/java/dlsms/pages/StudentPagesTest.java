@@ -294,7 +294,7 @@ class StudentPagesTest {
         browser.await("select[name=start]", "9:00");
         assertThat(browser.texts("select[name=start] option")).hasSize(1);
         browser.open(alice.node.uri("/#me"));
-        browser.await(".me", "In effect on Saturday and Sunday.");
+        browser.await(".me", "Only on Saturday and Sunday.");
         browser.await(".me", "08:00–13:00");
         browser.ask("document.querySelector('.me .rules').scrollIntoView({block: 'center'})");
         alice.check("weekday-rules");

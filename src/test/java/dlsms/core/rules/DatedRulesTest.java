@@ -90,6 +90,14 @@ class DatedRulesTest {
     }
 
     @Test
+    void weekdaysArePartOfTheStateHash() {
+        var other = new Campus();
+        campus.sets("{weekdays: ['SATURDAY'], minutes_max: 60}");
+        other.sets("{weekdays: ['SUNDAY'], minutes_max: 60}");
+        assertThat(campus.library.state.hash()).isNotEqualTo(other.library.state.hash());
+    }
+
+    @Test
     void extensionFollowsTheRulesForTheReservationsWeekday() {
         campus.sets("{weekdays: ['SATURDAY'], minutes_max: 60}");
         Reservation saturday = accepted(ann.reserves(DESK, campus.from("2026-03-07 09:00", "10:00")));
