@@ -65,6 +65,7 @@ final class CommandDecoder {
                             Levels.decode(command.getRaiseLevel().getLevel()),
                             command.getRaiseLevel().getAsOf())),
             body(BodyCase.CHANGE_END, command -> ReservationCodec.decode(command.getChangeEnd())),
+            body(BodyCase.END_SEAT_REPORT, command -> SeatCodec.decode(command.getEndSeatReport())),
             body(BodyCase.REPORT_PROBLEM, command -> ReservationCodec.decode(command.getReportProblem())),
             body(BodyCase.UNDO, command -> ReservationCodec.decodeUndo(command.getUndo())),
             body(BodyCase.MOVE, command -> ReservationCodec.decode(command.getMove())),

@@ -67,6 +67,7 @@ final class CommandEncoder {
                 target.setRaiseLevel(
                         RaiseLevel.newBuilder().setLevel(level.number()).setAsOf(asOf));
             case SeatCommand.ChangeEnd change -> target.setChangeEnd(ReservationCodec.encode(change));
+            case SeatCommand.EndSeatReport end -> target.setEndSeatReport(SeatCodec.encode(end));
             case SeatCommand.ReportProblem report -> target.setReportProblem(ReservationCodec.encode(report));
             case SeatCommand.Undo undo -> target.setUndo(ReservationCodec.encode(undo));
             case SeatCommand.Move move -> target.setMove(ReservationCodec.encode(move));

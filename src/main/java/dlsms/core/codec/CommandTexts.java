@@ -108,6 +108,8 @@ final class CommandTexts {
             case SeatCommand.StepAway(ReservationId id) -> "leave the seat of reservation " + id + " for a while";
             case SeatCommand.ReportProblem report ->
                 "report a problem with the seat of reservation " + report.reservation();
+            case SeatCommand.EndSeatReport(SeatId seat, boolean closes) ->
+                "end the report of seat " + seat + (closes ? " and close it for today" : "");
             case SeatCommand.Undo undo -> "undo the end of reservation " + undo.reservation();
             case SeatCommand.End(ReservationId id) -> "end reservation " + id;
             case SeatCommand.ChangeSeat change ->

@@ -3,6 +3,7 @@ package dlsms.core.codec;
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountLife;
 import dlsms.core.seat.Charge;
+import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.LimitPeriod;
 import dlsms.core.seat.Penalties;
 import dlsms.core.seat.PeriodUse;
@@ -47,8 +48,18 @@ final class HistoryCodec {
         history.life().ends().map(Micros::of).ifPresent(record::setEnds);
         record.setEndedByStaff(history.life().endedByStaff());
         history.localPenalties().forEach(each -> record.addLocalPenalties(encode(each)));
-        record.setDrawLosses(history.drawLosses());
+        write(history.drawPriority(), record);
+        history.problemReports().forEach(time -> record.addProblemReports(Micros.of(time)));
         history.charges().forEach(each -> record.addCharges(encode(each)));
+    }
+
+    private static void write(DrawPriority priority, Standing.Builder record) {
+        record.setDrawLosses(priority.losses()).setAccessibleDrawLosses(priority.accessibleLosses());
+        priority.spent()
+                .forEach(each -> record.addSpentPrioritiesBuilder()
+                        .setStayId(each.stay().value())
+                        .setLosses(each.losses())
+                        .setAccessibleLosses(each.accessibleLosses()));
     }
 
     private static LocalPenalties encode(Penalties penalties) {
@@ -141,7 +152,18 @@ final class HistoryCodec {
                         .map(HistoryCodec::decode)
                         .toList(),
                 record.getChargesList().stream().map(HistoryCodec::decode).toList(),
-                record.getDrawLosses());
+                drawPriority(record),
+                record.getProblemReportsList().stream().map(Micros::toInstant).toList());
+    }
+
+    private static DrawPriority drawPriority(Standing record) {
+        return new DrawPriority(
+                record.getDrawLosses(),
+                record.getAccessibleDrawLosses(),
+                record.getSpentPrioritiesList().stream()
+                        .map(each -> new DrawPriority.Spent(
+                                new ReservationId(each.getStayId()), each.getLosses(), each.getAccessibleLosses()))
+                        .toList());
     }
 
     private static AccountLife life(Standing record) {

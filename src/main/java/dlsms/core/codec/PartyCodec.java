@@ -24,6 +24,7 @@ final class PartyCodec {
         var record = encode(party.people(), party.guests())
                 .setConfirmationsNeeded(party.confirmationsNeeded())
                 .setApproved(party.approved());
+        party.present().forEach(member -> record.addPresent(member.value()));
         party.confirmBy().map(Micros::of).ifPresent(record::setConfirmBy);
         party.approveBy().map(Micros::of).ifPresent(record::setApproveBy);
         return record.build();
@@ -54,7 +55,8 @@ final class PartyCodec {
                 record.getConfirmationsNeeded(),
                 ValueCodec.optional(record.hasConfirmBy(), record.getConfirmBy()),
                 ValueCodec.optional(record.hasApproveBy(), record.getApproveBy()),
-                record.getApproved());
+                record.getApproved(),
+                record.getPresentList().stream().map(UserId::new).toList());
     }
 
     static PartyWish wish(dlsms.wire.command.Party record) {

@@ -63,6 +63,7 @@ public final class ReservationCodec {
         record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
         record.setExtensions(details.extensions()).setNoCheckIn(details.noCheckIn());
         record.setRoomAnswer(details.roomAnswer());
+        details.countedFrom().map(Micros::of).ifPresent(record::setCountedFrom);
         details.problem()
                 .ifPresent(
                         problem -> record.setProblem(problem.kind().name()).setProblemTime(Micros.of(problem.time())));
@@ -115,7 +116,8 @@ public final class ReservationCodec {
                         ? Optional.empty()
                         : Optional.of(new SeatProblem(
                                 problem(record.getProblem()), Micros.toInstant(record.getProblemTime()))),
-                record.getRoomAnswer());
+                record.getRoomAnswer(),
+                ValueCodec.optional(record.hasCountedFrom(), record.getCountedFrom()));
     }
 
     static ReservationStatus encode(Reservation.Status status) {
@@ -244,7 +246,7 @@ public final class ReservationCodec {
                 PresenceCodec.proof(command.getProof()));
     }
 
-    private static SeatProblem.Kind problem(String name) {
+    static SeatProblem.Kind problem(String name) {
         return Stream.of(SeatProblem.Kind.values())
                 .filter(kind -> kind.name().equals(name))
                 .findFirst()

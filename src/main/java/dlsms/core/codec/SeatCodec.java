@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatReport;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
@@ -12,6 +13,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.wire.command.AddSeat;
 import dlsms.wire.command.ChangeSeat;
+import dlsms.wire.command.EndSeatReport;
 import dlsms.wire.command.ImportSeats;
 import dlsms.wire.command.ImportedSeat;
 import dlsms.wire.command.SeatClosing;
@@ -62,6 +64,10 @@ public final class SeatCodec {
         NamedFieldCodec.write(details.quantities(), encoded);
         NamedFieldCodec.write(details.texts(), encoded);
         details.lent().forEach(slot -> encoded.addLent(ValueCodec.encode(slot)));
+        details.report()
+                .ifPresent(report -> encoded.getReportBuilder()
+                        .setKind(report.kind().name())
+                        .setPeriod(ValueCodec.encode(report.period())));
         return encoded.build();
     }
 
@@ -91,7 +97,12 @@ public final class SeatCodec {
                         .map(SeatCodec::decode),
                 details.getRetired(),
                 NamedFieldCodec.read(SeatText.values(), details),
-                details.getLentList().stream().map(ValueCodec::decode).toList());
+                details.getLentList().stream().map(ValueCodec::decode).toList(),
+                details.hasReport() ? Optional.of(decode(details.getReport())) : Optional.empty());
+    }
+
+    private static SeatReport decode(dlsms.wire.command.SeatReport report) {
+        return new SeatReport(ReservationCodec.problem(report.getKind()), ValueCodec.decode(report.getPeriod()));
     }
 
     static SeatClosing encode(SeatDetails.Closing closing) {
@@ -187,6 +198,17 @@ public final class SeatCodec {
                 Optional.of(change.getRetired()).filter(any -> change.hasRetired()),
                 Optional.of(change.getArea()).filter(any -> change.hasArea()),
                 NamedFieldCodec.read(SeatText.values(), change));
+    }
+
+    static EndSeatReport encode(SeatCommand.EndSeatReport command) {
+        return EndSeatReport.newBuilder()
+                .setSeatId(command.seat().value())
+                .setCloseForToday(command.closeForToday())
+                .build();
+    }
+
+    static SeatCommand decode(EndSeatReport command) {
+        return new SeatCommand.EndSeatReport(new SeatId(command.getSeatId()), command.getCloseForToday());
     }
 
     static ImportSeats encode(SeatCommand.ImportSeats command) {

@@ -1,7 +1,9 @@
 package dlsms.core.codec;
 
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.DrawResult;
+import dlsms.core.seat.LocalPeriod;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatPreference;
@@ -53,8 +55,11 @@ final class WishCodec {
     }
 
     static StoredDrawEntry encode(DrawEntry entry) {
-        return entry(entry.wish(), entry.weekdays())
-                .setId(entry.number())
+        var record = entry(entry.wish(), entry.weekdays());
+        entry.requested()
+                .map(times -> ValueCodec.encode(times.in(ZoneOffsets.UTC)))
+                .ifPresent(record::setRequested);
+        return record.setId(entry.number())
                 .setBranch(entry.area().branch())
                 .setArea(entry.area().area())
                 .setEpochDay(entry.day().toEpochDay())
@@ -77,7 +82,10 @@ final class WishCodec {
                 LocalDate.ofEpochDay(record.getEpochDay()),
                 record.getWeekdaysList().stream().map(DayOfWeek::of).toList(),
                 LocalDate.ofEpochDay(record.getLastEpochDay()),
-                unlessZero(record.getStoppedBy()).map(ReservationId::new));
+                unlessZero(record.getStoppedBy()).map(ReservationId::new),
+                record.hasRequested()
+                        ? Optional.of(LocalPeriod.of(ValueCodec.decode(record.getRequested()), ZoneOffsets.UTC))
+                        : Optional.empty());
     }
 
     static StoredDrawResult encode(DrawResult result) {

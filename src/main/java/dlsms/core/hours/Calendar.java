@@ -77,6 +77,12 @@ public final class Calendar {
         return day.date();
     }
 
+    /** Returns when a business day begins: at midnight, or later if the day before stays open past midnight. */
+    public Instant beginOfOpeningDay(LocalDate day) {
+        Instant begin = begin(day);
+        return isAlwaysOpen() ? begin : latestEnd(numbered(day.toEpochDay() - 1), begin, begin);
+    }
+
     /**
      * Returns the first instant at or after {@code moment} whose local minute of the day is a multiple of {@code
      * minutes}.

@@ -12,13 +12,14 @@ import java.util.function.ToIntFunction;
  */
 public final class SeededOrder {
 
-    private record Ranked<T>(int priority, long lot, T item) implements Comparable<Ranked<T>> {
+    private record Ranked<T>(int priority, long lot, long ownLot, T item) implements Comparable<Ranked<T>> {
 
         @Override
         public int compareTo(Ranked<T> other) {
-            return priority == other.priority
-                    ? Long.compare(lot, other.lot)
-                    : Integer.compare(other.priority, priority);
+            if (priority != other.priority) {
+                return Integer.compare(other.priority, priority);
+            }
+            return lot == other.lot ? Long.compare(ownLot, other.ownLot) : Long.compare(lot, other.lot);
         }
     }
 
@@ -31,9 +32,23 @@ public final class SeededOrder {
      * @param priority participants with higher values come first
      */
     public static <T> List<T> first(int max, long seed, List<T> all, ToIntFunction<T> id, ToIntFunction<T> priority) {
+        return first(max, seed, all, id, id, priority);
+    }
+
+    /**
+     * Returns the first {@code max} participants in order, where some share a lot.
+     *
+     * @param group returns the same number for the participants who share a lot
+     */
+    public static <T> List<T> first(
+            int max, long seed, List<T> all, ToIntFunction<T> group, ToIntFunction<T> id, ToIntFunction<T> priority) {
         var best = new PriorityQueue<Ranked<T>>(Comparator.reverseOrder());
         for (T item : all) {
-            var next = new Ranked<>(priority.applyAsInt(item), mix(mix(seed) ^ mix(id.applyAsInt(item))), item);
+            var next = new Ranked<>(
+                    priority.applyAsInt(item),
+                    mix(mix(seed) ^ mix(group.applyAsInt(item))),
+                    mix(seed ^ mix(id.applyAsInt(item))),
+                    item);
             if (best.size() < max) {
                 best.add(next);
             } else if (next.compareTo(best.element()) < 0) {

@@ -4,10 +4,10 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
-import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatPreference;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.command.SeatCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -40,47 +40,48 @@ final class AnySeatRules {
                 command.wish(),
                 wish -> choose(
                                 context,
-                                BookingPath.RESERVE,
+                                new SeatRequest(BookingPath.RESERVE, wish.user(), wish.slot()),
                                 new SeatCommand.ReserveAny(wish, command.together(), command.orWait()))
                         .decision());
     }
 
-    /** Decides a command whose wish {@link Preferences#resolve} has accepted. */
-    Choice choose(RuleContext asked, BookingPath path, SeatCommand.ReserveAny command) {
+    /**
+     * Decides a command whose wish {@link Preferences#resolve} has accepted.
+     *
+     * @param alone the request for the wish's user and slot, without the party
+     */
+    Choice choose(RuleContext asked, SeatRequest alone, SeatCommand.ReserveAny command) {
         SeatWish wish = command.wish();
         RuleContext context = asked.about(wish.slot());
-        Optional<Decision> refused = Optional.empty();
-        boolean hasAccessible = !context.state()
-                .seatIndex()
-                .with(SeatFeature.ACCESSIBLE.field())
-                .isEmpty();
-        for (boolean sparesAccessible : hasAccessible ? List.of(true, false) : List.of(false)) {
-            for (int at = 0; at < wish.preferences().size(); at++) {
-                SeatPreference preference = wish.preferences().get(at);
-                var search = new SeatSearch(context, wish, preference, sparesAccessible);
-                for (var seats = search.inNextArea(command.together());
-                        !seats.isEmpty();
-                        seats = search.inNextArea(command.together())) {
-                    Decision made = reserve(context, path, wish, seats);
-                    if (made.outcome() instanceof Outcome.Rejected why) {
-                        refused = refused.or(
-                                () -> Optional.of(made).filter(any -> why.item().orElse(1) > 1));
-                    } else if (isMeant(context, wish, preference, seats.getFirst())) {
-                        return new Choice(made, OptionalInt.of(at));
-                    }
+        SeatRequest request = alone.with(wish.party());
+        List<Decision> partly = new ArrayList<>();
+        Optional<Choice> found = SeatChooser.first(context, wish, command.together(), seat -> true, candidate -> {
+            Decision made = reserve(context, request, candidate.seats());
+            if (made.outcome() instanceof Outcome.Rejected why) {
+                if (why.item().orElse(1) > 1) {
+                    partly.add(made);
                 }
+                return Optional.empty();
             }
-        }
+            return isMeant(
+                            context,
+                            wish,
+                            wish.preferences().get(candidate.preference()),
+                            candidate.seats().getFirst())
+                    ? Optional.of(new Choice(made, OptionalInt.of(candidate.preference())))
+                    : Optional.empty();
+        });
         // If the rules allow one seat but not the whole group, that refusal says most.
-        return new Choice(refused.orElseGet(() -> withoutSeat(context, path, command)), OptionalInt.empty());
+        return found.orElseGet(() -> new Choice(
+                partly.isEmpty() ? withoutSeat(context, request, command) : partly.getFirst(), OptionalInt.empty()));
     }
 
-    private Decision reserve(RuleContext context, BookingPath path, SeatWish wish, List<Seat> seats) {
+    private Decision reserve(RuleContext context, SeatRequest request, List<Seat> seats) {
         List<SeatCommand.SeatTime> wanted = seats.stream()
-                .map(seat -> new SeatCommand.SeatTime(seat.id(), wish.slot()))
+                .map(seat -> new SeatCommand.SeatTime(seat.id(), request.slot()))
                 .toList();
         return reservations.reserveSeveral(
-                context, path, new SeatCommand.ReserveSeveral(wish.user(), wanted, wish.party()));
+                context, new SeatCommand.ReserveSeveral(request.user(), wanted, request.party()), request::in);
     }
 
     /** Staff are exempt from the rules, but get a seat in a closed or restricted area only by naming the area. */
@@ -99,9 +100,8 @@ final class AnySeatRules {
      * Joins the waitlist for the last preference that the rules allow, or reports that it is full. If they allow none,
      * the refusal is that of the first preference.
      */
-    private Decision withoutSeat(RuleContext context, BookingPath path, SeatCommand.ReserveAny command) {
+    private Decision withoutSeat(RuleContext context, SeatRequest request, SeatCommand.ReserveAny command) {
         SeatWish wish = command.wish();
-        var request = new SeatRequest(path, wish.user(), wish.slot()).with(wish.party());
         Function<Seat, Optional<Outcome.Rejected>> check = seat -> Eligibility.refusedIfFree(context, seat, request)
                 .or(() -> reservations.lost(context, ReservationRules.reservation(context, seat.id(), request)));
         Outcome.Rejected full = Refusal.NO_SEAT_FITS.rejected();

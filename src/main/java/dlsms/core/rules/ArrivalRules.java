@@ -2,7 +2,6 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
-import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
@@ -14,6 +13,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.state.Parties;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.Proof;
@@ -23,6 +23,7 @@ import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,15 +35,6 @@ import java.util.stream.Stream;
  * A seat that was released meanwhile is restored only if it is neither reserved nor offered to another user.
  */
 final class ArrivalRules {
-
-    /** A gate passage that is reported later than this is assumed to come from a gate that was offline. */
-    private static final Duration LATE = Duration.ofMinutes(1);
-
-    /** The minimum break that remains after an exit is reported late, because the report of the return may follow. */
-    private static final Duration CATCHING_UP = Duration.ofMinutes(5);
-
-    /** The time allowed for returning after a gate exit, if leaving counts as a no-show and breaks are not allowed. */
-    private static final Duration RETURN_TIME = Duration.ofMinutes(15);
 
     private final Policy policy;
     private final ReservationRules reservations;
@@ -57,10 +49,10 @@ final class ArrivalRules {
     /**
      * The proof that a user was at a place at a given time.
      *
-     * @param known the user's reservations at that place, ordered by ID: the live ones, and recent ones that have left
-     *     the state
+     * @param known the user's reservations and meetings at that place, ordered by ID: the live ones, and recent ones
+     *     that have left the state
      */
-    private record Arrival(Proof proof, Instant time, List<Reservation> known) {}
+    private record Arrival(UserId user, Proof proof, Instant time, List<Reservation> known) {}
 
     Decision arrive(RuleContext context, PresenceCommand.Arrive command) {
         if (!context.actor().mayActFor(command.user())) {
@@ -71,7 +63,7 @@ final class ArrivalRules {
                         meetings(context, command))
                 .sorted(Comparator.comparing(Reservation::id))
                 .toList();
-        var arrival = new Arrival(Proof.CODE, context.notAfterNow(command.time()), known);
+        var arrival = new Arrival(command.user(), Proof.CODE, context.notAfterNow(command.time()), known);
         List<SeatEvent> events = arrived(context, arrival, new DoneSoFar());
         var there = new TreeMap<ReservationId, Reservation>();
         Stream.concat(known.stream(), changed(events).stream())
@@ -89,7 +81,8 @@ final class ArrivalRules {
                 ? context.state()
                         .parties()
                         .confirmedBy(scan.user())
-                        .filter(room -> scan.place().has(context.seatOf(room)))
+                        .filter(room ->
+                                scan.place().has(context.seatOf(room)) && !GuestChecks.isBlocked(context, scan.user()))
                 : Stream.empty();
     }
 
@@ -107,7 +100,7 @@ final class ArrivalRules {
                 .orElseGet(Refusal.NOTHING_DUE::rejected);
     }
 
-    /** Records a gate passage. An outdated passage is ignored, with the outcome {@link Outcome.Done}. */
+    /** Records a gate passage. An outdated passage that changes nothing has the outcome {@link Outcome.Done}. */
     Decision pass(RuleContext context, PresenceCommand.PassGate command) {
         Passage passage = command.passage();
         Optional<User> user = context.state().user(command.user());
@@ -115,8 +108,13 @@ final class ArrivalRules {
             return Decision.of(Refusal.USER_UNKNOWN.rejected());
         }
         AccountStanding standing = user.get().standing();
-        if (!standing.history().passage().stream().allMatch(passage::isNewerThan)) {
-            return Decision.of(new Outcome.Done());
+        Optional<Passage> latest = standing.history().passage();
+        if (!latest.stream().allMatch(passage::isNewerThan)) {
+            boolean counts =
+                    passage.entered() && latest.get().isNewerThan(passage) && context.has(Behaviour.UNORDERED_PASSAGES);
+            List<SeatEvent> effects = counts ? enteredEarlier(context, command, latest.get()) : List.of();
+            return new Decision(
+                    effects.isEmpty() ? new Outcome.Done() : new Outcome.ReservedSeveral(changed(effects)), effects);
         }
         User after = user.get().with(standing.with(standing.history().with(passage)));
         var done = new DoneSoFar();
@@ -126,21 +124,90 @@ final class ArrivalRules {
         // would miss them.
         List<SeatEvent> events = new ArrayList<>();
         var started = new TreeMap<ReservationId, Reservation>();
-        for (Reservation each : context.state().reservationsOf(command.user())) {
+        for (Reservation each : Stream.concat(
+                        context.state().reservationsOf(command.user()).stream(), gateMeetings(context, command.user()))
+                .toList()) {
             ProofRules.checkedInByGate(context, each, time).ifPresent(there -> {
                 started.put(there.id(), there);
                 events.add(SeatEvent.Changed.updated(Cause.CHECKED_IN, each, there));
             });
         }
-        List<Reservation> known =
-                known(context, command.user(), new Scope(passage.branch(), ""), command.recent()).stream()
-                        .map(each -> started.getOrDefault(each.id(), each))
+        List<Reservation> known = known(context, command).stream()
+                .map(each -> started.getOrDefault(each.id(), each))
+                .toList();
+        List<SeatEvent> effects = passage.entered()
+                ? arrived(context, new Arrival(command.user(), Proof.GATE, time, known), done)
+                : known.stream()
+                        .flatMap(each -> DepartureRules.left(context, each, command.user(), time).stream())
                         .toList();
-        var arrival = new Arrival(Proof.GATE, time, known);
-        List<SeatEvent> effects = passage.entered() ? arrived(context, arrival, done) : left(context, arrival);
         events.add(SeatEvent.Changed.updated(Cause.PASSED_GATE, user.get(), after));
         events.addAll(effects);
         return new Decision(new Outcome.ReservedSeveral(changed(effects)), List.copyOf(events));
+    }
+
+    /**
+     * Applies an entry that a gate reports after a later passage. If the user has left since, no seat is restored, and
+     * a break runs from that passage.
+     */
+    private List<SeatEvent> enteredEarlier(RuleContext context, PresenceCommand.PassGate command, Passage latest) {
+        var arrival = new Arrival(
+                command.user(),
+                Proof.GATE,
+                context.notAfterNow(command.passage().time()),
+                known(context, command));
+        var done = new DoneSoFar();
+        if (latest.entered() && latest.branch().equals(command.passage().branch())) {
+            return arrived(context, arrival, done);
+        }
+        Instant left = context.notAfterNow(latest.time());
+        List<SeatEvent> events = new ArrayList<>();
+        for (Reservation each : arrival.known()) {
+            if (left.isBefore(each.usableFrom())) {
+                continue;
+            }
+            switch (each.status()) {
+                case CONFIRMED -> {
+                    if (!each.isPending() && wasThereBefore(arrival, each)) {
+                        Reservation there = each.checkedInAt(
+                                Collections.max(List.of(arrival.time(), each.usableFrom())), Optional.of(Proof.GATE));
+                        events.add(SeatEvent.Changed.updated(Cause.CHECKED_IN, each, there));
+                        DepartureRules.left(context, there, command.user(), left)
+                                .ifPresent(events::add);
+                    }
+                }
+                case CHECKED_IN ->
+                    cameBack(context, arrival, each)
+                            .flatMap(back -> DepartureRules.leftAgain(context, each, left))
+                            .ifPresent(events::add);
+                case NO_SHOW -> {
+                    if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {
+                        events.add(
+                                SeatEvent.Changed.updated(Cause.NO_SHOW_WITHDRAWN, each, each.with(Status.CANCELLED)));
+                        NoShowRules.forgiven(context, each, done).ifPresent(events::add);
+                    }
+                }
+                case COMPLETED -> returnedInTime(context, arrival, each, done).ifPresent(events::add);
+                case CANCELLED -> {}
+            }
+        }
+        return List.copyOf(events);
+    }
+
+    /** Returns the meetings for which a gate shows the presence of a guest, including recently completed ones. */
+    private static Stream<Reservation> gateMeetings(RuleContext context, UserId guest) {
+        Parties parties = context.state().parties();
+        return context.has(Behaviour.PARTY_PRESENCE) && !GuestChecks.isBlocked(context, guest)
+                ? Stream.concat(parties.confirmedBy(guest), parties.attendedBy(guest))
+                : Stream.empty();
+    }
+
+    private List<Reservation> known(RuleContext context, PresenceCommand.PassGate command) {
+        var branch = new Scope(command.passage().branch(), "");
+        return Stream.concat(
+                        known(context, command.user(), branch, command.recent()).stream(),
+                        gateMeetings(context, command.user()).filter(room -> branch.has(context.seatOf(room))))
+                .sorted(Comparator.comparing(Reservation::id))
+                .toList();
     }
 
     private List<Reservation> known(RuleContext context, UserId user, Scope place, List<ReservationId> recent) {
@@ -156,7 +223,8 @@ final class ArrivalRules {
     private static List<Reservation> changed(List<SeatEvent> events) {
         return events.stream()
                 .flatMap(event -> event.changed().stream())
-                .filter(changed -> changed.cause() != Cause.NO_SHOW_WITHDRAWN)
+                .filter(changed ->
+                        changed.cause() != Cause.NO_SHOW_WITHDRAWN && changed.cause() != Cause.PARTY_PRESENCE_CHANGED)
                 .map(SeatEvent.Changed::record)
                 .filter(Reservation.class::isInstance)
                 .map(Reservation.class::cast)
@@ -172,7 +240,11 @@ final class ArrivalRules {
             }
             switch (each.status()) {
                 case CONFIRMED -> checkedIn(context, arrival, each).ifPresent(events::add);
-                case CHECKED_IN -> cameBack(context, arrival, each).ifPresent(events::add);
+                case CHECKED_IN ->
+                    (each.isAway() || arrival.proof() == Proof.GATE
+                                    ? cameBack(context, arrival, each)
+                                    : PartyPresence.change(context, each, arrival.user(), true))
+                            .ifPresent(events::add);
                 case NO_SHOW -> {
                     if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {
                         Optional<Reservation> again = givenAgain(context, arrival, each, givenAgain);
@@ -187,12 +259,7 @@ final class ArrivalRules {
                         NoShowRules.forgiven(context, each, done).ifPresent(events::add);
                     }
                 }
-                case COMPLETED -> {
-                    if (each.checkedIn().stream().allMatch(arrival.time()::isAfter)
-                            && arrival.time().isBefore(each.slot().end())) {
-                        NoShowRules.forgiven(context, each, done).ifPresent(events::add);
-                    }
-                }
+                case COMPLETED -> returnedInTime(context, arrival, each, done).ifPresent(events::add);
                 case CANCELLED -> {}
             }
         }
@@ -200,8 +267,29 @@ final class ArrivalRules {
         return List.copyOf(events);
     }
 
+    /** Withdraws the penalty for a late return, if the user arrived before the seat was released. */
+    private static Optional<SeatEvent> returnedInTime(
+            RuleContext context, Arrival arrival, Reservation over, DoneSoFar done) {
+        return (isOfParty(context, arrival, over) || over.checkedIn().stream().allMatch(arrival.time()::isAfter))
+                        && arrival.time().isBefore(over.slot().end())
+                ? NoShowRules.forgiven(context, over, done)
+                : Optional.empty();
+    }
+
+    /** Returns whether a gate entry counts even if it was before the check-in, which another member may have made. */
+    private static boolean isOfParty(RuleContext context, Arrival arrival, Reservation room) {
+        return arrival.proof() == Proof.GATE
+                && PartyPresence.isTracked(context, room)
+                && arrival.time().plus(Passage.STAY_MAX).isAfter(room.slot().start());
+    }
+
+    /** Lists a member who has scanned a code as present. The account records a passage through a gate. */
+    private static Reservation withMember(RuleContext context, Arrival arrival, Reservation there) {
+        return arrival.proof() == Proof.GATE ? there : PartyPresence.with(context, there, arrival.user(), true);
+    }
+
     private Optional<SeatEvent> checkedIn(RuleContext context, Arrival arrival, Reservation due) {
-        Reservation there = due.checkedInAt(arrival.time(), Optional.of(arrival.proof()));
+        Reservation there = withMember(context, arrival, due.checkedInAt(arrival.time(), Optional.of(arrival.proof())));
         return !due.isPending() && isInTime(context, arrival, due)
                 ? Optional.of(SeatEvent.Changed.updated(Cause.CHECKED_IN, due, there))
                 : Optional.empty();
@@ -223,13 +311,16 @@ final class ArrivalRules {
                 .report()
                 .filter(ReservationDetails.EmptyReport::isOpen)
                 .map(ReservationDetails.EmptyReport::time)
-                .orElseGet(() -> presentSince(context, arrival, away));
+                .orElseGet(() -> isOfParty(context, arrival, away)
+                        ? Instant.EPOCH
+                        : presentSince(context, arrival.proof(), away));
         return deadlines
                 .extended(context, away)
                 .checkInDeadline()
                 .filter(deadline -> new Slot(left, deadline).contains(arrival.time()))
                 .filter(any -> context.now().isBefore(away.slot().end()))
-                .map(any -> SeatEvent.Changed.updated(Cause.CAME_BACK, away, away.cameBack()));
+                .map(any -> SeatEvent.Changed.updated(
+                        Cause.CAME_BACK, away, withMember(context, arrival, away.cameBack())));
     }
 
     /**
@@ -237,10 +328,8 @@ final class ArrivalRules {
      * gate none are ignored, because a gate that was offline may have reported the entry only now. The account's latest
      * passage ensures that passages are applied in order.
      */
-    private static Instant presentSince(RuleContext context, Arrival arrival, Reservation reservation) {
-        return context.has(Behaviour.DELAYED_GATE_REPORTS)
-                        && arrival.proof() == Proof.GATE
-                        && reservation.isCheckedInByGate()
+    static Instant presentSince(RuleContext context, Proof proof, Reservation reservation) {
+        return context.has(Behaviour.DELAYED_GATE_REPORTS) && proof == Proof.GATE && reservation.isCheckedInByGate()
                 ? Instant.EPOCH
                 : reservation.checkedIn().orElseThrow();
     }
@@ -301,37 +390,5 @@ final class ArrivalRules {
                         .anyMatch(each -> each.status().isOpen()
                                 && each.slot().overlaps(rest)
                                 && each.created().isAfter(arrival.time()));
-    }
-
-    /** Returns whether a delayed report of a gate entry checked in a user who had already left before the start. */
-    private static boolean neverCame(RuleContext context, Reservation there, Instant left) {
-        return context.has(Behaviour.DELAYED_GATE_REPORTS)
-                && there.isCheckedInByGate()
-                && left.isBefore(there.staySlot().start())
-                && !context.now().isBefore(there.slot().start());
-    }
-
-    /**
-     * Starts a break after a gate exit. If there are neither breaks nor a penalty for leaving, nothing changes, unless
-     * the user left before the reservation started.
-     */
-    private static List<SeatEvent> left(RuleContext context, Arrival passage) {
-        Instant time = passage.time();
-        Instant earliest =
-                time.plus(LATE).isBefore(context.now()) ? context.now().plus(CATCHING_UP) : time;
-        return passage.known().stream()
-                .filter(each -> each.status() == Status.CHECKED_IN
-                        && !each.isAway()
-                        && !time.isBefore(presentSince(context, passage, each))
-                        && context.now().isBefore(each.slot().end()))
-                .<SeatEvent>flatMap(there -> LocalDayRules.awayTime(context, there, time)
-                        .or(() -> Optional.of(Duration.ZERO).filter(any -> neverCame(context, there, time)))
-                        .or(() -> Optional.of(RETURN_TIME)
-                                .filter(any -> context.rules(there).isOn(BookingRule.LEAVING_COUNTS)))
-                        .stream()
-                        .map(time::plus)
-                        .map(back -> there.withCheckInDeadline(Optional.of(back.isBefore(earliest) ? earliest : back)))
-                        .map(away -> SeatEvent.Changed.updated(Cause.WENT_AWAY, there, away)))
-                .toList();
     }
 }

@@ -7,6 +7,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
 import java.util.Optional;
 
 /** The checks of a request that don't depend on booking rules: its time, the seat, and the system's capacity. */
@@ -29,7 +30,19 @@ final class Availability {
         Slot slot = asked.added();
         return closed(seat, slot)
                 .or(() -> firstTaken(context, seat, request, slot).map(Refusal.SEAT_TAKEN::rejected))
+                .or(() -> usedEarly(context.state(), seat, slot, request.user()).map(Refusal.SEAT_TAKEN::rejected))
                 .or(() -> OfferRules.refused(context, request.user(), seat, slot));
+    }
+
+    /** Returns the time of another user's stay that occupies the seat during the slot after an early check-in. */
+    static Optional<Slot> usedEarly(SeatState state, Seat seat, Slot slot, UserId user) {
+        for (Reservation early : state.checkedInEarly(seat.id())) {
+            Slot used = early.earlyUse().orElseThrow();
+            if (used.overlaps(slot) && !early.user().equals(user)) {
+                return Optional.of(used.around(early.slot()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Refuses a seat that is closed or lent. */

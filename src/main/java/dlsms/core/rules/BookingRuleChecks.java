@@ -94,8 +94,8 @@ public final class BookingRuleChecks {
 
     /**
      * Checks the length and the start time of a request. The remainder of a stay may be shorter than the minimum
-     * length. The maximum length applies to the whole stay, and is checked again only if the new seat has a different
-     * maximum.
+     * length. The maximum length applies to the whole stay. Under the same maximum, the stay keeps its extra time,
+     * and below level 4 any length.
      */
     static Optional<Outcome.Rejected> wrongTime(RuledRequest asked) {
         RuleContext context = asked.context();
@@ -105,13 +105,17 @@ public final class BookingRuleChecks {
                     asked.rules(), context.state(), asked.calendar(), context.inMinutes(asked.slot()), asked.now());
         }
         Slot stay = context.inMinutes(old.get().until(asked.slot().end()).staySlot());
-        return context.isSameLimit(
-                        BookingRule.MINUTES_MAX,
-                        asked.user(),
-                        old.get().seat(),
-                        asked.seat().id())
-                ? Optional.empty()
-                : tooLong(asked.rules(), stay);
+        if (!context.isSameLimit(
+                BookingRule.MINUTES_MAX,
+                asked.user(),
+                old.get().seat(),
+                asked.seat().id())) {
+            return tooLong(asked.rules(), stay);
+        }
+        int extra = asked.rules().value(BookingRule.EXTRA_MINUTES).orElse(0);
+        return context.has(Behaviour.CONTINUATION_CHECKS)
+                ? tooLong(asked.rules(), new Slot(stay.start().plus(Duration.ofMinutes(extra)), stay.end()))
+                : Optional.empty();
     }
 
     private static Optional<Outcome.Rejected> tooLong(BookingRules rules, Slot slot) {
@@ -188,7 +192,7 @@ public final class BookingRuleChecks {
      * Refuses a stay that is too close in time to another of the user's stays. Stays with the same start are exempt.
      */
     static Optional<Outcome.Rejected> tooClose(RuledRequest asked) {
-        if (!asked.rules().isOn(BookingRule.GAP_MINUTES) || asked.request().isUncounted(asked.rules())) {
+        if (!asked.rules().isOn(BookingRule.GAP_MINUTES) || asked.isUncounted()) {
             return Optional.empty();
         }
         int minutes = asked.rules().get(BookingRule.GAP_MINUTES);

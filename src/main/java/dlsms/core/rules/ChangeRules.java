@@ -8,6 +8,7 @@ import dlsms.core.seat.Policy;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Behaviour;
@@ -156,8 +157,11 @@ final class ChangeRules {
                 .orElseGet(() -> moved(context, from, ProofRules.moved(context, from, there, command.proof())));
     }
 
-    Decision moved(RuleContext context, Reservation from, Reservation there) {
-        var done = new DoneSoFar();
+    private Decision moved(RuleContext context, Reservation from, Reservation there) {
+        return moved(context, from, there, new DoneSoFar());
+    }
+
+    Decision moved(RuleContext context, Reservation from, Reservation there, DoneSoFar done) {
         List<SeatEvent> events = new ArrayList<>();
         events.add(SeatEvent.Changed.updated(Cause.MOVED, from, Stays.continued(context, left(context, from))));
         events.addAll(ReservationRules.added(context, Cause.MOVED, List.of(there), done));
@@ -179,12 +183,21 @@ final class ChangeRules {
         Reservation there = from.status() == Status.CHECKED_IN
                 ? made.checkedInAt(context.now())
                 : made.withCheckInDeadline(checkInDeadline(context, from, made));
-        boolean isUncounted = from.details().uncounted() && context.rules(there).isOn(BookingRule.SITTING_DOWN_IS_FREE);
         if (!context.has(Behaviour.MOVES_CONTINUE_STAYS)) {
             return there;
         }
-        Reservation next = Stays.continuing(context, from, there);
-        return next.with(next.details().withUncounted(isUncounted));
+        Reservation next = Exemptions.moved(context, from, Stays.continuing(context, from, there));
+        boolean isStillAway = from.isAway()
+                && context.has(Behaviour.PARTY_PRESENCE)
+                && !context.actor().user().equals(from.user());
+        return isStillAway ? away(from, next) : next;
+    }
+
+    /** Carries a break, or a report that the seat is empty, over to the new seat. */
+    private static Reservation away(Reservation from, Reservation there) {
+        ReservationDetails details =
+                from.details().report().map(there.details()::with).orElse(there.details());
+        return there.withCheckInDeadline(from.checkInDeadline()).with(details);
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Changes seats. {@link Displacement} decides what happens to their reservations. */
@@ -46,7 +47,11 @@ final class ClosingRules {
             return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
         }
         Seat before = found.get();
-        Seat after = changed(context, before, command.change().at(context::area));
+        return change(
+                context, before, changed(context, before, command.change().at(context::area)), command.reserved());
+    }
+
+    Decision change(RuleContext context, Seat before, Seat after, SeatCommand.WhenReserved reserved) {
         boolean isBack = !Capacity.counts(context.state(), before) && Capacity.counts(context.state(), after);
         if (isBack && !Capacity.hasRoomForSeat(context.state(), policy)) {
             return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
@@ -56,15 +61,16 @@ final class ClosingRules {
             return Decision.of(refused.get());
         }
         Displacement affected = new Displacement(context).seatChanges(before, after);
-        if (affected.count() > 0 && command.reserved() == SeatCommand.WhenReserved.REFUSE) {
+        if (affected.count() > 0 && reserved == SeatCommand.WhenReserved.REFUSE) {
             return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affected.count()));
         }
         if (affected.count() > policy.duePerTickMax()) {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
-        List<Seat> others =
-                command.reserved() == SeatCommand.WhenReserved.MOVE ? alike(context.state(), before) : List.of();
-        List<SeatEvent> events = new ArrayList<>(affected.events((from, made) -> moved(context, from, others, made)));
+        List<SeatEvent> events = new ArrayList<>(
+                reserved == SeatCommand.WhenReserved.MOVE
+                        ? affected.events((from, made) -> moved(context, from, made))
+                        : affected.events());
         events.add(SeatEvent.Changed.updated(Cause.SEAT_CHANGED, before, after));
         events.addAll(loansClosed(context, before, after));
         events.addAll(waitOn(context, after));
@@ -115,20 +121,23 @@ final class ClosingRules {
                 .toList();
     }
 
-    /** Offers a reopened seat to the waitlist, until its next reservation. */
-    private List<SeatEvent> opened(RuleContext context, Seat before, Seat after) {
+    /** Offers the seat to the waitlist if the change has reopened it. */
+    private static List<SeatEvent> opened(RuleContext context, Seat before, Seat after) {
         Instant now = context.now();
         var moment = new Slot(now, now.plus(1, ChronoUnit.MICROS));
-        if (!before.isClosed(moment) || after.isClosed(moment)) {
-            return List.of();
-        }
+        return before.isClosed(moment) && !after.isClosed(moment) ? offerFreeTime(context, after) : List.of();
+    }
+
+    /** Offers a free seat to the waitlist, from now until its next reservation or closure. */
+    static List<SeatEvent> offerFreeTime(RuleContext context, Seat after) {
+        Instant now = context.now();
         Stream<Slot> next = Stream.concat(
                 context.state().schedule(after.id()).stream()
                         .flatMap(schedule -> schedule.after(now, 1).stream())
                         .map(Reservation::slot),
                 after.details().blocked().filter(closed -> closed.start().isAfter(now)));
         Instant end = next.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
-        Instant longest = now.plus(policy.reservationMax());
+        Instant longest = now.plus(context.state().policy().reservationMax());
         return OfferRules.opened(context, after, new Slot(now, end.isBefore(longest) ? end : longest));
     }
 
@@ -168,7 +177,7 @@ final class ClosingRules {
                 .toList();
     }
 
-    /** Returns the area's other seats with at least the same features, ordered by how close their numbers are. */
+    /** Returns the replacements below level 4: the area's other seats with the same features, nearest number first. */
     static List<Seat> alike(SeatState state, Seat closed) {
         return state.seats().stream()
                 .filter(seat -> seat.branch().equals(closed.branch())
@@ -179,14 +188,17 @@ final class ClosingRules {
                 .toList();
     }
 
-    private Optional<Reservation> moved(
-            RuleContext context, Reservation from, List<Seat> others, List<Reservation> made) {
+    private Optional<Reservation> moved(RuleContext context, Reservation from, List<Reservation> made) {
         var request = SeatRequest.insteadOf(BookingPath.MOVE, from, context.rest(from.slot()))
                 .after(made);
-        return others.stream()
-                .filter(seat -> isFree(context.state(), seat, request))
-                .findFirst()
-                .map(seat -> changes.there(context, from, ReservationRules.reservation(context, seat.id(), request)))
+        Predicate<Seat> isFree = seat -> isFree(context.state(), seat, request);
+        Optional<Seat> other = context.has(Behaviour.ONE_SEAT_CHOOSER)
+                ? SeatChooser.replacement(context, from, isFree)
+                : alike(context.state(), context.seatOf(from)).stream()
+                        .filter(isFree)
+                        .findFirst();
+        return other.map(
+                        seat -> changes.there(context, from, ReservationRules.reservation(context, seat.id(), request)))
                 // A user who is away comes back to the new seat.
                 .map(there -> from.isAway() ? there.withCheckInDeadline(from.checkInDeadline()) : there);
     }

@@ -1,21 +1,26 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.lot.SeededOrder;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.DrawResult;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.SeatPreference;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.DrawBook;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -27,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * Serves one batch of a daily draw. Each entry is an ordinary request for any seat that fits, and is applied to the
@@ -39,27 +45,44 @@ final class DailyDraw {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
+    /** A draw that is served later than this was delayed by an outage. */
+    private static final Duration DELAY_MAX = Duration.ofMinutes(2);
+
+    /** The time that the winner of a delayed draw needs to hear of it and to come. */
+    private static final Duration NOTICE_MIN = Duration.ofHours(1);
+
     private final RuleContext context;
     private final SeatState state;
     private final AnySeatRules anySeat;
     private final Consumer<SeatEvent> happens;
     private final List<SeatEvent> applied = new ArrayList<>();
+    private final OpenTimes open;
+    private DrawResult totals;
 
     /** @param happens applies an event to the state */
     DailyDraw(RuleContext context, AnySeatRules anySeat, Consumer<SeatEvent> happens) {
         this.context = context;
         this.state = context.state();
         this.anySeat = anySeat;
+        this.open = new OpenTimes(context);
         this.happens = happens.andThen(applied::add);
     }
 
     /** Refuses a request for a day whose entries are due, even if the first batch is not in the log yet. */
     static Optional<Outcome.Rejected> underWay(RuledRequest asked) {
         DrawBook book = asked.context().state().draws();
-        return book.isDue(asked.now())
-                        && book.isUnderWay(asked.seat().branch(), dayOf(asked.calendar(), asked.slot()), asked.now())
+        return book.isDue(asked.now()) && isUnderWay(asked)
                 ? Optional.of(Refusal.DRAW_UNDER_WAY.rejected().from(asked.now().plus(RETRY_AFTER)))
                 : Optional.empty();
+    }
+
+    private static boolean isUnderWay(RuledRequest asked) {
+        DrawBook book = asked.context().state().draws();
+        String branch = asked.seat().branch();
+        return book.isUnderWay(branch, dayOf(asked.calendar(), asked.slot()), asked.now())
+                || asked.context().has(Behaviour.RULES_OF_EACH_DAY)
+                        && book.isUnderWay(
+                                branch, asked.calendar().openingDay(asked.slot().start()), asked.now());
     }
 
     /** Returns when an entry counts as requested: at the scheduled time of the draw, however late it is served. */
@@ -90,32 +113,102 @@ final class DailyDraw {
         }
         DrawResult before = state.draws()
                 .result(due.getFirst().area().branch(), due.getFirst().day());
-        DrawResult totals = before;
-        boolean isLastOfDay = isLastDraw(before.branch(), before.day());
-        for (DrawEntry entry :
-                SeededOrder.first(BATCH_ENTRIES, seed, due, each -> each.user().value(), this::losses)) {
-            if (!entry.isActive()) {
-                happens.accept(SeatEvent.Changed.removed(Cause.DRAW_LEFT, entry));
-                continue;
-            }
-            SeatWish wish = withoutErasedGuests(entry.wish());
-            AnySeatRules.Choice choice = anySeat.choose(
-                    contextOf(state, entry.user(), context.now()),
-                    BookingPath.DRAW,
-                    new SeatCommand.ReserveAny(wish, 1, true));
-            OptionalInt won = choice.preference();
-            if (won.isEmpty()
-                    && !isLastOfDay
-                    && DrawEntryRules.placed(context, entry, wish) instanceof Outcome.Changed(DrawEntry later)) {
-                happens.accept(SeatEvent.Changed.updated(Cause.DRAW_ENTERED, entry, later));
-            } else {
-                apply(entry, wish, choice);
-                totals = won.isPresent() ? totals.plusWinner(won.getAsInt()) : totals.plusLoser();
+        totals = before;
+        List<DrawEntry> left = new ArrayList<>(due);
+        ToIntFunction<DrawEntry> lot = context.has(Behaviour.ONE_CHANCE_PER_PARTY)
+                ? new DrawParties(due)::lotOf
+                : each -> each.user().value();
+        if (context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)) {
+            List<DrawEntry> asking = due.stream()
+                    .filter(each -> each.isActive()
+                            && SeatChooser.asksForAccessible(
+                                    each.wish().preferences().getFirst()))
+                    .toList();
+            for (DrawEntry entry : SeededOrder.first(
+                    BATCH_ENTRIES,
+                    seed,
+                    asking,
+                    lot,
+                    DrawEntry::number,
+                    each -> priority(each).total())) {
+                if (winsAccessibleDesk(entry)) {
+                    left.remove(entry);
+                }
             }
         }
-        store(before, totals);
+        boolean isLastOfDay = isLastDraw(before.branch(), before.day());
+        SeededOrder.first(
+                        BATCH_ENTRIES,
+                        seed,
+                        left,
+                        lot,
+                        DrawEntry::number,
+                        each -> priority(each).losses())
+                .forEach(entry -> serve(entry, isLastOfDay));
+        store(before);
         return new Decision(
-                due.size() > BATCH_ENTRIES ? new Outcome.Done() : new Outcome.Changed(totals), List.copyOf(applied));
+                left.size() > BATCH_ENTRIES ? new Outcome.Done() : new Outcome.Changed(totals), List.copyOf(applied));
+    }
+
+    /** Serves an entry ahead of the others, if one of its leading preferences for accessible desks can be met. */
+    private boolean winsAccessibleDesk(DrawEntry entry) {
+        DrawEntry served = asServed(entry);
+        List<SeatPreference> accessible = served.wish().preferences().stream()
+                .takeWhile(SeatChooser::asksForAccessible)
+                .toList();
+        if (hasRoom(served)) {
+            return false;
+        }
+        AnySeatRules.Choice choice = choose(served, served.wish().with(accessible));
+        if (choice.preference().isPresent()) {
+            apply(entry, served, choice);
+        }
+        return choice.preference().isPresent();
+    }
+
+    private void serve(DrawEntry entry, boolean isLastOfDay) {
+        if (!entry.isActive()) {
+            happens.accept(SeatEvent.Changed.removed(Cause.DRAW_LEFT, entry));
+            return;
+        }
+        DrawEntry served = asServed(entry);
+        if (hasRoom(served)) {
+            end(Cause.DRAW_PARTY_WON, entry);
+            setPriority(entry, priority(entry).reset());
+            repeat(entry, served);
+            return;
+        }
+        AnySeatRules.Choice choice = choose(served, served.wish());
+        if (choice.preference().isEmpty()
+                && !isLastOfDay
+                && DrawEntryRules.placed(context, served, served.wish()) instanceof Outcome.Changed(DrawEntry later)) {
+            happens.accept(SeatEvent.Changed.updated(Cause.DRAW_ENTERED, entry, later));
+        } else {
+            apply(entry, served, choice);
+        }
+    }
+
+    /** Returns the entry without erased guests, and for the part of its period that is still possible. */
+    private DrawEntry asServed(DrawEntry entry) {
+        DrawEntry served = entry.in(withoutErasedGuests(entry.wish()), entry.area(), entry.day());
+        if (!context.has(Behaviour.DISPLACED_REQUESTS)) {
+            return served;
+        }
+        ZoneOffsets zone = open.calendar(entry.area()).zone();
+        return open.longestPart(served.wish(), entry.requestedSlot(zone))
+                .map(part -> served.during(part, entry.requestedTimes(zone), zone))
+                .orElse(served);
+    }
+
+    private boolean hasRoom(DrawEntry served) {
+        return context.has(Behaviour.ONE_CHANCE_PER_PARTY) && DrawParties.hasRoom(state, served.wish());
+    }
+
+    private AnySeatRules.Choice choose(DrawEntry served, SeatWish wish) {
+        return anySeat.choose(
+                contextOf(state, served.user(), context.now()),
+                DrawEntryRules.request(context, BookingPath.DRAW, served),
+                new SeatCommand.ReserveAny(wish, 1, true));
     }
 
     /** Returns false if some areas are drawn later. An entry that accepts their seats hasn't lost before then. */
@@ -126,29 +219,86 @@ final class DailyDraw {
                 .noneMatch(context.now()::isBefore);
     }
 
-    private void apply(DrawEntry entry, SeatWish wish, AnySeatRules.Choice choice) {
-        Cause result = switch (choice.decision().outcome()) {
-            case Outcome.ReservedSeveral _ -> Cause.DRAW_WON;
-            case Outcome.WaitlistJoined _ -> Cause.DRAW_LOST;
-            default -> Cause.DRAW_REFUSED;
-        };
-        boolean repeats = !entry.weekdays().isEmpty();
-        happens.accept(
-                repeats ? SeatEvent.Changed.updated(result, entry, entry) : SeatEvent.Changed.removed(result, entry));
-        if (state.waitlistOf(entry.user()).isEmpty()) {
-            choice.decision().events().forEach(happens); // there is no entry to end and no offer to pass on
+    private void apply(DrawEntry entry, DrawEntry served, AnySeatRules.Choice choice) {
+        Decision decision = isSurprise(served) ? interrupted(choice.decision()) : choice.decision();
+        end(
+                switch (decision.outcome()) {
+                    case Outcome.ReservedSeveral _ -> Cause.DRAW_WON;
+                    case Outcome.WaitlistJoined _ -> Cause.DRAW_LOST;
+                    default -> Cause.DRAW_REFUSED;
+                },
+                entry);
+        if (state.waitlistOf(entry.user()).isEmpty() && !takesOfferedSeat(decision)) {
+            decision.events().forEach(happens); // there is no entry to end and no offer to pass on
         } else {
-            SpanOffers.apply(state, context.now(), choice.decision(), happens);
+            SpanOffers.apply(state, context.now(), decision, happens);
         }
-        if (result == Cause.DRAW_WON) {
-            setLosses(entry, 0);
-        } else if (result == Cause.DRAW_LOST
-                && Preferences.wasOutdrawn(state, wish, state.draws().servedAt(entry.area(), entry.day()))) {
-            setLosses(entry, losses(entry) + 1);
+        setPriority(entry, priorityAfter(served, decision.outcome()));
+        repeat(entry, served);
+        OptionalInt won = choice.preference();
+        totals = won.isPresent() ? totals.plusWinner(won.getAsInt()) : totals.plusLoser();
+    }
+
+    private boolean takesOfferedSeat(Decision decision) {
+        return context.has(Behaviour.DISPLACED_REQUESTS)
+                && decision.outcome() instanceof Outcome.ReservedSeveral(List<Reservation> won)
+                && !state.offersOf(won.getFirst().seat()).isEmpty();
+    }
+
+    /** Returns whether a delayed draw leaves its winner too little time to come. */
+    private boolean isSurprise(DrawEntry served) {
+        return context.has(Behaviour.DISPLACED_REQUESTS)
+                && context.now()
+                        .isAfter(state.draws()
+                                .servedAt(served.area(), served.day())
+                                .plus(DELAY_MAX))
+                && served.wish().slot().start().isBefore(context.now().plus(NOTICE_MIN));
+    }
+
+    /** Marks the reservation that a decision makes as interrupted, so that missing it has no penalty. */
+    private static Decision interrupted(Decision decision) {
+        return new Decision(
+                decision.outcome(),
+                decision.events().stream()
+                        .map(event -> event instanceof SeatEvent.Changed changed
+                                        && changed.record() instanceof Reservation won
+                                ? SeatEvent.Changed.added(
+                                        changed.cause(), won.with(won.details().withInterrupted(true)))
+                                : event)
+                        .toList());
+    }
+
+    private void end(Cause result, DrawEntry entry) {
+        happens.accept(
+                entry.weekdays().isEmpty()
+                        ? SeatEvent.Changed.removed(result, entry)
+                        : SeatEvent.Changed.updated(result, entry, entry));
+    }
+
+    private void repeat(DrawEntry entry, DrawEntry served) {
+        if (!entry.weekdays().isEmpty()) {
+            RepeatingEntries.repeat(context, entry, served, open).forEach(happens);
         }
-        if (repeats) {
-            happens.accept(DrawEntryRules.repeat(context, entry, wish));
+    }
+
+    private DrawPriority priorityAfter(DrawEntry served, Outcome outcome) {
+        DrawPriority before = priority(served);
+        if (outcome instanceof Outcome.ReservedSeveral(List<Reservation> won)) {
+            return context.has(Behaviour.INTERRUPTED_STAYS_EXCUSED)
+                    ? before.spentOn(won.getFirst().id())
+                    : before.reset();
         }
+        if (!(outcome instanceof Outcome.WaitlistJoined)) {
+            return before;
+        }
+        Instant release = state.draws().servedAt(served.area(), served.day());
+        if (Preferences.wasOutdrawn(state, served.wish(), release)) {
+            return before.plusLoss();
+        }
+        return context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)
+                        && Preferences.wasOutdrawnAtAccessibleDesks(state, served.wish(), release)
+                ? before.plusAccessibleLoss()
+                : before;
     }
 
     private SeatWish withoutErasedGuests(SeatWish wish) {
@@ -163,21 +313,22 @@ final class DailyDraw {
                         party.roomAnswer()));
     }
 
-    private int losses(DrawEntry entry) {
-        return state.user(entry.user()).orElseThrow().standing().history().drawLosses();
+    private DrawPriority priority(DrawEntry entry) {
+        return state.user(entry.user()).orElseThrow().standing().history().drawPriority();
     }
 
-    private void setLosses(DrawEntry entry, int losses) {
-        if (losses != losses(entry)) {
+    private void setPriority(DrawEntry entry, DrawPriority priority) {
+        if (!priority.equals(priority(entry))) {
             User user = state.user(entry.user()).orElseThrow();
-            User after =
-                    user.with(user.standing().with(user.standing().history().withDrawLosses(losses)));
-            happens.accept(SeatEvent.Changed.updated(Cause.DRAW_LOSSES_COUNTED, user, after));
+            happens.accept(SeatEvent.Changed.updated(
+                    Cause.DRAW_LOSSES_COUNTED,
+                    user,
+                    user.with(user.standing().history().with(priority))));
         }
     }
 
     /** Stores the totals. The first batch of a draw also deletes old results. */
-    private void store(DrawResult before, DrawResult totals) {
+    private void store(DrawResult before) {
         if (before.entries() > 0) {
             happens.accept(SeatEvent.Changed.updated(Cause.DRAW_COUNTED, before, totals));
         } else if (totals.entries() > 0) {

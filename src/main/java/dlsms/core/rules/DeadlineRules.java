@@ -45,9 +45,9 @@ final class DeadlineRules {
         return switch (asked.path()) {
             case RESERVE, WAIT, RESTORE, OFFER, GUEST, RELOCATE, ENTER, DRAW -> tooLateToReserve(asked.rules(), asked);
             case SIT_DOWN ->
-                asked.rules().isOn(BookingRule.RESERVATION_NEEDED)
+                asked.onEachDay(day -> day.rules().isOn(BookingRule.RESERVATION_NEEDED)
                         ? Optional.of(Refusal.RESERVATION_NEEDED.rejected())
-                        : Optional.empty();
+                        : Optional.empty());
             case EXTEND -> ExtensionRules.tooOften(asked).or(() -> ExtensionRules.tooEarly(asked));
             case MOVE -> tooLateToMoveIn(asked);
             // A rescheduled reservation that starts now must have a valid length, unlike the remainder of a moved one.
@@ -104,8 +104,8 @@ final class DeadlineRules {
     }
 
     /**
-     * Checks the cancellation deadline. It doesn't apply to a reservation that is pending or was made after the
-     * deadline.
+     * Checks the cancellation deadline. It doesn't apply to a reservation that is pending, was interrupted, or was
+     * made after the deadline.
      */
     static Optional<Outcome.Rejected> tooLateToCancel(RuleContext context, Reservation reservation) {
         return context.binding(reservation)
@@ -114,6 +114,7 @@ final class DeadlineRules {
                     Instant last = reservation.slot().start().minus(Duration.ofMinutes(minutes));
                     return reservation.status() == Reservation.Status.CONFIRMED
                             && !reservation.isPending()
+                            && !Stays.isExcused(context, reservation)
                             && context.now().isAfter(last)
                             && !ReservationDetails.Origin.of(reservation)
                                     .created()

@@ -24,6 +24,11 @@ public record Decision(Outcome outcome, List<SeatEvent> events) {
                         Stream.concat(earlier.stream(), events.stream()).toList());
     }
 
+    /** Returns this decision with the given events after its own events. */
+    Decision followedBy(List<SeatEvent> later) {
+        return later.isEmpty() ? this : new Decision(outcome, later).after(events);
+    }
+
     Decision with(SeatEvent last) {
         return new Decision(
                 outcome, Stream.concat(events.stream(), Stream.of(last)).toList());

@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.LocalPeriod;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
@@ -20,9 +21,10 @@ import java.util.Optional;
 final class Displacement {
 
     /** The minimum remainder of a reservation that is worth keeping. */
-    private static final Duration USABLE_MIN = Duration.ofMinutes(15);
+    static final Duration USABLE_MIN = Duration.ofMinutes(15);
 
     private final RuleContext context;
+    private final List<Reservation> rezoned = new ArrayList<>();
     private final List<Affected> affected = new ArrayList<>();
 
     /**
@@ -58,6 +60,11 @@ final class Displacement {
         return add(seat, seat, hours);
     }
 
+    /** Returns the number of reservations that keep their time, but have other local times in a new time zone. */
+    int rezonedCount() {
+        return rezoned.size();
+    }
+
     int count() {
         return affected.size();
     }
@@ -74,9 +81,17 @@ final class Displacement {
                         // Staff may reserve outside opening hours, so the hours apply only if they have changed.
                         List<Slot> open = placeCloses ? OpeningRules.openParts(hours, rest) : List.of(rest);
                         affected.add(new Affected(each, after, openParts(after, open)));
+                    } else if (context.has(Behaviour.DISPLACED_REQUESTS)
+                            && hasOtherLocalTimes(oldHours, hours, each.slot())) {
+                        rezoned.add(each);
                     }
                 });
         return this;
+    }
+
+    static boolean hasOtherLocalTimes(Calendar before, Calendar after, Slot slot) {
+        return before.zone() != after.zone()
+                && !LocalPeriod.of(slot, before.zone()).equals(LocalPeriod.of(slot, after.zone()));
     }
 
     /** Returns whether a part of the slot becomes closed. Below level 3 the whole slot must have been open. */
@@ -91,7 +106,12 @@ final class Displacement {
     }
 
     private static List<Slot> openParts(Seat seat, List<Slot> slots) {
-        List<Slot> parts = seat.maintenance() ? List.of() : slots;
+        return seat.maintenance() ? List.of() : unblockedParts(seat, slots);
+    }
+
+    /** Returns the parts of the slots in which the seat has neither a closure nor a loan. */
+    static List<Slot> unblockedParts(Seat seat, List<Slot> slots) {
+        List<Slot> parts = slots;
         for (Slot blocked : seat.details().blocked().toList()) {
             parts = parts.stream().flatMap(part -> part.without(blocked)).toList();
         }
@@ -125,6 +145,12 @@ final class Displacement {
                 Cause cause = shorter.isPresent() ? Cause.SHORTENED : Cause.CANCELLED;
                 events.add(SeatEvent.Changed.updated(cause, from, interrupted(shorter.orElse(left))));
             }
+        }
+        for (Reservation each : rezoned) {
+            // An import can replace its reservations only while they are unchanged.
+            boolean isAtRisk = each.status() == Reservation.Status.CONFIRMED
+                    && each.details().source().isEmpty();
+            events.add(SeatEvent.Changed.updated(Cause.TIME_ZONE_CHANGED, each, isAtRisk ? interrupted(each) : each));
         }
         return events;
     }

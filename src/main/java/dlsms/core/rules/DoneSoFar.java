@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.Reservation;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.state.SeatState;
@@ -21,6 +22,8 @@ final class DoneSoFar {
 
     private final SortedSet<WaitlistId> hadTheirTurn = new TreeSet<>();
     private final List<WaitlistEntry> offered = new ArrayList<>();
+    private final List<Reservation> made = new ArrayList<>();
+    private final SortedSet<SeatId> reported = new TreeSet<>();
     private final SortedMap<UserId, User> users = new TreeMap<>();
 
     /** Records that the waitlist entry has had its turn, so that its user is not notified again and no seat is held. */
@@ -52,6 +55,29 @@ final class DoneSoFar {
                                 && offer.seat().equals(seat)
                                 && offer.slot().overlaps(slot))
                 || state.heldOffers(seat, slot).anyMatch(entry -> !hasHadTurn(entry));
+    }
+
+    void reserved(List<Reservation> reservations) {
+        made.addAll(reservations);
+    }
+
+    /** Returns whether the seat has neither a new reservation nor an offer during the slot. */
+    boolean isUnclaimed(SeatState state, SeatId seat, Slot slot) {
+        return made.stream()
+                        .noneMatch(
+                                each -> each.seat().equals(seat) && each.slot().overlaps(slot))
+                && Stream.concat(offered.stream(), state.offersOf(seat).stream())
+                        .flatMap(entry -> entry.offer().stream())
+                        .noneMatch(offer ->
+                                offer.seat().equals(seat) && offer.slot().overlaps(slot));
+    }
+
+    void reported(SeatId seat) {
+        reported.add(seat);
+    }
+
+    boolean isReported(SeatId seat) {
+        return reported.contains(seat);
     }
 
     void changed(User user) {

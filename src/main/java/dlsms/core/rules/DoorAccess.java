@@ -61,14 +61,17 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
                 .filter(next -> next.status().isOpen() && isDue(context, room, next))
                 .filter(due -> due.user().equals(user) || due.party().isConfirmedBy(user))
                 .findFirst()
-                .map(DoorAccess::ofDue);
+                .map(due -> ofDue(context, due));
     }
 
-    private static DoorAccess ofDue(Reservation due) {
+    private static DoorAccess ofDue(RuleContext context, Reservation due) {
         if (due.isPending()) {
             return new DoorAccess(Reason.PENDING);
         }
-        boolean isPresent = due.status() == Reservation.Status.CHECKED_IN && !due.isAway();
+        boolean isPresent = due.status() == Reservation.Status.CHECKED_IN
+                && !due.isAway()
+                && PartyPresence.change(context, due, context.actor().user(), true)
+                        .isEmpty();
         return new DoorAccess(Reason.RESERVED, isPresent ? Optional.empty() : Optional.of(due.id()));
     }
 
@@ -78,8 +81,15 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
         Instant start = next.slot().start();
         return !now.isBefore(start)
                 || !now.isBefore(BookingRuleChecks.checkInFrom(context, next))
-                        && !room.isTaken(new Slot(now, start))
+                        && !isTakenByOthers(context, room, next)
                         && context.state().calendars().at(room.seat()).isOpen(now, start);
+    }
+
+    private static boolean isTakenByOthers(RuleContext context, SeatSchedule room, Reservation next) {
+        var untilStart = new Slot(context.now(), next.slot().start());
+        return context.state().checkedInEarly(next.seat()).contains(next)
+                ? room.seat().isClosed(untilStart)
+                : room.isTaken(untilStart);
     }
 
     private static Optional<DoorAccess> lent(SeatState state, Seat room, User user, Instant now) {

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.DrawEntry;
@@ -14,7 +15,8 @@ import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.state.DrawBook;
-import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -35,9 +37,6 @@ final class DrawEntryRules {
     /** How long before a draw users can enter: a week, even if it includes a change of the clocks. */
     private static final Duration OPEN_FOR = Duration.ofDays(7).plusHours(1);
 
-    /** The number of days that a repeating entry can skip, such as holidays. */
-    private static final int SKIPPED_DAYS_MAX = 28;
-
     /** How long an entry repeats. Where nobody has to check in, no no-show would ever stop it. */
     private static final int REPEATED_DAYS_MAX = 120;
 
@@ -48,7 +47,14 @@ final class DrawEntryRules {
             Scope place = wish.preferences().getFirst().place();
             LocalDate day = context.state().rules().day(place, wish.slot().start());
             var draft = new DrawEntry(
-                    0, wish, place, day, command.weekdays(), day.plusDays(REPEATED_DAYS_MAX), Optional.empty());
+                    0,
+                    wish,
+                    place,
+                    day,
+                    command.weekdays(),
+                    day.plusDays(REPEATED_DAYS_MAX),
+                    Optional.empty(),
+                    Optional.empty());
             Outcome checked = placed(context, draft, wish);
             return checked instanceof Outcome.Changed(DrawEntry entry) ? add(context, entry) : Decision.of(checked);
         });
@@ -56,7 +62,7 @@ final class DrawEntryRules {
 
     private static Decision add(RuleContext context, DrawEntry draft) {
         DrawBook book = context.state().draws();
-        Optional<DrawEntry> replaced = book.entry(draft.user(), draft.day());
+        Optional<DrawEntry> replaced = entryOn(context, draft.user(), dayOf(context, draft));
         if (replaced.isPresent()) {
             DrawEntry entry = draft.numbered(replaced.get().number());
             return Decision.of(
@@ -80,12 +86,36 @@ final class DrawEntryRules {
                 .orElseGet(() -> Decision.of(Refusal.limitReached("drawEntriesPerUserMax", ENTRIES_PER_USER_MAX)));
     }
 
+    /**
+     * Returns the day for which the user has entered: the first day of the requested period. Below level 4 it is the
+     * day of the draw, which is the last.
+     */
+    static LocalDate dayOf(RuleContext context, DrawEntry entry) {
+        Calendar calendar = context.state().calendars().at(entry.area());
+        return context.has(Behaviour.RULES_OF_EACH_DAY)
+                ? calendar.openingDay(entry.requestedSlot(calendar.zone()).start())
+                : entry.day();
+    }
+
+    static Optional<DrawEntry> entryOn(RuleContext context, UserId user, LocalDate day) {
+        return context.state().draws().entriesOf(user).stream()
+                .filter(each -> dayOf(context, each).equals(day))
+                .findFirst();
+    }
+
+    /** Returns the request of an entry whose wish may be only a part of the period that the user asked for. */
+    static SeatRequest request(RuleContext context, BookingPath path, DrawEntry entry) {
+        ZoneOffsets zone = context.state().calendars().at(entry.area()).zone();
+        return new SeatRequest(path, entry.user(), entry.wish().slot()).partOf(entry.requestedSlot(zone));
+    }
+
     /** The draw of an area, for which the seat stands. */
     private record OpenDraw(Seat seat, LocalDate day, Instant time) {}
 
     /** Returns the entry with this wish, in the earliest open draw of the best possible preference, or a refusal. */
     static Outcome placed(RuleContext context, DrawEntry entry, SeatWish wish) {
-        var request = new SeatRequest(BookingPath.ENTER, wish.user(), wish.slot()).with(wish.party());
+        var request = request(context, BookingPath.ENTER, entry.in(wish, entry.area(), entry.day()))
+                .with(wish.party());
         List<Outcome.Rejected> refusals = new ArrayList<>();
         for (SeatPreference preference : wish.preferences()) {
             for (OpenDraw draw : openDraws(context, wish, preference)) {
@@ -123,39 +153,6 @@ final class DrawEntryRules {
                         ? Decision.of(new Outcome.Changed(entry), SeatEvent.Changed.removed(Cause.DRAW_LEFT, entry))
                         : Decision.of(Refusal.NOT_ALLOWED.rejected()))
                 .orElseGet(() -> Decision.of(Refusal.DRAW_ENTRY_UNKNOWN.rejected()));
-    }
-
-    /**
-     * Returns the event that moves a repeating entry to its next possible day, at the same local time, or that ends it.
-     * Days for which the user has another entry are skipped.
-     */
-    static SeatEvent repeat(RuleContext context, DrawEntry served, SeatWish wish) {
-        DrawBook book = context.state().draws();
-        ZoneOffsets zone = context.state().calendars().at(served.area()).zone();
-        Optional<Instant> accountEnd =
-                context.state().user(served.user()).flatMap(user -> user.life().ends());
-        for (int days = 1; days <= SKIPPED_DAYS_MAX; days++) {
-            LocalDate day = served.day().plusDays(days);
-            Optional<DrawEntry> other = book.entry(served.user(), day);
-            if (other.filter(each -> each.isActive() && each.weekdays().containsAll(served.weekdays()))
-                    .isPresent()) {
-                return SeatEvent.Changed.removed(Cause.DRAW_LEFT, served); // the other entry takes over
-            }
-            var slot = new Slot(
-                    zone.instant(zone.local(wish.slot().start()).plusDays(days)),
-                    zone.instant(zone.local(wish.slot().end()).plusDays(days)));
-            if (day.isAfter(served.lastDay())
-                    || accountEnd.filter(slot.end()::isAfter).isPresent()) {
-                break;
-            }
-            if (other.isEmpty()
-                    && served.weekdays().contains(day.getDayOfWeek())
-                    && placed(context, served, wish.in(slot)) instanceof Outcome.Changed(DrawEntry next)
-                    && next.day().equals(day)) {
-                return SeatEvent.Changed.updated(Cause.DRAW_ENTERED, served, next);
-            }
-        }
-        return SeatEvent.Changed.removed(Cause.DRAW_STOPPED, served);
     }
 
     /**

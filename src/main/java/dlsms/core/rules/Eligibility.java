@@ -93,20 +93,25 @@ final class Eligibility {
             case DRAW_OVER -> DailyDraw.underWay(asked);
             case FREE_SEAT -> Availability.seatRefused(asked);
             case STANDING -> UserRules.refused(asked.context(), asked.user(), asked.seat());
-            case GROUP -> BookingRuleChecks.wrongGroup(asked.rules());
+            case GROUP -> asked.onEachDay(day -> BookingRuleChecks.wrongGroup(day.rules()));
             case NOTICE -> DeadlineRules.wrongNotice(asked);
-            case SLOTS -> SlotRules.refused(asked);
-            case LENGTH -> isExtension ? ExtensionRules.tooLong(asked) : BookingRuleChecks.wrongTime(asked);
+            case SLOTS -> SlotRules.refused(asked.asRequested());
+            case LENGTH ->
+                isExtension ? ExtensionRules.tooLong(asked) : BookingRuleChecks.wrongTime(asked.asRequested());
             case HOURS_AHEAD ->
-                DeadlineRules.tooEarlyToAsk(asked.rules(), asked.slot().start(), asked.now());
+                asked.onEachDay(day ->
+                        DeadlineRules.tooEarlyToAsk(day.rules(), asked.slot().start(), asked.now()));
             case FREE_GUESTS -> GuestChecks.busyGuest(asked);
             case ONE_ROOM -> GuestChecks.inAnotherRoom(asked);
             case SEATS_AT_A_TIME -> BookingRuleChecks.hasSeatThen(asked, asked.added());
             case OPEN_RESERVATIONS -> BookingRuleChecks.tooMany(asked);
             case GAP -> BookingRuleChecks.tooClose(asked);
             case OPENING_HOURS -> LocalDayRules.closed(asked);
-            case DAYS_AHEAD -> LocalDayRules.tooEarlyToAsk(asked);
-            case DAILY_QUOTA -> LocalDayRules.tooMuchOfADay(asked);
+            case DAYS_AHEAD -> asked.onEachDay(LocalDayRules::tooEarlyToAsk);
+            case DAILY_QUOTA ->
+                LocalDayRules.tooMuchOfADay(asked)
+                        .or(() -> asked.onEachDay(
+                                day -> day == asked ? Optional.empty() : LocalDayRules.tooMuchOfADay(day)));
             case PERIOD_QUOTA -> PeriodRules.refused(asked);
             case PEOPLE ->
                 PartyRules.refused(

@@ -61,8 +61,9 @@ final class ExtensionRules {
 
     /** Returns the reservation with a later end, and with the extension counted. */
     static Reservation extended(RuleContext context, Reservation old, Instant end) {
-        return old.until(end)
-                .with(old.details().withExtensions(old.details().extensions() + (counts(context, old) ? 1 : 0)));
+        Reservation longer = old.until(end);
+        return longer.with(Exemptions.extended(context, old, longer.slot())
+                .withExtensions(old.details().extensions() + (counts(context, old) ? 1 : 0)));
     }
 
     /**

@@ -28,7 +28,18 @@ final class GuestChecks {
      */
     static Optional<Outcome.Rejected> refused(
             RuleContext context, UserId guest, Reservation room, List<Reservation> confirmed) {
-        return refused(context, context.seatOf(room), request(guest, room).after(confirmed));
+        return isBlocked(context, guest)
+                ? Optional.of(Refusal.BLOCKED.rejected())
+                : refused(context, context.seatOf(room), request(guest, room).after(confirmed));
+    }
+
+    /** Returns whether the account counts for no party, because it is blocked. */
+    static boolean isBlocked(RuleContext context, UserId guest) {
+        return context.has(Behaviour.BLOCKED_GUESTS_EXCLUDED)
+                && context.state()
+                        .user(guest)
+                        .filter(user -> user.standing().blocked())
+                        .isPresent();
     }
 
     private static SeatRequest request(UserId guest, Reservation room) {

@@ -79,8 +79,8 @@ final class HopelessWaits {
                 .isPresent();
     }
 
-    // Returns whether the change can affect availability. This skips bulk changes of labels and floor plans.
-    private static boolean mayClose(Seat before, Seat after) {
+    /** Returns whether the change can affect availability. This skips bulk changes of labels and floor plans. */
+    static boolean mayClose(Seat before, Seat after) {
         return !Scope.of(before).equals(Scope.of(after))
                 || !before.details().closings().equals(after.details().closings())
                 || !before.details().lent().equals(after.details().lent())

@@ -81,7 +81,7 @@ final class LocalDayRules {
     }
 
     static Optional<Outcome.Rejected> tooMuchOfADay(RuledRequest asked) {
-        if (!limitsDays(asked.rules()) || asked.request().isUncounted(asked.rules())) {
+        if (!limitsDays(asked.rules()) || asked.isUncounted()) {
             return Optional.empty();
         }
         int minutesMax = asked.rules().limit(BookingRule.DAY_MINUTES_MAX);
@@ -139,10 +139,10 @@ final class LocalDayRules {
     private static long microsWanted(RuledRequest asked, Slot day) {
         long from = Micros.of(day.start());
         long until = Micros.of(day.end());
-        long wanted = Math.max(0, asked.slot().within(day).micros());
+        long wanted = Math.max(0, Exemptions.countedSlot(asked).within(day).micros());
         for (LiveReservation each : asked.countedWith(BookingRule.DAY_MINUTES_MAX)) {
             if (each.overlaps(from, until) && counts(each, asked.now())) {
-                wanted += Math.min(each.end(), until) - Math.max(each.start(), from);
+                wanted += Math.max(0, Math.min(each.end(), until) - Math.max(each.countedStart(), from));
             }
         }
         for (Charge each : ChargeRules.countedWith(asked, BookingRule.DAY_MINUTES_MAX)) {

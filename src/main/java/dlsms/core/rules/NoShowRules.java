@@ -35,10 +35,19 @@ final class NoShowRules {
     /** Returns whether the end of the reservation counts towards a suspension. */
     static boolean isUsersFault(RuleContext context, Reservation reservation, Cause cause) {
         boolean isMissed = cause == Cause.STAYED_AWAY
-                ? context.rules(reservation).isOn(BookingRule.LATE_RETURN_COUNTS)
-                        || leftWithoutCheckingOut(context, reservation)
-                : cause == Cause.NO_SHOW && !wasMadeTooLate(context, reservation);
+                ? isLateReturn(context, reservation)
+                : cause == Cause.NO_SHOW
+                        && !wasMadeTooLate(context, reservation)
+                        && !Stays.isExcused(context, reservation);
         return isMissed && !ProofRules.wereScreensOff(context, reservation);
+    }
+
+    private static boolean isLateReturn(RuleContext context, Reservation away) {
+        boolean wasAutomatic = away.details().noCheckIn() || away.isCheckedInByGate() && Stays.isExcused(context, away);
+        if (wasAutomatic && context.has(Behaviour.LATE_RETURN_NEEDS_CHECK_IN)) {
+            return false;
+        }
+        return context.rules(away).isOn(BookingRule.LATE_RETURN_COUNTS) || leftWithoutCheckingOut(context, away);
     }
 
     private static boolean leftWithoutCheckingOut(RuleContext context, Reservation reservation) {
@@ -135,6 +144,7 @@ final class NoShowRules {
                 && !open.isPending()
                 && !context.now().isBefore(open.slot().start())
                 && context.actor().user().equals(open.user())
+                && !Stays.isExcused(context, open)
                 && !ProofRules.wereScreensOff(context, open);
     }
 

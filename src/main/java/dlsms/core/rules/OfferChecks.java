@@ -37,6 +37,11 @@ final class OfferChecks {
         }
         RuleContext context = asked.by(entry.user());
         Slot wanted = wanted(context, seat, entry, free);
+        if (!SeatChooser.mayOffer(context, seat, entry, wanted)
+                || Availability.usedEarly(context.state(), seat, wanted, entry.user())
+                        .isPresent()) {
+            return false;
+        }
         List<Reservation> offered = otherOffers(context, entry, done);
         if (isWithinLimits(context, seat, new SeatRequest(BookingPath.OFFER, entry.user(), wanted).after(offered))) {
             return true;
@@ -84,7 +89,8 @@ final class OfferChecks {
         return Eligibility.refusedByRules(context, seat, request).isEmpty();
     }
 
-    private static Slot wanted(RuleContext context, Seat seat, WaitlistEntry entry, Slot free) {
+    /** Returns the part of the free time that the user needs at least. */
+    static Slot wanted(RuleContext context, Seat seat, WaitlistEntry entry, Slot free) {
         if (entry.span().isPresent()) {
             return free;
         }

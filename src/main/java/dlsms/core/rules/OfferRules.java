@@ -81,6 +81,7 @@ final class OfferRules {
      * waiting user.
      */
     static List<SeatEvent> taken(RuleContext context, List<Reservation> made, DoneSoFar done) {
+        done.reserved(made);
         if (made.size() == 1 && context.state().offersOf(made.getFirst().seat()).isEmpty()) {
             return List.of();
         }
@@ -157,6 +158,7 @@ final class OfferRules {
         if (context.state().waitlist().all().isEmpty()
                 || !slot.end().isAfter(slot.start())
                 || seat.isClosed(slot)
+                || done.isReported(seat.id())
                 || done.isHeld(context.state(), seat.id(), slot)) {
             return List.of();
         }
@@ -167,28 +169,48 @@ final class OfferRules {
                 .and(entry -> mayAskFor(
                         context.by(entry.user()), seat, entry.desired().orElse(slot.start())))
                 .and(entry -> OfferChecks.canTake(context, seat, entry, slot, done));
-        Optional<WaitlistEntry> loser = drawLoserFor(context, seat, slot, next);
-        if (loser.isPresent()) {
-            done.hadTurn(loser.get());
+        Optional<WaitlistEntry> preferred = preferredSpanEntry(context, seat, slot, next);
+        if (preferred.isPresent()) {
+            done.hadTurn(preferred.get());
             return List.of(); // SpanOffers makes that offer
         }
         Optional<SeatEvent.WaiterNotified> told = context.state()
                 .waitlist()
                 .oldestFitting(seat, slot, next)
-                .map(waiter -> tell(context, seat, slot, waiter));
+                .map(waiter -> tell(context, sparingAccessible(context, seat, slot, waiter, done), slot, waiter));
         told.ifPresent(event -> done.told(event.entry()));
         return told.<List<SeatEvent>>map(List::of).orElse(List.of());
     }
 
-    /** The losers of a draw come before entries without a period, which can be made before the release. */
-    private static Optional<WaitlistEntry> drawLoserFor(
+    /** Returns another free desk of the area instead of an accessible one that the user didn't ask for. */
+    private static Seat sparingAccessible(
+            RuleContext context, Seat freed, Slot slot, WaitlistEntry waiter, DoneSoFar done) {
+        if (!freed.isAccessible() || !context.has(Behaviour.ONE_SEAT_CHOOSER)) {
+            return freed;
+        }
+        return SeatChooser.forWaiting(
+                        context,
+                        waiter,
+                        slot,
+                        seat -> !seat.isAccessible()
+                                && seat.isRoom() == freed.isRoom()
+                                && Scope.of(seat).equals(Scope.of(freed))
+                                && done.isUnclaimed(context.state(), seat.id(), slot))
+                .orElse(freed);
+    }
+
+    /**
+     * Returns an entry for a period that comes before the entries without one: that of a loser of the draw, because the
+     * others can be made before the release, or one that asks for an accessible desk.
+     */
+    private static Optional<WaitlistEntry> preferredSpanEntry(
             RuleContext context, Seat seat, Slot free, Predicate<WaitlistEntry> who) {
         SeatState state = context.state();
         boolean isDrawn = state.rules().isSet(BookingRule.DAILY_DRAW)
                 && state.draws()
                         .drawTime(Scope.of(seat), DailyDraw.dayOf(context.calendar(seat), free))
                         .isPresent();
-        if (!isDrawn) {
+        if (!isDrawn && !(seat.isAccessible() && context.has(Behaviour.ACCESSIBLE_DESKS_FIRST))) {
             return Optional.empty();
         }
         return state.waitlist()
@@ -196,7 +218,7 @@ final class OfferRules {
                         seat,
                         free,
                         span -> context.rest(span).without(free).findAny().isEmpty(),
-                        List.of(entry -> entry.needs().isPresent()
+                        List.of(entry -> (isDrawn ? entry.needs().isPresent() : SeatChooser.asksForAccessible(entry))
                                 && who.test(entry)
                                 && SpanOffers.mayHave(context, seat, entry)));
     }

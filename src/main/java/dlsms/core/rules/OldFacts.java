@@ -77,7 +77,10 @@ public final class OldFacts {
                 history.charges().stream()
                         .filter(charge -> !charge.countsUntil().isBefore(before))
                         .toList(),
-                history.drawLosses()));
+                history.drawPriority(),
+                history.problemReports().stream()
+                        .filter(time -> !time.isBefore(before))
+                        .toList()));
         for (Penalties each : standing.penalties()) {
             left = left.with(new Penalties(
                     each.place(),

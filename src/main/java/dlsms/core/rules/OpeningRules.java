@@ -25,7 +25,7 @@ final class OpeningRules {
     /** The maximum number of special days per place. */
     static final int SPECIAL_DAYS_MAX = 1_000;
 
-    /** The maximum number of reservations that one closure shortens or cancels. */
+    /** The maximum number of reservations that one change shortens, cancels or gives other local times. */
     static final int CANCELLED_MAX = 10_000;
 
     private OpeningRules() {}
@@ -71,7 +71,7 @@ final class OpeningRules {
         if (affected.count() > 0 && !command.cancelReservations()) {
             return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(affected.count()));
         }
-        if (affected.count() > CANCELLED_MAX) {
+        if (affected.count() + affected.rezonedCount() > CANCELLED_MAX) {
             return Decision.of(Refusal.limitReached("closingCancelsMax", CANCELLED_MAX));
         }
         List<SeatEvent> events = new ArrayList<>(affected.events());

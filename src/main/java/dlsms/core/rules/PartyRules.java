@@ -165,7 +165,19 @@ final class PartyRules {
     /** Returns whether the actor is a confirmed guest, who may check in on behalf of the host. */
     static boolean isByGuest(RuleContext context, Reservation room) {
         return context.has(Behaviour.GUEST_CHECK_IN)
-                && room.party().isConfirmedBy(context.actor().user());
+                && room.party().isConfirmedBy(context.actor().user())
+                && !GuestChecks.isBlocked(context, context.actor().user());
+    }
+
+    /** Returns the event by which a guest declines without being asked. */
+    static SeatEvent declined(RuleContext context, Reservation room, UserId guest) {
+        Party party = room.party()
+                .with(
+                        room.party().people(),
+                        room.party().guestsWithAnswer(guest, false),
+                        confirmDeadline(context, room));
+        return SeatEvent.Changed.updated(
+                Cause.GUEST_DECLINED, room, room.with(room.details().with(party)));
     }
 
     /** Refuses to extend a reservation that needs approval, unless the decision is still pending. */

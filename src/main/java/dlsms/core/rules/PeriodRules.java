@@ -50,7 +50,7 @@ final class PeriodRules {
 
     /** Refuses a request that exceeds a weekly, monthly or term quota. */
     static Optional<Outcome.Rejected> refused(RuledRequest asked) {
-        if (!isLimited(asked.rules()) || asked.request().isUncounted(asked.rules())) {
+        if (!isLimited(asked.rules()) || asked.isUncounted()) {
             return Optional.empty();
         }
         Calendar calendar = asked.calendar();
@@ -71,7 +71,10 @@ final class PeriodRules {
         BookingRules rules = asked.rules();
         BookingRule minutesMax = period.kind().minutesMax();
         if (rules.has(minutesMax)
-                && had(asked, minutesMax, period).plus(amount(asked.slot())).minutes() > rules.get(minutesMax)) {
+                && had(asked, minutesMax, period)
+                                .plus(amount(Exemptions.countedSlot(asked)))
+                                .minutes()
+                        > rules.get(minutesMax)) {
             return Optional.of(tooLong(period.kind())
                     .rejected(rules.get(minutesMax))
                     .from(period.time().end()));
@@ -136,7 +139,7 @@ final class PeriodRules {
         int count = 0;
         for (LiveReservation each : asked.countedWith(limit)) {
             if (each.start() >= from && each.start() < until && each.status().isOpen() && !each.isUncounted()) {
-                minutes += minutes(each.end() - each.start());
+                minutes += minutes(each.end() - each.countedStart());
                 count += each.isInterrupted() ? 0 : 1;
             }
         }
@@ -238,7 +241,7 @@ final class PeriodRules {
             if (cause == Cause.UNDONE) {
                 return takenBack(context, over, kind, first).stream();
             }
-            PeriodUse.Amount amount = amount(over.slot());
+            PeriodUse.Amount amount = amount(over.countedSlot());
             boolean goesOn = cause == Cause.MOVED && goesOn(context, kind.reservationsMax(), over, decision);
             PeriodUse.Amount counted = goesOn || over.details().interrupted() ? amount.goingOn() : amount;
             return Stream.of(

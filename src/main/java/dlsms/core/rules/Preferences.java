@@ -93,12 +93,22 @@ final class Preferences {
      * every room that is large enough, and the draw gave such a seat to somebody else.
      */
     static boolean wasOutdrawn(SeatState state, SeatWish wish, Instant release) {
-        var branch = new Scope(wish.preferences().getFirst().place().branch(), "");
         var anyRoom = new SeatNeeds(
                 List.of(SeatFeature.GROUP_ROOM.field()), wish.party().people(), true);
+        return wasOutdrawn(state, wish, release, List.of(ANY_DESK, anyRoom));
+    }
+
+    /** Returns whether the wish accepted every accessible desk of the branch, and somebody else won one of them. */
+    static boolean wasOutdrawnAtAccessibleDesks(SeatState state, SeatWish wish, Instant release) {
+        return wasOutdrawn(
+                state, wish, release, List.of(new SeatNeeds(List.of(SeatFeature.ACCESSIBLE.field()), 1, false)));
+    }
+
+    private static boolean wasOutdrawn(SeatState state, SeatWish wish, Instant release, List<SeatNeeds> kinds) {
+        var branch = new Scope(wish.preferences().getFirst().place().branch(), "");
         var accepted = new BitSet();
         wish.preferences().forEach(each -> accepted.or(seats(state, wish, each)));
-        for (SeatNeeds kind : List.of(ANY_DESK, anyRoom)) {
+        for (SeatNeeds kind : kinds) {
             BitSet all = state.seatIndex().in(branch, kind);
             var declined = (BitSet) all.clone();
             declined.andNot(accepted);

@@ -8,7 +8,6 @@ import dlsms.core.seat.Presence;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
-import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
@@ -67,15 +66,15 @@ public final class ProofRules {
                         .map(passage -> Proof.GATE));
     }
 
-    /** Returns the reservation checked in, if it has started by {@code moment} and a gate has seen its user enter. */
+    /** Returns the reservation checked in, if it has started by {@code moment} and a gate has seen its party enter. */
     static Optional<Reservation> checkedInByGate(RuleContext context, Reservation reservation, Instant moment) {
-        if (moment.isBefore(reservation.slot().start()) || !context.state().isUserInside(reservation)) {
+        if (moment.isBefore(reservation.slot().start())) {
             return Optional.empty();
         }
-        User user = context.state().user(reservation.user()).orElseThrow();
-        Instant entered = user.standing().history().passage().orElseThrow().time();
-        Instant since = entered.isAfter(reservation.usableFrom()) ? entered : reservation.usableFrom();
-        return Optional.of(reservation.checkedInAt(context.notAfterNow(since), Optional.of(Proof.GATE)));
+        return context.state()
+                .insideSince(reservation)
+                .map(entered -> entered.isAfter(reservation.usableFrom()) ? entered : reservation.usableFrom())
+                .map(since -> reservation.checkedInAt(context.notAfterNow(since), Optional.of(Proof.GATE)));
     }
 
     /** Refuses a proof that is insufficient at the reservation's seat. */

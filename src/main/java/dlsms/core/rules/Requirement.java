@@ -7,6 +7,7 @@ import static dlsms.core.rules.Requirement.Cell.N;
 import static dlsms.core.rules.Requirement.Cell.Y;
 
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.value.Behaviour;
 import java.util.List;
 
 /**
@@ -76,9 +77,21 @@ enum Requirement {
                 });
     }
 
-    /** Returns false if the request's path checks this requirement only under a rule that is off. */
+    /** Returns false if the request's path checks this requirement only under a rule that is off, or below level 4. */
     boolean appliesTo(RuledRequest asked) {
+        if (asked.path() == BookingPath.UNDO && isOnlyForNewTime()) {
+            return !asked.context().has(Behaviour.CONTINUATION_CHECKS);
+        }
         return on(asked.path()) != Cell.G || asked.rules().isOn(BookingRule.LIMITS_FOR_GUESTS);
+    }
+
+    /** Returns whether an undo skips the requirement from level 4 on, because it only gives back what the user had. */
+    boolean isOnlyForNewTime() {
+        return switch (this) {
+            case GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, DAYS_AHEAD, PEOPLE -> true;
+            case VALID_TIME, APPROVAL, DRAW_OVER, FREE_SEAT, STANDING, FREE_GUESTS, ONE_ROOM, SEATS_AT_A_TIME -> false;
+            case OPEN_RESERVATIONS, GAP, OPENING_HOURS, DAILY_QUOTA, PERIOD_QUOTA, CAPACITY -> false;
+        };
     }
 
     /** Returns whether the requirement concerns only the user and the library's settings. Staff are exempt from it. */

@@ -38,7 +38,7 @@ final class ReservationRules {
     }
 
     Decision reserve(RuleContext context, SeatCommand.Reserve command) {
-        Slot slot = command.late() ? command.slot() : context.sinceFree(command.seat(), command.slot());
+        Slot slot = command.late() ? command.slot() : context.claimed(command.seat(), command.slot());
         return reserve(
                 context, command, new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()));
     }
@@ -67,15 +67,23 @@ final class ReservationRules {
     }
 
     /** Makes several reservations atomically. */
-    Decision reserveSeveral(RuleContext context, BookingPath path, SeatCommand.ReserveSeveral command) {
+    Decision reserveSeveral(RuleContext context, SeatCommand.ReserveSeveral command) {
+        return reserveSeveral(
+                context,
+                command,
+                slot -> new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()));
+    }
+
+    /** @param requestFor returns the request for one of the slots */
+    Decision reserveSeveral(
+            RuleContext context, SeatCommand.ReserveSeveral command, Function<Slot, SeatRequest> requestFor) {
         if (command.wanted().size() > SeatCommand.ReserveSeveral.MAX) {
             return Decision.of(Refusal.limitReached("reservationsAtOnceMax", SeatCommand.ReserveSeveral.MAX));
         }
         List<Reservation> made = new ArrayList<>();
         for (SeatCommand.SeatTime wanted : command.wanted()) {
-            Slot slot = context.sinceFree(wanted.seat(), wanted.slot());
-            var request = new SeatRequest(path, command.user(), slot)
-                    .with(command.party())
+            SeatRequest request = requestFor
+                    .apply(context.claimed(wanted.seat(), wanted.slot()))
                     .after(made);
             Reservation next = reservation(context, wanted.seat(), request);
             Optional<Outcome.Rejected> refused =
@@ -150,20 +158,26 @@ final class ReservationRules {
             if (found.isAway()) {
                 return comeBack(context, found, command.proof());
             }
-            if (context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
-                    && found.status() == Status.CHECKED_IN
-                    && (found.isCheckedInByGate() || found.details().noCheckIn())) {
-                return Decision.of(new Outcome.CheckedIn(found)); // the user can't know of an automatic check-in
-            }
-            if (context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
-                    && found.status() == Status.CHECKED_IN
-                    && !found.party().confirmedGuests().isEmpty()) {
-                return Decision.of(new Outcome.CheckedIn(found)); // another member of the group has checked in
+            if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
+                List<SeatEvent> joined =
+                        PartyPresence.change(context, found, PartyPresence.checkingIn(context, found), true).stream()
+                                .toList();
+                return new Decision(new Outcome.CheckedIn(found), joined);
             }
             return found.status() == Status.CONFIRMED
                     ? checkIn(context, found, command.proof())
                     : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
         });
+    }
+
+    /** Returns whether the user may not know of the first check-in: it was automatic, or by another member. */
+    private static boolean acceptsRepeatedCheckIn(RuleContext context, Reservation there) {
+        return context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
+                && (there.isCheckedInByGate()
+                        || there.details().noCheckIn()
+                        || !there.party().confirmedGuests().isEmpty()
+                        || context.has(Behaviour.PARTY_PRESENCE)
+                                && context.seatOf(there).isShared());
     }
 
     /** Checks the user in or ends their break, unless they are present already. */
@@ -175,7 +189,8 @@ final class ReservationRules {
     }
 
     private static Decision comeBack(RuleContext context, Reservation reservation, Optional<Proof> shown) {
-        Reservation there = reservation.cameBack();
+        Reservation there = PartyPresence.with(
+                context, reservation.cameBack(), PartyPresence.checkingIn(context, reservation), true);
         return ProofRules.returnRefused(context, reservation, shown)
                 .map(Decision::of)
                 .orElseGet(() -> Decision.of(
@@ -197,7 +212,11 @@ final class ReservationRules {
         if (refused.isPresent()) {
             return Decision.of(refused.get());
         }
-        Reservation checkedIn = reservation.checkedInAt(context.now(), proof);
+        Reservation checkedIn = PartyPresence.with(
+                context,
+                reservation.checkedInAt(context.now(), proof),
+                PartyPresence.checkingIn(context, reservation),
+                true);
         return Decision.of(
                 new Outcome.CheckedIn(checkedIn), SeatEvent.Changed.updated(Cause.CHECKED_IN, reservation, checkedIn));
     }

@@ -184,6 +184,20 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
         return left.isEmpty() ? slot : sinceFree(seat, new Slot(left.get(), slot.end()));
     }
 
+    /**
+     * Returns the slot of a new reservation: without the time before today, so that it can't claim yesterday's rules
+     * and quotas, and {@linkplain #sinceFree since the seat is free}.
+     */
+    Slot claimed(SeatId id, Slot slot) {
+        if (!has(Behaviour.RULES_OF_EACH_DAY)
+                || !slot.start().isBefore(now)
+                || !slot.end().isAfter(now)) {
+            return sinceFree(id, slot);
+        }
+        Calendar calendar = state.seat(id).map(this::calendar).orElse(Calendar.ALWAYS);
+        return sinceFree(id, slot.from(calendar.beginOfOpeningDay(calendar.openingDay(now))));
+    }
+
     /** Returns the slot as it is compared with length limits: seconds are ignored if it has begun. */
     Slot inMinutes(Slot slot) {
         return !has(Behaviour.STARTED_SLOTS_ADJUSTED) || slot.start().isAfter(now) ? slot : slot.inMinutes();

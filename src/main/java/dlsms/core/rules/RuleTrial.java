@@ -130,7 +130,7 @@ public final class RuleTrial {
             return refused;
         }
         Reservation open = made.confirmed()
-                .with(ReservationDetails.USUAL.withUncounted(request.isUncounted(rules)))
+                .with(ReservationDetails.USUAL.withUncounted(satDown && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE)))
                 .withCheckInDeadline(state.seat(made.seat())
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(context, seat, made.user(), made.slot())));
         before.add(open);

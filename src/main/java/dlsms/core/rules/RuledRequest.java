@@ -3,15 +3,21 @@ package dlsms.core.rules;
 import dlsms.core.hours.Calendar;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.state.LiveReservation;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A request for a seat together with the data that its checks share. Every node runs these checks for every
@@ -27,6 +33,9 @@ record RuledRequest(
         BookingRules rules,
         Calendar calendar,
         List<LiveReservation> others) {
+
+    /** More days than a valid slot can touch. */
+    private static final int DAYS_MAX = 4;
 
     static RuledRequest of(RuleContext asked, Seat seat, SeatRequest request) {
         RuleContext context = asked.about(request.slot());
@@ -45,6 +54,47 @@ record RuledRequest(
                 .filter(each -> !ignored.contains(each.reservation().id()))
                 .toList();
         return new RuledRequest(context, seat, request, rules, calendar, rest);
+    }
+
+    /** Returns the request for each opening day that it touches, with that day's rules and its part of the slot. */
+    List<RuledRequest> days() {
+        if (!context.state().rules().hasDays() || !context.has(Behaviour.RULES_OF_EACH_DAY)) {
+            return List.of(this);
+        }
+        List<RuledRequest> days = new ArrayList<>();
+        LocalDate day = calendar.openingDay(slot().start());
+        for (Instant from = slot().start(); from.isBefore(slot().end()) && days.size() < DAYS_MAX; ) {
+            day = day.plusDays(1);
+            Slot part = slot().within(new Slot(from, calendar.beginOfOpeningDay(day)));
+            if (part.end().isAfter(from)) {
+                days.add(part.equals(slot()) ? this : of(context, seat, request.in(part)));
+                from = part.end();
+            }
+        }
+        return days.isEmpty() ? List.of(this) : days;
+    }
+
+    /** Returns the first refusal of a check that applies to each of the {@link #days}. */
+    Optional<Outcome.Rejected> onEachDay(Function<RuledRequest, Optional<Outcome.Rejected>> check) {
+        for (RuledRequest day : days()) {
+            Optional<Outcome.Rejected> refused = check.apply(day);
+            if (refused.isPresent()) {
+                return refused;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the request with the period that the user asked for; see {@link SeatRequest#requested}. */
+    RuledRequest asRequested() {
+        return request.requested().isEmpty()
+                ? this
+                : of(context, seat, request.in(request.requested().get()));
+    }
+
+    /** Returns whether the daily, weekly, monthly and term quotas ignore the request. */
+    boolean isUncounted() {
+        return Exemptions.covers(context, seat, request, rules);
     }
 
     BookingPath path() {

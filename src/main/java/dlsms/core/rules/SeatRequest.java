@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param instead the reservation that the request changes or replaces; for a guest, the host's reservation
  * @param made the user's reservations that are not in the state yet, because the same command made them; for a
  *     guest, the rooms that the same command has confirmed
+ * @param requested the period that the user asked for, if a closure or an outage has left only {@code slot} of it.
+ *     The rules for slots and lengths apply to this period
  */
 record SeatRequest(
         BookingPath path,
@@ -25,7 +27,18 @@ record SeatRequest(
         Slot slot,
         Optional<Reservation> instead,
         List<Reservation> made,
-        PartyWish party) {
+        PartyWish party,
+        Optional<Slot> requested) {
+
+    SeatRequest(
+            BookingPath path,
+            UserId user,
+            Slot slot,
+            Optional<Reservation> instead,
+            List<Reservation> made,
+            PartyWish party) {
+        this(path, user, slot, instead, made, party, Optional.empty());
+    }
 
     SeatRequest(BookingPath path, UserId user, Slot slot) {
         this(path, user, slot, Optional.empty(), List.of(), PartyWish.ALONE);
@@ -38,11 +51,21 @@ record SeatRequest(
     }
 
     SeatRequest with(PartyWish people) {
-        return new SeatRequest(path, user, slot, instead, made, people);
+        return new SeatRequest(path, user, slot, instead, made, people, requested);
+    }
+
+    SeatRequest in(Slot other) {
+        return new SeatRequest(path, user, other, instead, made, party, requested);
+    }
+
+    /** Returns a copy for a slot that may be only a part of the period that the user asked for. */
+    SeatRequest partOf(Slot whole) {
+        return new SeatRequest(
+                path, user, slot, instead, made, party, whole.equals(slot) ? Optional.empty() : Optional.of(whole));
     }
 
     SeatRequest after(List<Reservation> earlier) {
-        return new SeatRequest(path, user, slot, instead, List.copyOf(earlier), party);
+        return new SeatRequest(path, user, slot, instead, List.copyOf(earlier), party, requested);
     }
 
     /** Returns the reservation that this request continues, if it has started. Always empty below level 3. */
@@ -58,13 +81,6 @@ record SeatRequest(
 
     boolean replaces(Reservation reservation) {
         return instead.isPresent() && instead.get().id().equals(reservation.id());
-    }
-
-    /** Returns whether the daily, weekly, monthly and term quotas ignore the request. */
-    boolean isUncounted(BookingRules rules) {
-        boolean isWalkIn = path == BookingPath.SIT_DOWN
-                || instead.isPresent() && instead.get().details().uncounted();
-        return isWalkIn && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);
     }
 
     /** Returns the user's other reservations, or none if no rule at this place counts them. */

@@ -70,8 +70,8 @@ public final class SeatRules {
         this.stays = new StayRules(reservations);
         this.changes = new ChangeRules(policy, reservations);
         this.undoing = new UndoRules(policy, reservations);
-        this.problems = new SeatProblemRules(reservations, changes);
         this.closing = new ClosingRules(policy, changes);
+        this.problems = new SeatProblemRules(reservations, changes, closing);
         this.names = new NamesRules(policy, past);
         this.history = new HistoryRules(policy, past);
         this.imports = new ImportRules(policy);
@@ -102,6 +102,7 @@ public final class SeatRules {
         Decision decision = Eligibility.refusedByTerms(context, command)
                 .map(Decision::of)
                 .orElseGet(() -> decide(aboutItsReservation(context, command), command));
+        decision = SeatProblemRules.withReportsEnded(context, command, decision);
         return DrawEntryRules.withConsequences(
                 context, ChargeRules.recorded(context, PeriodRules.counted(context, decision)));
     }
@@ -151,9 +152,9 @@ public final class SeatRules {
             case SeatCommand.ChangeEnd change -> changes.changeEnd(context, change);
             case SeatCommand.Move move -> changes.move(context, move);
             case SeatCommand.ReportProblem report -> problems.report(context, report);
+            case SeatCommand.EndSeatReport end -> problems.end(context, end);
             case SeatCommand.Undo undo -> undoing.undo(context, undo);
-            case SeatCommand.ReserveSeveral several ->
-                reservations.reserveSeveral(context, BookingPath.RESERVE, several);
+            case SeatCommand.ReserveSeveral several -> reservations.reserveSeveral(context, several);
             case SeatCommand.ReserveAny any -> anySeat.reserve(context, any);
             case SeatCommand.JoinWaitlist join -> waitlist.join(context, join);
             case SeatCommand.LeaveWaitlist leave -> waitlist.leave(context, leave);

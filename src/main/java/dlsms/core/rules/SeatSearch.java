@@ -5,6 +5,7 @@ import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatPreference;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.state.SeatIndex;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -12,23 +13,37 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds free seats for one preference, best first. It doesn't check the booking rules. */
+/** Finds free seats for one preference, best first, for {@link SeatChooser}. It doesn't check the booking rules. */
 final class SeatSearch {
+
+    /** A cost that exceeds every distance. */
+    private static final double COST_PER_PERSON = 1e9;
 
     private final RuleContext context;
     private final SeatWish wish;
     private final SeatIndex index;
     private final Optional<Seat> near;
     private final BitSet candidates;
+    private final Predicate<Seat> isUsable;
 
     /** The other candidates in the area of the last result. */
     private BitSet skipped = new BitSet();
 
     /** @param sparesAccessible true to skip accessible desks, unless the preference asks for them */
-    SeatSearch(RuleContext context, SeatWish wish, SeatPreference preference, boolean sparesAccessible) {
+    SeatSearch(
+            RuleContext context,
+            SeatWish wish,
+            SeatPreference preference,
+            boolean sparesAccessible,
+            Predicate<Seat> isUsable) {
         this.context = context;
+        // Users can pick a reported seat by hand.
+        this.isUsable = preference.seat().isPresent()
+                ? isUsable
+                : isUsable.and(seat -> !seat.isReported(context.rest(wish.slot())));
         this.wish = wish;
         this.index = context.state().seatIndex();
         this.near = preference.near().flatMap(context.state()::seat);
@@ -89,12 +104,21 @@ final class SeatSearch {
             Seat seat = index.seat(number);
             all.add(new Ranked(
                     centre.isPresent()
-                            ? centre.get().distanceTo(seat)
+                            ? cost(centre.get(), seat)
                             : seat.details().people(),
                     seat));
         }
         var heap = new PriorityQueue<>(all); // cheaper than sorting, because the first seat usually fits
         return Stream.generate(heap::remove).limit(all.size()).map(Ranked::seat).iterator();
+    }
+
+    /** Returns the distance from the centre. From level 4 on, a smaller room comes before a nearer one. */
+    private double cost(Seat centre, Seat seat) {
+        boolean countsSize = context.has(Behaviour.ONE_SEAT_CHOOSER)
+                && seat.isRoom()
+                && !seat.id().equals(centre.id());
+        return centre.distanceTo(seat)
+                + (countsSize ? COST_PER_PERSON * seat.details().people() : 0);
     }
 
     private record Ranked(double cost, Seat seat) implements Comparable<Ranked> {
@@ -133,6 +157,9 @@ final class SeatSearch {
                 && context.state().overlapping(seat.id(), slot).isEmpty()
                 && context.state()
                         .heldOffers(seat.id(), slot)
-                        .allMatch(entry -> entry.user().equals(wish.user()));
+                        .allMatch(entry -> entry.user().equals(wish.user()))
+                && Availability.usedEarly(context.state(), seat, slot, wish.user())
+                        .isEmpty()
+                && isUsable.test(seat);
     }
 }

@@ -47,6 +47,7 @@ final class SpanOffers {
 
     private final RuleContext context;
     private final SortedMap<SeatId, Slot> freed = new TreeMap<>(); // spans all freed time of each seat
+    private final SortedMap<SeatId, Slot> freedAccessible = new TreeMap<>(); // offered after the other seats
     private final SortedMap<SeatId, SortedSet<UserId>> leaving = new TreeMap<>(); // who gave up the seat or its offer
     private final SortedSet<WaitlistId> beginning = new TreeSet<>(); // entries that are new or eligible again
     private final SortedMap<Scope, SortedMap<Slot, Boolean>> open = new TreeMap<>(); // whether an area is open
@@ -57,16 +58,19 @@ final class SpanOffers {
     }
 
     /**
-     * Applies a decision's events to the state. Then notifies waiting users who can no longer get a seat, and those for
-     * whom one is now free.
+     * Applies a decision's events to the state, and then the changes that follow from them. Finally notifies waiting
+     * users who can no longer get a seat, and those for whom one is now free.
      *
      * @param happens applies an event to the state
      * @return the same outcome, with all events that were applied
      */
-    static Decision apply(SeatState state, Instant now, Decision decision, Consumer<SeatEvent> happens) {
+    static Decision apply(SeatState state, Instant now, Decision decided, Consumer<SeatEvent> happens) {
         var context = new RuleContext(state, Actor.SYSTEM, now);
-        var waits = HopelessWaits.before(context, decision.events());
-        decision.events().forEach(happens);
+        var waits = HopelessWaits.before(context, decided.events());
+        DisplacedRequests displaced = DisplacedRequests.of(state, now, decided.events());
+        decided.events().forEach(happens);
+        Decision decision = decided.followedBy(displaced.apply(happens))
+                .followedBy(FollowUps.apply(context, decided.events(), happens));
         List<SeatEvent> hopeless = waits.after();
         hopeless.forEach(happens);
         List<SeatEvent> reviewed = WaitlistReview.apply(context, decision.events(), happens);
@@ -157,6 +161,9 @@ final class SpanOffers {
             Instant now = context.now();
             boolean isOver = !before.slot().end().isAfter(now);
             addFreed(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());
+            if (context.has(Behaviour.EARLY_CHECK_IN_OCCUPIES)) {
+                before.earlyUse().ifPresent(early -> addFreed(before.seat(), early));
+            }
             leaving.computeIfAbsent(before.seat(), key -> new TreeSet<>()).add(before.user());
         }
     }
@@ -165,7 +172,7 @@ final class SpanOffers {
     private void removeTold(SeatEvent event) {
         if (event instanceof SeatEvent.WaiterNotified told
                 && told.entry().offer().isEmpty()) {
-            freed.remove(told.seat());
+            freedLike(told.seat()).remove(told.seat());
         }
     }
 
@@ -209,26 +216,42 @@ final class SpanOffers {
 
     private void addFreed(SeatId seat, Slot slot) {
         if (slot.end().isAfter(context.now())) {
-            freed.merge(seat, slot, Slot::around);
+            freedLike(seat).merge(seat, slot, Slot::around);
         }
+    }
+
+    private SortedMap<SeatId, Slot> freedLike(SeatId seat) {
+        return isSpared(context.state().seat(seat).orElseThrow()) ? freedAccessible : freed;
+    }
+
+    private boolean isSpared(Seat seat) {
+        return seat.isAccessible() && context.has(Behaviour.ACCESSIBLE_DESKS_FIRST);
     }
 
     /** Returns the next notification. Apply it to the state before calling this again. */
     private Optional<SeatEvent.WaiterNotified> next() {
-        while (!freed.isEmpty()) {
-            SeatId id = freed.firstKey();
-            Slot when = freed.get(id);
+        return nextOffer(freed).or(() -> nextOffer(freedAccessible)).or(this::nextForNewEntry);
+    }
+
+    private Optional<SeatEvent.WaiterNotified> nextOffer(SortedMap<SeatId, Slot> seats) {
+        while (!seats.isEmpty()) {
+            SeatId id = seats.firstKey();
+            Slot when = seats.get(id);
             var next = context.state()
                     .seat(id)
                     .filter(seat -> isWanted(seat, when))
                     .flatMap(seat -> tellOldest(seat, when));
             if (!isOffer(next)) {
-                freed.remove(id);
+                seats.remove(id);
             }
             if (next.isPresent()) {
                 return next;
             }
         }
+        return Optional.empty();
+    }
+
+    private Optional<SeatEvent.WaiterNotified> nextForNewEntry() {
         while (!beginning.isEmpty()) {
             WaitlistId id = beginning.first();
             var next = context.state()
@@ -269,7 +292,10 @@ final class SpanOffers {
         return told.filter(event -> event.entry().offer().isPresent()).isPresent();
     }
 
-    /** Notifies the oldest matching entry. Users who have just given up the seat or its offer come last. */
+    /**
+     * Notifies the oldest matching entry. For an accessible desk, those who ask for one come first. Users who have just
+     * given up the seat or its offer come last.
+     */
     private Optional<SeatEvent.WaiterNotified> tellOldest(Seat seat, Slot when) {
         SortedSet<UserId> last = leaving.getOrDefault(seat.id(), new TreeSet<>());
         return context.state()
@@ -279,10 +305,21 @@ final class SpanOffers {
                         when,
                         span -> isFree(seat, span),
                         List.of(
+                                entry -> isSpared(seat)
+                                        && SeatChooser.asksForAccessible(entry)
+                                        && !last.contains(entry.user())
+                                        && mayHave(context, seat, entry),
                                 entry -> !last.contains(entry.user()) && mayHave(context, seat, entry),
                                 entry -> last.contains(entry.user()) && mayHave(context, seat, entry)))
-                .map(entry ->
-                        OfferRules.tell(context, seat, context.rest(entry.span().orElseThrow()), entry));
+                .map(entry -> {
+                    Slot span = entry.span().orElseThrow();
+                    Seat offered = isSpared(seat)
+                            ? firstFree(entry, span)
+                                    .filter(other -> !other.isAccessible())
+                                    .orElse(seat)
+                            : seat;
+                    return OfferRules.tell(context, offered, context.rest(span), entry);
+                });
     }
 
     /** Returns the seat that the entry names, or all seats of its area or branch. */
@@ -299,6 +336,15 @@ final class SpanOffers {
 
     /** Returns the first free seat that the entry's user may have. */
     private Optional<Seat> firstFree(WaitlistEntry entry, Slot span) {
+        if (context.has(Behaviour.ONE_SEAT_CHOOSER)) {
+            return span.end().isAfter(context.now())
+                    ? SeatChooser.forWaiting(
+                            context,
+                            entry,
+                            context.rest(span),
+                            seat -> isFree(seat, span) && mayHave(context, seat, entry))
+                    : Optional.empty();
+        }
         SeatIndex index = context.state().seatIndex();
         return index.seats(index.possiblyFree(numbers(context.state(), entry), context.rest(span)))
                 .filter(seat -> isFree(seat, span) && mayHave(context, seat, entry))

@@ -95,6 +95,7 @@ final class StaffRights {
     private static boolean isManagement(SeatCommand command) {
         return command instanceof SeatCommand.ForStaff
                 && !(command instanceof SeatCommand.Notify
+                        || command instanceof SeatCommand.EndSeatReport
                         || command instanceof LoanCommand.Lend
                         || command instanceof LoanCommand.OfLoan);
     }

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
@@ -32,7 +33,9 @@ final class StayRules {
         }
         Optional<Proof> proof = ProofRules.proof(context, reservation, command.proof());
         Reservation there = reservation
-                .with(reservation.details().withUncounted(request.isUncounted(context.rules(reservation))))
+                .with(reservation
+                        .details()
+                        .withUncounted(context.rules(reservation).isOn(BookingRule.SITTING_DOWN_IS_FREE)))
                 .checkedInAt(context.now(), proof);
         return ProofRules.refused(context, reservation, proof)
                 .map(Decision::of)
@@ -50,10 +53,16 @@ final class StayRules {
         if (reservation.isAway()) {
             return Decision.of(new Outcome.Changed(reservation)); // a repeated request doesn't prolong the break
         }
+        if (PartyPresence.staysInUse(context, reservation, reservation.user())) {
+            return new Decision(
+                    new Outcome.Changed(reservation),
+                    PartyPresence.change(context, reservation, reservation.user(), false).stream()
+                            .toList());
+        }
         return LocalDayRules.awayTime(context, reservation, context.now())
                 .map(time -> {
-                    Reservation away = reservation.withCheckInDeadline(
-                            Optional.of(context.now().plus(time)));
+                    Reservation away = PartyPresence.with(context, reservation, reservation.user(), false)
+                            .withCheckInDeadline(Optional.of(context.now().plus(time)));
                     return Decision.of(
                             new Outcome.Changed(away), SeatEvent.Changed.updated(Cause.WENT_AWAY, reservation, away));
                 })

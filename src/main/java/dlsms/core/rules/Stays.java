@@ -56,11 +56,23 @@ final class Stays {
         return old.isPresent() && staysInterrupted(asked.context(), old.get(), asked.slot());
     }
 
-    /** Records a cancellation or check-out. It can be undone only if the reservation's own user made it. */
+    /** Returns whether the stay was interrupted, so that missing or cancelling it has no penalty. */
+    static boolean isExcused(RuleContext context, Reservation reservation) {
+        return reservation.details().interrupted() && context.has(Behaviour.INTERRUPTED_STAYS_EXCUSED);
+    }
+
+    /**
+     * Records a cancellation or check-out. It can be undone only if the reservation's own user made it. Giving back a
+     * seat that the user has reported interrupts the stay.
+     */
     static Reservation givenBack(RuleContext context, Reservation before, Reservation over) {
         Optional<Instant> until = Optional.of(before.slot().end())
                 .filter(any -> context.actor().user().equals(before.user()));
-        return with(context, over, new Stay(before.details().stay().start(), Optional.of(context.now()), until, false));
+        boolean isUnusable = before.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
+        return with(
+                context,
+                isUnusable ? over.with(over.details().withInterrupted(true)) : over,
+                new Stay(before.details().stay().start(), Optional.of(context.now()), until, false));
     }
 
     private static Reservation with(RuleContext context, Reservation reservation, Stay stay) {

@@ -41,6 +41,7 @@ final class TickRules {
                 .waitlist()
                 .expired(context.now(), policy.duePerTickMax())
                 .forEach(entry -> events.add(SeatEvent.Changed.removed(Cause.WAIT_EXPIRED, entry)));
+        events.addAll(SeatProblemRules.expired(context, policy.duePerTickMax()));
         events.addAll(LoanTicks.due(context, policy.duePerTickMax())); // only clusters from level 2 on have loans
         return new Decision(new Outcome.Done(), List.copyOf(events));
     }

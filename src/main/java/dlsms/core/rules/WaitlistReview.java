@@ -9,6 +9,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ import java.util.function.Consumer;
 
 /**
  * Updates the waitlist entries of users whose reservations or rules have changed, from level 3 on. An entry for any
- * seat of a place ends when its user gets such a seat. An offer that can no longer be taken goes to the next user.
+ * seat of a place ends when its user gets such a seat. An offer that can no longer be taken goes to the next user,
+ * and its entry waits again in its old position.
  */
 final class WaitlistReview {
 
@@ -67,6 +69,17 @@ final class WaitlistReview {
             if (changed.before().isEmpty() && after.status().isOpen()) {
                 added.add(after);
             }
+            if (after.status().isOpen()) {
+                noteOffersOf(after.seat());
+            }
+        } else if (changed.record() instanceof Seat seat) {
+            noteOffersOf(seat.id());
+        }
+    }
+
+    private void noteOffersOf(SeatId seat) {
+        if (context.has(Behaviour.DISPLACED_REQUESTS)) {
+            context.state().offersOf(seat).forEach(entry -> users.add(entry.user()));
         }
     }
 
@@ -99,8 +112,19 @@ final class WaitlistReview {
 
     private boolean isUseless(WaitlistEntry entry, Offer offer) {
         Seat seat = context.state().seat(offer.seat()).orElseThrow();
+        Slot rest = context.rest(offer.slot());
         return offer.slot().end().isAfter(context.now())
-                && !OfferChecks.canTake(context, seat, entry, context.rest(offer.slot()), new DoneSoFar());
+                && (isTaken(entry, seat, rest) || !OfferChecks.canTake(context, seat, entry, rest, new DoneSoFar()));
+    }
+
+    /** Returns whether somebody else has got the offered seat, such as through staff or an import. */
+    private boolean isTaken(WaitlistEntry entry, Seat seat, Slot rest) {
+        return context.has(Behaviour.DISPLACED_REQUESTS)
+                && context.state()
+                        .overlapping(
+                                seat.id(),
+                                OfferChecks.wanted(context, seat, entry, rest).within(rest))
+                        .isPresent();
     }
 
     private void end(WaitlistEntry entry, SeatEvent event) {

@@ -119,7 +119,7 @@ final class WaitlistRules {
     }
 
     /** Refuses an entry for a time at which the user could never reserve a seat. */
-    private Optional<Outcome> spanRefused(RuleContext context, WaitlistEntry entry, Slot span) {
+    static Optional<Outcome> spanRefused(RuleContext context, WaitlistEntry entry, Slot span) {
         List<Optional<Outcome.Rejected>> refusals = context.state()
                 .seatIndex()
                 .firstOfEachArea(SpanOffers.numbers(context.state(), entry))

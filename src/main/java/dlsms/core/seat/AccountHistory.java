@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param passage the most recent relevant passage through a gate
  * @param localPenalties the penalties that apply only to a branch or area, ordered by place
  * @param charges the charges, oldest first
- * @param drawLosses the number of daily draws lost since the last win
+ * @param problemReports when the user last reported seats as occupied or broken, oldest first; needs level 4
  */
 public record AccountHistory(
         List<PeriodUse> uses,
@@ -31,10 +31,19 @@ public record AccountHistory(
         AccountLife life,
         List<Penalties> localPenalties,
         List<Charge> charges,
-        int drawLosses) {
+        DrawPriority drawPriority,
+        List<Instant> problemReports) {
 
     public static final AccountHistory NONE = new AccountHistory(
-            List.of(), List.of(), List.of(), Optional.empty(), AccountLife.UNKNOWN, List.of(), List.of(), 0);
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            AccountLife.UNKNOWN,
+            List.of(),
+            List.of(),
+            DrawPriority.NONE,
+            List.of());
 
     /**
      * The maximum number of terms tracked. Terms can overlap, because branches and areas may start them on different
@@ -48,6 +57,7 @@ public record AccountHistory(
         pausedFor = List.copyOf(pausedFor);
         localPenalties = List.copyOf(localPenalties);
         charges = List.copyOf(charges);
+        problemReports = List.copyOf(problemReports);
     }
 
     /** Returns the usage in the period whose first day is {@code first}. */
@@ -78,11 +88,13 @@ public record AccountHistory(
         List<PeriodUse> all = LimitPeriod.ALL.stream()
                 .flatMap(period -> period == added.period() ? byFirst.values().stream() : uses(period))
                 .toList();
-        return new AccountHistory(all, pauses, pausedFor, passage, life, localPenalties, charges, drawLosses);
+        return new AccountHistory(
+                all, pauses, pausedFor, passage, life, localPenalties, charges, drawPriority, problemReports);
     }
 
     public AccountHistory withPauses(List<Slot> remembered, List<Instant> causesOfLatest) {
-        return new AccountHistory(uses, remembered, causesOfLatest, passage, life, localPenalties, charges, drawLosses);
+        return new AccountHistory(
+                uses, remembered, causesOfLatest, passage, life, localPenalties, charges, drawPriority, problemReports);
     }
 
     /** Replaces the penalties of a branch or area. */
@@ -92,15 +104,26 @@ public record AccountHistory(
                 .filter(each -> !each.equals(Penalties.none(each.place())))
                 .sorted(Comparator.comparing(Penalties::place))
                 .toList();
-        return new AccountHistory(uses, pauses, pausedFor, passage, life, all, charges, drawLosses);
+        return new AccountHistory(uses, pauses, pausedFor, passage, life, all, charges, drawPriority, problemReports);
     }
 
     public AccountHistory withCharges(List<Charge> next) {
-        return new AccountHistory(uses, pauses, pausedFor, passage, life, localPenalties, next, drawLosses);
+        return new AccountHistory(
+                uses, pauses, pausedFor, passage, life, localPenalties, next, drawPriority, problemReports);
     }
 
-    public AccountHistory withDrawLosses(int next) {
-        return new AccountHistory(uses, pauses, pausedFor, passage, life, localPenalties, charges, next);
+    public AccountHistory with(DrawPriority next) {
+        return new AccountHistory(
+                uses, pauses, pausedFor, passage, life, localPenalties, charges, next, problemReports);
+    }
+
+    public AccountHistory withProblemReports(List<Instant> next) {
+        return new AccountHistory(uses, pauses, pausedFor, passage, life, localPenalties, charges, drawPriority, next);
+    }
+
+    /** Returns the number of daily draws lost since the last win. */
+    public int drawLosses() {
+        return drawPriority.total();
     }
 
     /** Returns a copy without suspensions, local no-shows, and charges for missed reservations. */
@@ -113,23 +136,32 @@ public record AccountHistory(
                 life,
                 List.of(),
                 charges.stream().filter(Charge::asGuest).toList(),
-                drawLosses);
+                drawPriority,
+                problemReports);
     }
 
     public AccountHistory with(Passage newest) {
         return new AccountHistory(
-                uses, pauses, pausedFor, Optional.of(newest), life, localPenalties, charges, drawLosses);
+                uses,
+                pauses,
+                pausedFor,
+                Optional.of(newest),
+                life,
+                localPenalties,
+                charges,
+                drawPriority,
+                problemReports);
     }
 
     AccountHistory with(AccountLife next) {
-        return new AccountHistory(uses, pauses, pausedFor, passage, next, localPenalties, charges, drawLosses);
+        return new AccountHistory(
+                uses, pauses, pausedFor, passage, next, localPenalties, charges, drawPriority, problemReports);
     }
 
     /** Adds the history to the hash. Older releases count only weeks, and must compute the same hash. */
     public void hashInto(StableHash hash) {
-        if (drawLosses > 0) {
-            hash.add("losses").add(drawLosses);
-        }
+        drawPriority.hashInto(hash);
+        problemReports.forEach(time -> hash.add("problem").add(Micros.of(time)));
         for (PeriodUse use : uses) {
             if (use.period() != LimitPeriod.WEEK) {
                 hash.add(use.period().name());

@@ -233,7 +233,23 @@ public enum Cause {
     /** Staff published, corrected or removed the terms of use. */
     TERMS_SET,
     /** The user accepted the terms of use. */
-    TERMS_ACCEPTED;
+    TERMS_ACCEPTED,
+    /** The seat was reported as occupied or broken. */
+    SEAT_REPORTED,
+    /** The seat's report expired or was ended by staff, or somebody checked in there. */
+    SEAT_REPORT_ENDED,
+    /** A member of the party arrived or left, while the room stays in use. */
+    PARTY_PRESENCE_CHANGED,
+    /** The reservation has other local times, because staff changed the time zone. */
+    TIME_ZONE_CHANGED,
+    /** A closure shortened the period of a waitlist entry, or the time zone changed. */
+    WAIT_CHANGED,
+    /** The part of a draw entry's period that is open changed, or the time zone did. */
+    DRAW_CHANGED,
+    /** A draw entry takes no part in a day's draw, because the place is closed or the rules don't allow it. */
+    DRAW_SKIPPED,
+    /** An entry got no room, because its party already has one for that time. */
+    DRAW_PARTY_WON;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String label() {

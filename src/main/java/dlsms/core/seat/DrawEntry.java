@@ -1,8 +1,10 @@
 package dlsms.core.seat;
 
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.StableHash;
 import dlsms.core.seat.value.UserId;
 import java.time.DayOfWeek;
@@ -19,6 +21,8 @@ import java.util.Optional;
  * @param lastDay the last day on which the entry repeats
  * @param stoppedBy the no-show that has stopped a repeating entry. The entry is kept until its draw, because the
  *     no-show may be withdrawn
+ * @param requested the period that the user asked for, if a closure or a change of the clocks has given the wish
+ *     another one; needs level 4
  */
 public record DrawEntry(
         int number,
@@ -27,7 +31,8 @@ public record DrawEntry(
         LocalDate day,
         List<DayOfWeek> weekdays,
         LocalDate lastDay,
-        Optional<ReservationId> stoppedBy)
+        Optional<ReservationId> stoppedBy,
+        Optional<LocalPeriod> requested)
         implements DailyDrawRecord {
 
     public DrawEntry {
@@ -43,16 +48,32 @@ public record DrawEntry(
     }
 
     public DrawEntry withStoppedBy(Optional<ReservationId> noShow) {
-        return new DrawEntry(number, wish, area, day, weekdays, lastDay, noShow);
+        return new DrawEntry(number, wish, area, day, weekdays, lastDay, noShow, requested);
     }
 
     public DrawEntry numbered(int other) {
-        return new DrawEntry(other, wish, area, day, weekdays, lastDay, stoppedBy);
+        return new DrawEntry(other, wish, area, day, weekdays, lastDay, stoppedBy, requested);
     }
 
     /** Returns a copy for another draw. */
     public DrawEntry in(SeatWish nextWish, Scope nextArea, LocalDate nextDay) {
-        return new DrawEntry(number, nextWish, nextArea, nextDay, weekdays, lastDay, stoppedBy);
+        return new DrawEntry(number, nextWish, nextArea, nextDay, weekdays, lastDay, stoppedBy, requested);
+    }
+
+    /** Returns the period that the user asked for, in the local time of the zone. */
+    public LocalPeriod requestedTimes(ZoneOffsets zone) {
+        return requested.orElseGet(() -> LocalPeriod.of(wish.slot(), zone));
+    }
+
+    public Slot requestedSlot(ZoneOffsets zone) {
+        return requested.map(times -> times.in(zone)).orElse(wish.slot());
+    }
+
+    /** Returns a copy that asks for {@code times}, of which {@code possible} can be reserved. */
+    public DrawEntry during(Slot possible, LocalPeriod times, ZoneOffsets zone) {
+        Optional<LocalPeriod> other =
+                times.equals(LocalPeriod.of(possible, zone)) ? Optional.empty() : Optional.of(times);
+        return new DrawEntry(number, wish.in(possible), area, day, weekdays, lastDay, stoppedBy, other);
     }
 
     @Override
@@ -79,5 +100,9 @@ public record DrawEntry(
                         hash.add(guest.user().value()).add(guest.byMail()).add(guest.revision()));
         weekdays.forEach(weekday -> hash.add(weekday.getValue()));
         hash.add(lastDay.toEpochDay()).add(stoppedBy.map(ReservationId::value).orElse(0));
+        requested
+                .map(times -> times.in(ZoneOffsets.UTC))
+                .ifPresent(slot ->
+                        hash.add("requested").add(Micros.of(slot.start())).add(Micros.of(slot.end())));
     }
 }

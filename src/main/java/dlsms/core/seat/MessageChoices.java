@@ -51,6 +51,7 @@ public final class MessageChoices {
         private static Group of(PersonalNotice.Kind kind) {
             return switch (kind) {
                 case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> OFFERS;
+                case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> OFFERS;
                 case SEAT_FREE, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST, OFFER_OVER -> OFFERS;
                 case CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON -> REMINDERS;
                 case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED, OWN_ACCEPTED, OWN_DECLINED -> RESERVATIONS;

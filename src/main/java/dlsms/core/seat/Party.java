@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The people who share a reservation, and its pending confirmations and approval.
@@ -14,6 +15,8 @@ import java.util.function.UnaryOperator;
  * @param people the number of people, including the host
  * @param confirmBy the deadline for guests to confirm; empty once enough have confirmed
  * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
+ * @param present the members who have checked in and have not been seen to leave. Kept only while a room with confirmed
+ *     guests is in use, from level 4 on
  */
 public record Party(
         int people,
@@ -21,13 +24,26 @@ public record Party(
         int confirmationsNeeded,
         Optional<Instant> confirmBy,
         Optional<Instant> approveBy,
-        boolean approved) {
+        boolean approved,
+        List<UserId> present) {
 
     /** One person without guests or approval. Nearly all reservations share this instance. */
     public static final Party NONE = new Party(1, List.of(), 0, Optional.empty(), Optional.empty(), false);
 
     public Party {
         guests = List.copyOf(guests);
+        present = List.copyOf(present);
+    }
+
+    /** Creates a party of which nobody has checked in. */
+    public Party(
+            int people,
+            List<Guest> guests,
+            int confirmationsNeeded,
+            Optional<Instant> confirmBy,
+            Optional<Instant> approveBy,
+            boolean approved) {
+        this(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, List.of());
     }
 
     /** Returns the earlier of the confirmation and approval deadlines, or empty if nothing is pending. */
@@ -96,31 +112,51 @@ public record Party(
     public Party with(int otherPeople, List<Guest> others, Instant deadline) {
         boolean areEnough = others.stream().filter(Guest::hasConfirmed).count() >= confirmationsNeeded;
         Optional<Instant> by = areEnough ? Optional.empty() : confirmBy.or(() -> Optional.of(deadline));
-        return new Party(otherPeople, others, confirmationsNeeded, by, approveBy, approved);
+        return new Party(otherPeople, others, confirmationsNeeded, by, approveBy, approved, present);
     }
 
     /** Returns a copy without the guest. The pending deadlines are unchanged. */
     public Party without(UserId guest) {
         List<Guest> others =
                 guests.stream().filter(each -> !each.user().equals(guest)).toList();
-        return new Party(people, others, confirmationsNeeded, confirmBy, approveBy, approved);
+        return new Party(people, others, confirmationsNeeded, confirmBy, approveBy, approved, present)
+                .withPresence(guest, false);
+    }
+
+    /** Returns a copy in which the member is, or is no longer, known to be there. */
+    public Party withPresence(UserId member, boolean isThere) {
+        Stream<UserId> others = present.stream().filter(each -> !each.equals(member));
+        return withPresent((isThere ? Stream.concat(others, Stream.of(member)) : others)
+                .sorted()
+                .toList());
+    }
+
+    public Party withPresent(List<UserId> members) {
+        return new Party(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, members);
     }
 
     /** Returns a copy in which no pending deadline is before {@code earliest}. */
     public Party withDeadlinesFrom(Instant earliest) {
         UnaryOperator<Instant> postponed = deadline -> deadline.isBefore(earliest) ? earliest : deadline;
         return new Party(
-                people, guests, confirmationsNeeded, confirmBy.map(postponed), approveBy.map(postponed), approved);
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy.map(postponed),
+                approveBy.map(postponed),
+                approved,
+                present);
     }
 
     public Party withApproval() {
-        return new Party(people, guests, confirmationsNeeded, confirmBy, Optional.empty(), true);
+        return new Party(people, guests, confirmationsNeeded, confirmBy, Optional.empty(), true, present);
     }
 
     void hashInto(StableHash hash) {
         hash.add("party").add(people).add(confirmationsNeeded).add(approved);
         hash.add(confirmBy.map(Micros::of).orElse(0L))
                 .add(approveBy.map(Micros::of).orElse(0L));
+        present.forEach(member -> hash.add("present").add(member.value()));
         for (Guest each : guests) {
             hash.add(each.user().value()).add(each.byMail()).add(hashedAnswer(each));
             if (each.revision() > 0) {

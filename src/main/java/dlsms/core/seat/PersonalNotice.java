@@ -271,6 +271,14 @@ public record PersonalNotice(
         DRAW_REFUSED,
         /** The user's repeating entry in the daily draw has stopped. */
         DRAW_STOPPED,
+        /** The user's draw entry is now for the period {@code wanted}. */
+        DRAW_CHANGED,
+        /** The user's entry takes no part in the draw for {@code wanted}. A repeating one resumes at {@code until}. */
+        DRAW_SKIPPED,
+        /** The user's entry got no room, because their party already has one for that time. */
+        DRAW_PARTY_WON,
+        /** The user's waitlist entry is now for the period {@code wanted}. */
+        WAIT_CHANGED,
         /** A loan or an application changed. {@link LoanNews} has the details. */
         LOAN,
         /** The user must check in soon. This kind and all later ones are sent as messages but not shown on the page. */
@@ -305,13 +313,14 @@ public record PersonalNotice(
         }
 
         /**
-         * Returns whether the kind was added with level 3. Nodes of a lower level can't queue it, and existing
+         * Returns whether the kind was added after level 2. Nodes of a lower level can't queue it, and existing
          * receivers don't expect it, so a webhook gets it only on request.
          */
         public boolean isOptional() {
             return switch (this) {
                 case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSED_HERE, PAUSE_LIFTED, LENT_SEAT_CLOSED -> true;
                 case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> true;
+                case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> true;
                 case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED -> true;
                 default -> false;
             };
@@ -334,6 +343,7 @@ public record PersonalNotice(
         public boolean isChangeByStaff() {
             return switch (this) {
                 case CANCELLED, MOVED, CHANGED, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST -> true;
+                case WAIT_CHANGED -> true;
                 default -> false;
             };
         }

@@ -210,6 +210,11 @@ public enum Refusal {
      * not on a break.
      */
     CANNOT_REPORT(Kind.PRECONDITION, "This seat can't be reported as empty"),
+    /** The user has reported as many problems with seats as a day allows. Reports when the next is possible. */
+    TOO_MANY_REPORTS(
+            Kind.PRECONDITION, "Nobody may report more than %s seats a day: please ask at the desk", "reports_max"),
+    /** Desk staff can close only a seat that has an open report. */
+    NO_OPEN_REPORT(Kind.PRECONDITION, "This seat has no open report"),
     /** The seat was reported as empty within the last hour. Reports when it can be reported again. */
     REPORTED_RECENTLY(Kind.PRECONDITION, "This seat was reported as empty within the last hour"),
     /** A screen's or gate's key is wrong, expired, revoked, or for the wrong device type. */

@@ -8,7 +8,9 @@ import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A user's reservation of a seat for a time slot.
@@ -70,9 +72,11 @@ public record Reservation(
         }
     }
 
-    /** Returns a copy with a different status. */
+    /** Returns a copy with a different status. Who was present is not kept after the end. */
     public Reservation with(Status next) {
-        return new Reservation(id, user, seat, slot, next, created, checkedIn, checkInDeadline, details);
+        ReservationDetails kept =
+                next.isOpen() || party().present().isEmpty() ? details : details.with(party().withPresent(List.of()));
+        return new Reservation(id, user, seat, slot, next, created, checkedIn, checkInDeadline, kept);
     }
 
     public Reservation withCheckInDeadline(Optional<Instant> moment) {
@@ -114,6 +118,24 @@ public record Reservation(
     /** Returns the start, or the time of creation if the reservation was made after its start. */
     public Instant usableFrom() {
         return created.isAfter(slot.start()) ? created : slot.start();
+    }
+
+    /** Returns the part of the slot that counts towards quotas, unless the whole reservation is uncounted. */
+    public Slot countedSlot() {
+        return details.countedFrom().map(slot::from).orElse(slot);
+    }
+
+    /** Returns the time from an early check-in to the start, while the reservation is checked in. */
+    public Optional<Slot> earlyUse() {
+        return status == Status.CHECKED_IN
+                ? checkedIn.filter(slot.start()::isAfter).map(since -> new Slot(since, slot.start()))
+                : Optional.empty();
+    }
+
+    /** Returns the host and the guests who have confirmed. */
+    public List<UserId> members() {
+        return Stream.concat(Stream.of(user), party().confirmedGuests().stream())
+                .toList();
     }
 
     public boolean isCheckedInByGate() {

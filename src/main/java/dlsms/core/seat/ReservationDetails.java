@@ -19,12 +19,14 @@ import java.util.function.Consumer;
  * @param source present if the reservation was imported at level 3 or later
  * @param report the latest report that the seat is empty
  * @param series the id of the first of several reservations that were made in one step; needs level 3
- * @param interrupted true if a closure shortened or ended the stay, so that limits on the number of reservations ignore
- *     it; needs level 3
+ * @param interrupted true if the library or a fault changed or ended the stay, so that limits on the number of
+ *     reservations ignore it; needs level 3
  * @param extensions how often the user has extended the stay after its start; needs level 3
  * @param noCheckIn true if the reservation is checked in automatically at its start; needs level 3
  * @param problem the user's latest report of a problem with this reservation's seat
  * @param roomAnswer the user's answer to {@link BookingRule#ROOM_QUESTION}, or an empty string; needs level 3
+ * @param countedFrom the end of an uncounted reservation that its user then extended. Quotas count only the time after
+ *     it; needs level 4
  */
 public record ReservationDetails(
         Optional<Origin> origin,
@@ -39,7 +41,8 @@ public record ReservationDetails(
         int extensions,
         boolean noCheckIn,
         Optional<SeatProblem> problem,
-        String roomAnswer) {
+        String roomAnswer,
+        Optional<Instant> countedFrom) {
 
     /** The default details. Nearly all reservations share this instance. */
     public static final ReservationDetails USUAL = new ReservationDetails(
@@ -55,7 +58,8 @@ public record ReservationDetails(
             0,
             false,
             Optional.empty(),
-            "");
+            "",
+            Optional.empty());
 
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
     public record Origin(ReservationId id, Instant created) {
@@ -133,6 +137,10 @@ public record ReservationDetails(
         return changed(copy -> copy.roomAnswer = other);
     }
 
+    public ReservationDetails withCountedFrom(Optional<Instant> other) {
+        return changed(copy -> copy.countedFrom = other);
+    }
+
     private ReservationDetails changed(Consumer<Copy> change) {
         var copy = new Copy();
         change.accept(copy);
@@ -149,7 +157,8 @@ public record ReservationDetails(
                 copy.extensions,
                 copy.noCheckIn,
                 copy.problem,
-                copy.roomAnswer);
+                copy.roomAnswer,
+                copy.countedFrom);
         return result.equals(this) ? this : result;
     }
 
@@ -168,6 +177,7 @@ public record ReservationDetails(
         boolean noCheckIn = noCheckIn();
         Optional<SeatProblem> problem = problem();
         String roomAnswer = roomAnswer();
+        Optional<Instant> countedFrom = countedFrom();
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -197,6 +207,7 @@ public record ReservationDetails(
             hash.add("no check-in");
         }
         problem.ifPresent(latest -> hash.add(latest.kind().name()).add(Micros.of(latest.time())));
+        countedFrom.ifPresent(from -> hash.add("counted from").add(Micros.of(from)));
         if (!roomAnswer.isEmpty()) {
             hash.add("room answer").add(roomAnswer);
         }

@@ -65,6 +65,15 @@ public record Seat(
         return details.features().contains(SeatFeature.GROUP_ROOM);
     }
 
+    /** Returns whether the seat is a room or another place for several people. */
+    public boolean isShared() {
+        return isRoom() || details.people() > 1;
+    }
+
+    public boolean isAccessible() {
+        return details.features().contains(SeatFeature.ACCESSIBLE);
+    }
+
     /** Returns whether the seat is closed or lent during any part of the slot. */
     public boolean isClosed(Slot slot) {
         return maintenance || closureIn(slot).isPresent() || lentIn(slot).isPresent();
@@ -97,14 +106,23 @@ public record Seat(
     }
 
     public Seat lent(List<Slot> times) {
-        return with(details.closings(), times);
+        return with(details.closings(), times, details.report());
     }
 
     public Seat withClosures(List<SeatDetails.Closing> closures) {
-        return with(closures, details.lent());
+        return with(closures, details.lent(), details.report());
     }
 
-    private Seat with(List<SeatDetails.Closing> closures, List<Slot> lent) {
+    public Seat with(Optional<SeatReport> report) {
+        return with(details.closings(), details.lent(), report);
+    }
+
+    /** Returns whether a report of a problem is open during any part of the slot. */
+    public boolean isReported(Slot slot) {
+        return details.report().isPresent() && details.report().get().period().overlaps(slot);
+    }
+
+    private Seat with(List<SeatDetails.Closing> closures, List<Slot> lent, Optional<SeatReport> report) {
         var next = new SeatDetails(
                 details.features(),
                 details.quantities(),
@@ -112,7 +130,8 @@ public record Seat(
                 details.position(),
                 details.retired(),
                 details.texts(),
-                lent);
+                lent,
+                report);
         return new Seat(id, branch, area, power, monitor, maintenance, label, next);
     }
 

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param retired true if the seat is permanently gone and appears only in the history
  * @param texts the text fields that are not empty
  * @param lent the periods of loans and allocations in order, including past ones; derived by the rules
+ * @param report the open report of a problem; needs level 4
  */
 public record SeatDetails(
         List<SeatFeature> features,
@@ -30,7 +31,8 @@ public record SeatDetails(
         Optional<Position> position,
         boolean retired,
         SortedMap<SeatText, String> texts,
-        List<Slot> lent) {
+        List<Slot> lent,
+        Optional<SeatReport> report) {
 
     /** The default details: a seat for one person without features. */
     public static final SeatDetails USUAL = new SeatDetails(
@@ -40,7 +42,8 @@ public record SeatDetails(
             Optional.empty(),
             false,
             Collections.emptySortedMap(),
-            List.of());
+            List.of(),
+            Optional.empty());
 
     public SeatDetails {
         features = List.copyOf(features);
@@ -134,6 +137,9 @@ public record SeatDetails(
         hash.add(retired);
         texts.forEach((field, text) -> hash.add(field.name()).add(text));
         lent.forEach(slot -> hash.add("lent").add(Micros.of(slot.start())).add(Micros.of(slot.end())));
+        report.ifPresent(open -> hash.add(open.kind().name())
+                .add(Micros.of(open.period().start()))
+                .add(Micros.of(open.period().end())));
         quantities.forEach((field, value) -> {
             if (field.behaviour() != Behaviour.SEAT_DETAILS) {
                 hash.add(field.name()).add(value);

@@ -3,6 +3,7 @@ package dlsms.core.seat;
 import dlsms.core.seat.value.SeatId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A set of acceptable seats: one specific seat, or the seats of a branch or area that have certain features.
@@ -18,6 +19,15 @@ public record SeatPreference(Optional<SeatId> seat, Scope place, List<String> fe
 
     public static SeatPreference of(SeatId seat) {
         return new SeatPreference(Optional.of(seat), Scope.ALL, List.of(), Optional.empty());
+    }
+
+    /** Returns a copy that also requires the feature. */
+    public SeatPreference with(SeatFeature feature) {
+        return new SeatPreference(
+                seat,
+                place,
+                Stream.concat(features.stream(), Stream.of(feature.field())).toList(),
+                near);
     }
 
     public SeatPreference in(Scope other) {

@@ -71,6 +71,10 @@ public record User(
         return with(standing.with(standing.history().with(next)));
     }
 
+    public User with(AccountHistory next) {
+        return with(standing.with(next));
+    }
+
     @Override
     public int number() {
         return id.value();

@@ -64,6 +64,22 @@ public record WaitlistEntry(
         return new WaitlistEntry(id, user, seat, branch, desired, end, created, notified, next, area, needs);
     }
 
+    /** Returns a copy that waits for another period. */
+    public WaitlistEntry during(Slot span) {
+        return new WaitlistEntry(
+                id,
+                user,
+                seat,
+                branch,
+                Optional.of(span.start()),
+                Optional.of(span.end()),
+                created,
+                notified,
+                offer,
+                area,
+                needs);
+    }
+
     /** Returns whether both entries are for the same user, seats and time. */
     public boolean isLike(WaitlistEntry other) {
         return user.equals(other.user)

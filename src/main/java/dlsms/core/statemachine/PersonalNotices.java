@@ -15,6 +15,7 @@ import dlsms.core.seat.value.NoticeId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.Outbox;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,9 @@ public final class PersonalNotices {
             when changed.cause() == Cause.OFFER_OVER || changed.cause() == Cause.OFFER_WITHDRAWN ->
                 waitsOn(entry, changed, id);
             case SeatEvent.Changed changed
+            when changed.cause() == Cause.WAIT_CHANGED ->
+                Optional.of(ofWait(entry, changed, id, PersonalNotice.Kind.WAIT_CHANGED));
+            case SeatEvent.Changed changed
             when changed.cause() == Cause.WAIT_HOPELESS ->
                 Optional.of(ofWait(
                         entry,
@@ -136,7 +140,7 @@ public final class PersonalNotices {
 
     private static Optional<PersonalNotice> ofDraw(OutboxEntry entry, Cause cause, DrawEntry drawn, NoticeId id) {
         return switch (cause) {
-            case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED ->
+            case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED, DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON ->
                 Optional.of(new PersonalNotice(
                         id,
                         drawn.user(),
@@ -144,15 +148,26 @@ public final class PersonalNotices {
                         entry.stamp(),
                         Optional.empty(),
                         Optional.empty(),
+                        cause == Cause.DRAW_SKIPPED ? resumption(entry, drawn, id) : Optional.empty(),
                         Optional.empty(),
-                        Optional.empty(),
-                        "",
+                        cause == Cause.DRAW_STOPPED ? "" : entry.actor().reason(),
                         Optional.of(drawn.wish().slot()),
                         Optional.empty(),
                         drawn.area().branch(),
                         Optional.empty()));
             default -> Optional.empty();
         };
+    }
+
+    /** Returns the start of the period to which the next event moves a repeating entry. */
+    private static Optional<Instant> resumption(OutboxEntry entry, DrawEntry skipped, NoticeId id) {
+        return entry.events().stream()
+                .skip(id.number())
+                .limit(1)
+                .flatMap(event -> event.changed().flatMap(SeatEvent.Changed::after).stream())
+                .filter(next -> next instanceof DrawEntry && next.number() == skipped.number())
+                .map(next -> ((DrawEntry) next).wish().slot().start())
+                .findFirst();
     }
 
     private static PersonalNotice seatFree(OutboxEntry entry, SeatEvent.WaiterNotified told, NoticeId id) {
@@ -258,6 +273,7 @@ public final class PersonalNotices {
         return switch (changed.cause()) {
             case NO_SHOW -> Optional.of(PersonalNotice.Kind.NO_SHOW);
             case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
+            case TIME_ZONE_CHANGED -> Optional.of(PersonalNotice.Kind.CHANGED);
             case GIVEN_AGAIN -> Optional.of(PersonalNotice.Kind.SEAT_RESTORED);
             case NO_SHOW_WITHDRAWN ->
                 Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN).filter(any -> !reservation.isContinued());

@@ -90,7 +90,7 @@ final class RoomNotices {
         var after = (Reservation) changed.record();
         switch (changed.cause()) {
             case RESERVED, MOVED, UNDONE, CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED -> {}
-            case GIVEN_AGAIN -> add(expectedGuests(after), Kind.MEETING_CHANGED, after);
+            case GIVEN_AGAIN, TIME_ZONE_CHANGED -> add(expectedGuests(after), Kind.MEETING_CHANGED, after);
             default ->
                 changed.before()
                         .map(Reservation.class::cast)

@@ -77,8 +77,8 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                 link(words, "mine", "/#mine");
             case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
             case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> link(words, "mine", "/#mine");
-            case DRAW_WON, DRAW_LOST -> link(words, "mine", "/#mine");
-            case DRAW_REFUSED, DRAW_STOPPED -> link(words, "find", "/");
+            case DRAW_WON, DRAW_LOST, DRAW_CHANGED, DRAW_PARTY_WON, WAIT_CHANGED -> link(words, "mine", "/#mine");
+            case DRAW_REFUSED, DRAW_STOPPED, DRAW_SKIPPED -> link(words, "find", "/");
             case APPROVAL_REQUESTED -> link(words, "approvals", "/staff#approvals");
             case PAUSED, PAUSED_HERE, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
             case ACCOUNT_ENDS -> link(words, "keep", "/#me");

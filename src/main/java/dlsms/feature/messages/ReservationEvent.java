@@ -21,6 +21,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
             case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(letter, true);
             case GUESTS_CONFIRMED, APPROVED, OWN_ACCEPTED, DRAW_WON -> of(letter, false);
             case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> Optional.empty();
+            case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> Optional.empty();
             case GUEST_DECLINED ->
                 of(letter, false).filter(update -> update.event().isTentative());
             case OWN_DECLINED -> of(letter, true);

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,9 +66,15 @@ public final class Gates {
      * @param live the user's reservations
      * @param seats all seats of the library
      * @param needsGate whether a rule of the branch requires check-in at the desk or a gate
+     * @param isGuest whether the user has confirmed a meeting for which their passage can count
      */
     private record Found(
-            DeviceKeys.Device gate, Optional<User> user, List<Reservation> live, Timetable seats, boolean needsGate) {}
+            DeviceKeys.Device gate,
+            Optional<User> user,
+            List<Reservation> live,
+            Timetable seats,
+            boolean needsGate,
+            boolean isGuest) {}
 
     /**
      * Returns a device's actor, which has staff rights to act on users' behalf. The audit log shows the device's
@@ -102,7 +109,14 @@ public final class Gates {
                 user,
                 user.map(each -> state.reservationsOf(each.id())).orElse(List.of()),
                 state.timetable(),
-                needsGate);
+                needsGate,
+                state.has(Behaviour.PARTY_PRESENCE)
+                        && user.stream()
+                                .flatMap(each -> Stream.concat(
+                                        state.parties().confirmedBy(each.id()),
+                                        state.parties().attendedBy(each.id())))
+                                .findAny()
+                                .isPresent());
     }
 
     private Optional<Failure> ahead(Found found, Report report) {
@@ -123,19 +137,24 @@ public final class Gates {
     private CompletableFuture<Result<Effect>> pass(Call call, Found found, User user, Report report) {
         var passage = new Passage(found.gate().place().branch(), report.time(), report.number(), report.entered());
         Optional<Passage> newest = user.standing().history().passage();
-        if (!newest.stream().allMatch(passage::isNewerThan)) {
+        boolean isNewest = newest.stream().allMatch(passage::isNewerThan);
+        if (!isNewest
+                && !(passage.entered()
+                        && newest.get().isNewerThan(passage)
+                        && gateway.has(Behaviour.UNORDERED_PASSAGES))) {
             return done(Effect.OUTDATED);
         }
-        boolean countsLater = found.needsGate() || passage.entered() && gateway.has(Behaviour.CHECK_IN_WHILE_INSIDE);
+        boolean countsLater = isNewest
+                && (found.needsGate()
+                        || passage.entered() && gateway.has(Behaviour.CHECK_IN_WHILE_INSIDE)
+                        || newest.filter(Passage::entered).isPresent());
         return gateway.runAsync(() -> Proofs.recent(gateway, user.id(), found.live(), report.time()).stream()
                         .filter(each -> found.seats().seat(each.seat()).stream()
                                 .anyMatch(there -> found.gate().place().has(there.seat())))
                         .map(Reservation::id)
                         .toList())
-                .thenCompose(recent -> recent.isEmpty()
-                                && !countsLater
-                                && newest.filter(Passage::entered).isEmpty()
-                        ? done(Effect.NOTHING_DUE)
+                .thenCompose(recent -> recent.isEmpty() && !countsLater && !found.isGuest()
+                        ? done(isNewest ? Effect.NOTHING_DUE : Effect.OUTDATED)
                         : gateway.propose(
                                 call.by(actor(found.gate())),
                                 new PresenceCommand.PassGate(user.id(), passage, recent),

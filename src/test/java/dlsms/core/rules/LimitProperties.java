@@ -155,9 +155,7 @@ class LimitProperties {
                     .isLessThanOrEqualTo(DAY_STAYS);
             assertThat(own.stream()
                             .filter(each -> each.status().isOpen()
-                                    && each.slot()
-                                            .contains(
-                                                    NaiveClosing.rest(one, now).start())
+                                    && each.slot().contains(one.slot().from(now).start())
                                     && one.slot().end().isAfter(now)
                                     && one.status().isOpen())
                             .count())

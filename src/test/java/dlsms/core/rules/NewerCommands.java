@@ -23,6 +23,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.StaffRole;
 import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Builds level 2 commands from the numbers of a {@link Step}. */
 final class NewerCommands {
@@ -62,7 +64,7 @@ final class NewerCommands {
             case MOVE_IN_TIME -> new SeatCommand.Move(newest, seat, Optional.empty(), Optional.of(anyTime(step, now)));
             case KEEP_NAMES ->
                 new NamesCommand.KeepNames(step.length() % 6 == 0 ? step.length() - 7 : step.from() % 2 + 1);
-            case DROP_NAMES -> NaiveNames.command(step, now, newest);
+            case DROP_NAMES -> dropNames(step, now, newest);
             case ARRIVE -> new PresenceCommand.Arrive(user, place(step), time(step, now), recent(newest));
             case PASS_GATE -> new PresenceCommand.PassGate(user, passage(step, now), recent(newest));
             case REPORT_EMPTY ->
@@ -224,5 +226,17 @@ final class NewerCommands {
                 step.user() % 2 == 0 ? "cy" : "pt-BR",
                 new TreeMap<>(Map.of("email:key" + step.seat(), text)),
                 step.length() % 3 == 0);
+    }
+
+    private static SeatCommand dropNames(Step step, Instant now, ReservationId newest) {
+        int number = 1 + Math.floorMod(step.length(), Math.max(1, newest.value()));
+        return new NamesCommand.DropNames(
+                now.minus(Duration.ofDays(step.from())),
+                Stream.of(number, number + step.user() % 2, number + 2)
+                        .map(ReservationId::new)
+                        .toList(),
+                List.of(new WaitlistId(step.user()), new WaitlistId(step.length())),
+                List.of(new UserId(step.user()), new UserId(step.seat())),
+                List.of(new NamesCommand.Wait(new SeatId(step.seat()), Library.MORNING, step.length())));
     }
 }

@@ -131,7 +131,7 @@ final class RuleSteps {
                 new RuleTerms(drawn.texts, older.terms().days(), older.terms().explanation()));
     }
 
-    /** The random rules chosen so far. All times are multiples of five minutes, as {@link NaiveLibrary} requires. */
+    /** The random rules chosen so far. All times are multiples of five minutes. */
     private record Drawn(
             SplittableRandom random,
             LocalDate today,

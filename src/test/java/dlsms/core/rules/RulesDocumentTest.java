@@ -92,7 +92,9 @@ class RulesDocumentTest {
             table.append(" | ").append(rules).append(rules.isEmpty() ? "|" : " |");
             for (BookingPath path : BookingPath.values()) {
                 table.append(
-                        switch (requirement.on(path)) {
+                        switch (path == BookingPath.UNDO && requirement.isOnlyForNewTime()
+                                ? Requirement.Cell.N
+                                : requirement.on(path)) {
                             case N -> " |";
                             case G -> " guests |";
                             case F, Y, L -> " yes |";

@@ -22,7 +22,7 @@ public final class SeatChanges {
     }
 
     /** Returns a change that adds a feature and sets the capacity. */
-    static SeatChange equipped(SeatFeature feature, int people) {
+    public static SeatChange equipped(SeatFeature feature, int people) {
         return new SeatChange(
                 Optional.empty(),
                 Optional.empty(),

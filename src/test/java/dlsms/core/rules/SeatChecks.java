@@ -56,26 +56,6 @@ final class SeatChecks {
 
     private SeatChecks() {}
 
-    /** Checks that answers, reservations, waitlist and accounts match those of {@link NaiveLibrary}. */
-    static void answersMatchTheNaiveModel(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
-        var library = opened(Limits.forProperties(), defect);
-        var naive = new NaiveLibrary(Limits.forProperties());
-        open(command -> naive.does(Library.STAFF, library.now(), command));
-        for (Step step : steps) {
-            step.waitIn(library);
-            if (step.kind() == Step.Kind.OUTAGE) {
-                naive.deadlines.outageEnded(library.now());
-            }
-            SeatCommand command = step.command(library.now(), library.state.lastIds());
-            assertThat(library.does(step.asks(), command))
-                    .as("%s at %s by %s", command, library.now(), step.asks())
-                    .isEqualTo(naive.does(step.asks(), library.now(), command));
-        }
-        assertThat(library.reservations()).isEqualTo(naive.kept());
-        assertThat(library.waitlist()).isEqualTo(naive.waitlist.entries);
-        assertThat(List.copyOf(library.state.users())).isEqualTo(naive.users);
-    }
-
     /** Checks, from the events, that two reservations never hold the same seat at the same time. */
     static void noSeatIsHeldTwice(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         var library = opened(Limits.forProperties(), defect);

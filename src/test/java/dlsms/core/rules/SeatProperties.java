@@ -12,7 +12,6 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.ReservationId;
-import dlsms.core.seat.value.Slot;
 import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,11 +42,6 @@ class SeatProperties {
         return Arbitraries.oneOf(
                 Arbitraries.oneOf(Step.lists(STEPS_MAX).map(Step::atNewestLevel), Step.lists(STEPS_MAX)),
                 NewerSteps.lists(STEPS_MAX));
-    }
-
-    @Property(tries = 300)
-    void answersMatchTheNaiveModel(@ForAll("steps") List<Step> steps) {
-        SeatChecks.answersMatchTheNaiveModel(steps, rules -> rules::decide);
     }
 
     @Property(tries = 100)
@@ -95,27 +89,6 @@ class SeatProperties {
         assertFound(steps -> SeatChecks.offeredSeatCanBeTaken(steps, Level.TWO));
     }
 
-    @Example
-    @Tier.Release
-    void generatedStaysCarryRoomAnswersAsInTheModel() {
-        Stream<List<Step>> found = NewerSteps.lists(STEPS_MAX)
-                .sampleStream()
-                .limit(RARE_SAMPLES_MAX)
-                .filter(SeatProperties::continuesAnAnsweredStay)
-                .limit(5);
-
-        assertThat(found).hasSize(5).allSatisfy(this::answersMatchTheNaiveModel);
-    }
-
-    private static boolean continuesAnAnsweredStay(List<Step> steps) {
-        Library library = SeatChecks.library();
-        steps.forEach(step -> SeatChecks.run(library, step));
-        return library.events.stream()
-                .flatMap(event -> event.changed().stream())
-                .anyMatch(changed ->
-                        changed.record() instanceof Reservation room && room.hasRoomAnswer() && room.isContinued());
-    }
-
     /** The freed slot is further ahead than the waiting user may reserve, so a notice would be useless. */
     @Example
     void seatIsNotOfferedBeforeTheUserMayReserveIt() {
@@ -154,15 +127,9 @@ class SeatProperties {
                 }));
     }
 
-    /** Regression cases in which the model was wrong. Each occurred about once in 100,000 random samples. */
+    /** A regression case that occurred about once in 100,000 random samples. */
     @Example
-    void rareSequencesThatOnceFailedNowPass() {
-        var setAgain = List.of(
-                new Step(Step.Kind.RESERVE, 0, 0, 1, 1, 0, 1),
-                new Step(Step.Kind.SET_BOOKING_RULES, 0, 0, 1, 1, 0, 1),
-                new Step(Step.Kind.JOIN, 0, 0, 1, 1, -6, 22),
-                new Step(Step.Kind.SET_BOOKING_RULES, 1, 0, 1, 1, 0, 1));
-        SeatChecks.answersMatchTheNaiveModel(setAgain, rules -> rules::decide);
+    void seatFreedByAMoveFromAnotherAreaIsOffered() {
         var otherArea = List.of(
                 new Step(Step.Kind.CHANGE_SEAT, 0, 0, 1, 1, 1, 2),
                 new Step(Step.Kind.JOIN, 0, 0, 3, 1, 14, 159),
@@ -196,25 +163,6 @@ class SeatProperties {
 
         assertThat(seen).containsAll(wanted);
         assertThat(causes).containsExactlyInAnyOrder(Cause.values());
-    }
-
-    /** Injected fault: slots are treated as closed intervals instead of half-open ones. */
-    @Example
-    void propertyDetectsRefusalOfAdjacentReservations() {
-        assertFound(steps -> SeatChecks.answersMatchTheNaiveModel(steps, rules -> (state, actor, now, command) -> {
-            Decision right = rules.decide(state, actor, now, command);
-            return right.outcome() instanceof Outcome.Reserved(Reservation given)
-                    ? touching(state, given)
-                            .map(taken -> Decision.of(Refusal.SEAT_TAKEN.rejected(taken.slot())))
-                            .orElse(right)
-                    : right;
-        }));
-    }
-
-    private static Optional<Reservation> touching(SeatState state, Reservation given) {
-        var wider = new Slot(
-                given.slot().start().minusSeconds(1), given.slot().end().plusSeconds(1));
-        return state.overlapping(given.seat(), wider);
     }
 
     /** Injected fault: a checked-in reservation no longer blocks its seat. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.SeatReport;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -46,7 +48,10 @@ class SeatListCodecTest {
                                         Optional.of(new SeatDetails.Position(1, 10_000)),
                                         true,
                                         new TreeMap<>(Map.of(SeatText.NOTE, "The socket is below the desk.")),
-                                        List.of(new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(60))))
+                                        List.of(new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(60))),
+                                        Optional.of(new SeatReport(
+                                                SeatProblem.Kind.BROKEN,
+                                                new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(90)))))
                                 : SeatDetails.USUAL);
                 views.add(new Seats.SeatView(seat, status, (bits & 8) != 0, times(bits)));
             }

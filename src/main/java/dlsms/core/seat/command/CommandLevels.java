@@ -51,6 +51,7 @@ final class CommandLevels {
             case SeatCommand.Move _, SeatCommand.StepAway _, SeatCommand.ChangeEnd _, SeatCommand.End _ ->
                 Behaviour.STAY_CHANGES.level();
             case SeatCommand.ReportProblem _ -> Behaviour.PROBLEM_REPORTS.level();
+            case SeatCommand.EndSeatReport _ -> Behaviour.SEAT_REPORTS.level();
             case SeatCommand.Undo _ -> Behaviour.UNDO.level();
             case SeatCommand.ChangeSeat change -> change.change().since();
             case SeatCommand.ImportSeats _ -> Behaviour.SEAT_DETAILS.level();

@@ -148,7 +148,8 @@ public record SeatChange(
                 position.or(() -> before.position().filter(old -> stays)).filter(SeatDetails.Position::isOnPlan),
                 isRetired(before),
                 texts(before),
-                before.lent());
+                before.lent(),
+                before.report());
     }
 
     private SortedMap<SeatQuantity, Integer> quantities(SeatDetails before) {

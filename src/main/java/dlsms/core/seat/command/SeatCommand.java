@@ -175,6 +175,13 @@ public sealed interface SeatCommand {
             implements SeatCommand, OfReservation {}
 
     /**
+     * Ends the open report of a seat. Desk staff may issue it.
+     *
+     * @param closeForToday true to also close the seat for the rest of the day, and move its reservations
+     */
+    record EndSeatReport(SeatId seat, boolean closeForToday) implements SeatCommand, OfSeat, ForStaff {}
+
+    /**
      * Undoes the user's own cancellation or check-out: a new reservation continues the stay until its planned end.
      *
      * @param proof needed if the user had checked in, and the place requires a proof of presence

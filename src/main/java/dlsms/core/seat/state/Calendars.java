@@ -37,7 +37,7 @@ public final class Calendars {
         return new Calendars(set.with(hours));
     }
 
-    Calendars without(int number) {
+    public Calendars without(int number) {
         return new Calendars(set.without(number));
     }
 

@@ -10,6 +10,7 @@ import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -170,6 +171,11 @@ public final class DrawBook {
         return byUser.getOrDefault(user, List.of()).stream()
                 .sorted(Comparator.comparing(DrawEntry::day))
                 .toList();
+    }
+
+    /** Returns all entries, ordered by number. */
+    public Collection<DrawEntry> entries() {
+        return Collections.unmodifiableCollection(entries.values());
     }
 
     public int size() {

@@ -32,7 +32,7 @@ public final class LiveReservation {
     private final Reservation.Status status;
     private final ReservationDetails details;
 
-    /** Whether the user is to be checked in at the start. Derived from the user's latest gate passage. */
+    /** Whether the user is to be checked in at the start. Derived from the party's latest gate passages. */
     final boolean isUserInside;
 
     /** The user and seat ids are passed separately, so that reservations can share these objects. */
@@ -76,6 +76,17 @@ public final class LiveReservation {
 
     public long end() {
         return end;
+    }
+
+    /** Returns the start of the time that counts towards quotas; see {@link Reservation#countedSlot}. */
+    public long countedStart() {
+        return details.countedFrom().isEmpty()
+                ? start
+                : Math.clamp(Micros.of(details.countedFrom().get()), start, end);
+    }
+
+    boolean isCheckedInEarly() {
+        return status == Reservation.Status.CHECKED_IN && checkedIn != NEVER && checkedIn < start;
     }
 
     /** Returns whether the daily, weekly, monthly and term limits ignore this reservation. */

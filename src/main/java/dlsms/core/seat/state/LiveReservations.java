@@ -25,6 +25,7 @@ final class LiveReservations {
     private final NumberMap<LiveReservation> openByDue = new NumberMap<>();
     private final NumberMap<LiveReservation> completedByEnd = new NumberMap<>();
     private final NumberMap<LiveReservation> awaited = new NumberMap<>();
+    private final NumberMap<LiveReservation> checkedInEarly = new NumberMap<>(); // by seat
     private final Parties parties = new Parties();
 
     LiveReservations(Policy policy) {
@@ -41,6 +42,9 @@ final class LiveReservations {
         byUser.add(live.user.value(), live.id, live);
         queueOf(live).add(queuedUntil(live), live.id, live);
         parties.add(live);
+        if (live.isCheckedInEarly()) {
+            checkedInEarly.add(live.seat.value(), live.id, live);
+        }
         if (live.isAwaited()) {
             awaited.add(live.awaitedSince(graceMicros), live.id, live);
         }
@@ -78,6 +82,12 @@ final class LiveReservations {
         return bySeat.of(seat).overlapping(Micros.of(slot.start()), Micros.of(slot.end()));
     }
 
+    List<LiveReservation> checkedInEarly(SeatId seat) {
+        return checkedInEarly.isEmpty()
+                ? List.of()
+                : checkedInEarly.values(seat.value(), seat.value(), Integer.MAX_VALUE);
+    }
+
     Parties parties() {
         return parties;
     }
@@ -113,6 +123,9 @@ final class LiveReservations {
     private void remove(LiveReservation live) {
         bySeat.remove(live);
         parties.remove(live);
+        if (live.isCheckedInEarly()) {
+            checkedInEarly.remove(live.seat.value(), live.id);
+        }
         awaited.remove(live.awaitedSince(graceMicros), live.id);
         byId.remove(live.id, live.id);
         byUser.remove(live.user.value(), live.id);

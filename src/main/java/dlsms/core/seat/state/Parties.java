@@ -6,26 +6,31 @@ import dlsms.core.seat.value.UserId;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An index of the open reservations that have guests or await approval. Not thread-safe. */
+/** An index of the reservations that have guests or await approval. Not thread-safe. */
 public final class Parties {
 
     private final NumberMap<LiveReservation> byGuest = new NumberMap<>();
+    private final NumberMap<LiveReservation> completedByGuest = new NumberMap<>();
     private final NumberMap<LiveReservation> byApprovalDeadline = new NumberMap<>();
 
     void add(LiveReservation live) {
-        if (live.status().isOpen()) {
-            live.party()
-                    .distinctGuests()
-                    .forEach(guest -> byGuest.add(guest.user().value(), live.id, live));
-        }
+        live.party()
+                .distinctGuests()
+                .forEach(guest -> guestsOf(live).add(guest.user().value(), live.id, live));
         if (live.status() == Reservation.Status.CONFIRMED) {
             live.party().approveBy().ifPresent(by -> byApprovalDeadline.add(Micros.of(by), live.id, live));
         }
     }
 
     void remove(LiveReservation live) {
-        live.party().guests().forEach(guest -> byGuest.remove(guest.user().value(), live.id));
+        live.party()
+                .guests()
+                .forEach(guest -> guestsOf(live).remove(guest.user().value(), live.id));
         live.party().approveBy().ifPresent(by -> byApprovalDeadline.remove(Micros.of(by), live.id));
+    }
+
+    private NumberMap<LiveReservation> guestsOf(LiveReservation live) {
+        return live.status().isOpen() ? byGuest : completedByGuest;
     }
 
     /** Returns the reservations to which the user is invited, whatever the answer, ordered by id. */
@@ -38,6 +43,13 @@ public final class Parties {
     /** Returns the reservations that the user has confirmed as a guest, ordered by id. */
     public Stream<Reservation> confirmedBy(UserId guest) {
         return invitationsOf(guest).stream().filter(each -> each.party().isConfirmedBy(guest));
+    }
+
+    /** Returns the completed reservations in memory that the user had confirmed as a guest, ordered by id. */
+    public Stream<Reservation> attendedBy(UserId guest) {
+        return completedByGuest.values(guest.value(), guest.value(), Integer.MAX_VALUE).stream()
+                .map(LiveReservation::reservation)
+                .filter(each -> each.party().isConfirmedBy(guest));
     }
 
     /** Returns the reservations that await approval, ordered by deadline. */

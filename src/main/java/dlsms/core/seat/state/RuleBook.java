@@ -1,9 +1,11 @@
 package dlsms.core.seat.state;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.value.Behaviour;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 
 /**
  * The booking rules of all scopes. For each rule, the value of the narrowest scope applies. Within one scope, rules for
@@ -36,7 +37,7 @@ public final class RuleBook {
             .thenComparing(each -> each.terms().days().map(RuleTerms.Days::last).orElse(LocalDate.MAX))
             .thenComparing(each -> each.terms().weekdays(), RuleBook::compareWeekdays);
 
-    private final Supplier<Calendars> calendars;
+    private final SeatState state;
     private final TreeMap<Integer, BookingRules> byNumber = new TreeMap<>();
     private final TreeMap<Scope, List<BookingRules>> byScope = new TreeMap<>();
     private final TreeSet<LocalDate> changes = new TreeSet<>(); // days on which rules begin or cease to apply
@@ -56,9 +57,8 @@ public final class RuleBook {
      */
     public record InEffect(LocalDate from, BookingRules rules, Map<BookingRule, BookingRules> sources) {}
 
-    /** @param calendars supplies the time zones, which determine local days */
-    RuleBook(Supplier<Calendars> calendars) {
-        this.calendars = calendars;
+    RuleBook(SeatState state) {
+        this.state = state;
     }
 
     /** Orders fewer weekdays before more, and equally many by the first day in which they differ. */
@@ -148,9 +148,10 @@ public final class RuleBook {
         return latest.get();
     }
 
-    /** Returns the day whose rules apply at {@code moment}: its local date in the scope's time zone. */
+    /** Returns the day whose rules apply at {@code moment}: its opening day, and below level 4 its local date. */
     public LocalDate day(Scope scope, Instant moment) {
-        return calendars.get().at(scope.of("")).day(moment);
+        Calendar calendar = state.calendars().at(scope.of(""));
+        return state.has(Behaviour.RULES_OF_EACH_DAY) ? calendar.openingDay(moment) : calendar.day(moment);
     }
 
     /** Returns the first day that lies in the same date ranges and, if any rule depends on it, has the same weekday. */

@@ -6,6 +6,7 @@ import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatNeeds;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,11 @@ public final class SeatIndex {
     private final BitSet shared = new BitSet(); // seats for more than one person
     private final BitSet retired = new BitSet();
     private final BitSet everClosed = new BitSet(); // seats in maintenance, or with a closure or a loan
+    private final BitSet reported = new BitSet();
     private final Map<Slot, BitSet> closed = new TreeMap<>(Slot.ORDER); // a cache
     private final Map<Scope, Neighbours> neighbours = new TreeMap<>(); // a cache
+
+    private Optional<Instant> nextReportEnd = Optional.empty(); // a cache
 
     SeatIndex(SeatState state, ReservedQuarters quarters) {
         this.state = state;
@@ -54,10 +58,12 @@ public final class SeatIndex {
                         byFeature.computeIfAbsent(name, any -> new BitSet()).set(seat.number(), isThere));
         shared.set(seat.number(), seat.details().people() > 1);
         retired.set(seat.number(), seat.details().retired());
+        reported.set(seat.number(), seat.details().report().isPresent());
         everClosed.set(
                 seat.number(),
                 seat.maintenance() || seat.details().blocked().findAny().isPresent());
         closed.clear();
+        nextReportEnd = Optional.empty();
         planChanged(Scope.of(seat));
     }
 
@@ -99,6 +105,21 @@ public final class SeatIndex {
             seats(copy(found)).filter(room -> !needs.areMetBy(room)).forEach(room -> found.clear(room.number()));
         }
         return found;
+    }
+
+    /** Returns the seats that have an open report, ordered by id. */
+    public List<Seat> reported() {
+        return reported.isEmpty() ? List.of() : seats(reported).toList();
+    }
+
+    /** Returns when the next report ends by itself. */
+    Optional<Instant> nextReportEnd() {
+        if (nextReportEnd.isEmpty() && !reported.isEmpty()) {
+            nextReportEnd = seats(reported)
+                    .map(seat -> seat.details().report().orElseThrow().period().end())
+                    .min(Instant::compareTo);
+        }
+        return nextReportEnd;
     }
 
     public BitSet with(String feature) {

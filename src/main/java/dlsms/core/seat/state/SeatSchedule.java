@@ -39,7 +39,7 @@ public final class SeatSchedule {
                         .isPresent();
     }
 
-    /** Returns the times for which the seat is held for users on the waitlist. */
+    /** Returns the times for which the seat is held: for users on the waitlist, or after an early check-in. */
     public List<Slot> offered() {
         return offered;
     }

@@ -54,7 +54,7 @@ public final class SeatState {
     private final PlaceNames places = new PlaceNames(this::setForPlaces);
     private final LiveReservations reservations;
     private final WaitlistIndex waitlist = new WaitlistIndex();
-    private final RuleBook rules = new RuleBook(this::calendars);
+    private final RuleBook rules = new RuleBook(this);
     private final MessageQueue messages = new MessageQueue();
     private final LoanBook loans = new LoanBook();
     private final DrawBook draws = new DrawBook(this);
@@ -317,14 +317,22 @@ public final class SeatState {
 
     /** Returns an immutable snapshot of a seat and its live reservations, or empty if the seat doesn't exist. */
     public Optional<SeatSchedule> schedule(SeatId id) {
-        return seat(id).map(seat -> new SeatSchedule(
-                seat,
-                reservations.bySeat().of(id),
-                offersOf(id).stream()
-                        .flatMap(entry -> entry.offer().stream())
-                        .filter(Offer::held)
-                        .map(Offer::slot)
-                        .toList()));
+        return seat(id).map(seat -> new SeatSchedule(seat, reservations.bySeat().of(id), heldTimes(id)));
+    }
+
+    private List<Slot> heldTimes(SeatId seat) {
+        Stream<Slot> offered = offersOf(seat).stream()
+                .flatMap(entry -> entry.offer().stream())
+                .filter(Offer::held)
+                .map(Offer::slot);
+        return Stream.concat(offered, checkedInEarly(seat).stream().flatMap(each -> each.earlyUse().stream()))
+                .toList();
+    }
+
+    /** Returns the seat's reservations that occupy it before their start; see {@link Reservation#earlyUse}. */
+    public List<Reservation> checkedInEarly(SeatId seat) {
+        List<LiveReservation> early = reservations.checkedInEarly(seat);
+        return early.isEmpty() || !has(Behaviour.EARLY_CHECK_IN_OCCUPIES) ? List.of() : reservations(early);
     }
 
     /** Returns an immutable snapshot of all seats. The cost is proportional to the changes since the last call. */
@@ -355,30 +363,45 @@ public final class SeatState {
     }
 
     /**
-     * Returns whether a gate has seen the user enter the building, so that the reservation is checked in at its start.
+     * Returns since when a gate has seen a member of the party inside the building, so that the reservation is checked
+     * in at its start. Below level 4 only the host counts.
      */
-    public boolean isUserInside(Reservation reservation) {
-        return user(reservation.user())
+    public Optional<Instant> insideSince(Reservation reservation) {
+        if (!has(Behaviour.CHECK_IN_WHILE_INSIDE)
+                || reservation.status() != Reservation.Status.CONFIRMED
+                || reservation.isPending()) {
+            return Optional.empty();
+        }
+        Optional<Instant> since = insideSince(reservation.user(), reservation);
+        if (has(Behaviour.PARTY_PRESENCE)) {
+            for (UserId guest : reservation.party().confirmedGuests()) {
+                since = earlier(since, insideSince(guest, reservation));
+            }
+        }
+        return since;
+    }
+
+    private Optional<Instant> insideSince(UserId member, Reservation reservation) {
+        return user(member)
                 .flatMap(SeatState::passage)
-                .filter(passage -> has(Behaviour.CHECK_IN_WHILE_INSIDE)
-                        && reservation.status() == Reservation.Status.CONFIRMED
-                        && !reservation.isPending()
-                        && passage.time().isBefore(reservation.slot().end())
+                .filter(passage -> passage.time().isBefore(reservation.slot().end())
                         && passage.showsPresence(
                                 seat(reservation.seat()).orElseThrow().branch(), reservation.usableFrom()))
-                .isPresent();
+                .map(Passage::time);
     }
 
     private static Optional<Passage> passage(User user) {
         return user.standing().history().passage();
     }
 
-    /** Reschedules the user's reservations after a change that affects {@link #isUserInside}. */
+    /** Reschedules the user's reservations and meetings after a change that affects {@link #insideSince}. */
     private void updateArrivals(User user) {
-        for (LiveReservation live : reservations.of(user.id())) {
-            Reservation reservation = live.reservation();
-            if (live.isUserInside != isUserInside(reservation)) {
-                update(reservation);
+        for (Reservation each : Stream.concat(
+                        reservationsOf(user.id()).stream(), parties().confirmedBy(user.id()))
+                .toList()) {
+            if (reservations.get(each.id()).orElseThrow().isUserInside
+                    != insideSince(each).isPresent()) {
+                update(each);
             }
         }
     }
@@ -435,8 +458,9 @@ public final class SeatState {
 
     /** Returns the next deadline. Eviction from memory has no deadline: it happens with the next command. */
     public Optional<Instant> nextDue() {
-        Optional<Instant> due =
-                earlier(reservations.nextDue(), earlier(waitlist.nextOfferOver(), waitlist.nextExpiry()));
+        Optional<Instant> due = earlier(
+                earlier(reservations.nextDue(), index.nextReportEnd()),
+                earlier(waitlist.nextOfferOver(), waitlist.nextExpiry()));
         return loanChores().isEmpty()
                 ? due
                 : earlier(due, Optional.of(loanChores().first().due()));
@@ -561,7 +585,7 @@ public final class SeatState {
     public void restore(Reservation live) {
         UserId user = user(live.user()).map(User::id).orElse(live.user());
         SeatId seat = seat(live.seat()).map(Seat::id).orElse(live.seat());
-        reservations.add(new LiveReservation(live, user, seat, isUserInside(live)));
+        reservations.add(new LiveReservation(live, user, seat, insideSince(live).isPresent()));
         lastIds = lastIds.atLeast(new LastIds(0, 0, live.id().value(), 0));
     }
 

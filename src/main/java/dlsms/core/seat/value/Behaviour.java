@@ -213,7 +213,33 @@ public enum Behaviour {
     /** Where the rules leave no time at which a seat can be reserved, the refusal says to sit down instead. */
     SITTING_DOWN_ONLY_REFUSAL(Level.FOUR),
     /** A retry is also recognized by the hash of what the caller sent, even if it results in another command. */
-    RETRIES_BY_INPUT(Level.FOUR);
+    RETRIES_BY_INPUT(Level.FOUR),
+    /** Replacements and offers rank seats as a request for any seat does, and give a room only to a party that fits. */
+    ONE_SEAT_CHOOSER(Level.FOUR),
+    /** A reported problem is a state of the seat, which is not given out meanwhile. Each user's reports are limited. */
+    SEAT_REPORTS(Level.FOUR),
+    /** Draws and offers give accessible desks first to those who ask for them, and count their lost draws. */
+    ACCESSIBLE_DESKS_FIRST(Level.FOUR),
+    /** The draw entries of one party share a lot, and win at most one room at a time. */
+    ONE_CHANCE_PER_PARTY(Level.FOUR),
+    /** A blocked account can't confirm an invitation, and its confirmations are withdrawn. */
+    BLOCKED_GUESTS_EXCLUDED(Level.FOUR),
+    /** Closures, outages and changes of the time zone shorten or end draw entries, waitlist entries and offers. */
+    DISPLACED_REQUESTS(Level.FOUR),
+    /** An interrupted stay can be missed or cancelled without penalty, and a lost one returns its draw priority. */
+    INTERRUPTED_STAYS_EXCUSED(Level.FOUR),
+    /** A stay is in use while any member of its party is known to be there. */
+    PARTY_PRESENCE(Level.FOUR),
+    /** A gate entry counts even if it is reported after a later passage. */
+    UNORDERED_PASSAGES(Level.FOUR),
+    /** An early check-in occupies the seat from that moment. */
+    EARLY_CHECK_IN_OCCUPIES(Level.FOUR),
+    /** Only a check-in that was not automatic can lead to a penalty for a late return. */
+    LATE_RETURN_NEEDS_CHECK_IN(Level.FOUR),
+    /** An undo is not checked as a new reservation, and an exemption covers only its own seat and time. */
+    CONTINUATION_CHECKS(Level.FOUR),
+    /** A period follows the rules for groups, releases and daily quotas of every opening day that it touches. */
+    RULES_OF_EACH_DAY(Level.FOUR);
 
     private final Level level;
 

@@ -33,6 +33,11 @@ public record Slot(Instant start, Instant end) {
         return new Slot(start.isAfter(other.start) ? start : other.start, end.isBefore(other.end) ? end : other.end);
     }
 
+    /** Returns the part that is not before {@code moment}, which is empty if the slot has ended by then. */
+    public Slot from(Instant moment) {
+        return moment.isAfter(start) ? new Slot(moment.isBefore(end) ? moment : end, end) : this;
+    }
+
     /** Returns the smallest slot that covers both slots. */
     public Slot around(Slot other) {
         return new Slot(start.isBefore(other.start) ? start : other.start, end.isAfter(other.end) ? end : other.end);

@@ -19,6 +19,7 @@ import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.DrawProgress;
 import dlsms.core.seat.DrawResult;
 import dlsms.core.seat.Guest;
@@ -132,7 +133,14 @@ public final class PinnedState {
                 new SeatWish(ANN, slot(70), List.of(preference), new PartyWish(3, List.of(Guest.invited(BEN, true))));
         return List.of(
                 new DrawEntry(
-                        1, wish, AREA, DAY, List.of(DayOfWeek.MONDAY), DAYS.last(), Optional.of(new ReservationId(1))),
+                        1,
+                        wish,
+                        AREA,
+                        DAY,
+                        List.of(DayOfWeek.MONDAY),
+                        DAYS.last(),
+                        Optional.of(new ReservationId(1)),
+                        Optional.empty()),
                 new DrawResult(1, "Main", DAY, List.of(3, 2), 1),
                 new OwnTexts(1, "cy", new TreeMap<>(Map.of("language:name", "Cymraeg"))));
     }
@@ -149,7 +157,8 @@ public final class PinnedState {
                 new AccountLife(some(5), some(6), true),
                 List.of(),
                 List.of(),
-                0);
+                DrawPriority.NONE,
+                List.of());
         var standing = new AccountStanding(
                 new Profile(List.of("PhD", "c1", "ann@uni.example", "de", "offers:mail"), some(7)),
                 List.of(AccountFlag.BLOCKED),
@@ -173,7 +182,8 @@ public final class PinnedState {
                 Optional.of(new SeatDetails.Position(10, 20)),
                 true,
                 new TreeMap<>(Map.of(SeatText.NOTE, "Draughty")),
-                List.of(slot(60)));
+                List.of(slot(60)),
+                Optional.empty());
         return new Seat(SEAT, "Main", "Silent", true, false, true, "A1", details);
     }
 
@@ -195,7 +205,8 @@ public final class PinnedState {
                 0,
                 false,
                 Optional.empty(),
-                "");
+                "",
+                Optional.empty());
         return new Reservation(
                 new ReservationId(3),
                 ANN,

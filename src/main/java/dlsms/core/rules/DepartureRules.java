@@ -1,0 +1,83 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Applies an exit through a gate to a checked-in reservation. {@link ArrivalRules} records the passage. */
+final class DepartureRules {
+
+    /** A gate passage that is reported later than this is assumed to come from a gate that was offline. */
+    private static final Duration LATE = Duration.ofMinutes(1);
+
+    /** The minimum break that remains after an exit is reported late, because the report of the return may follow. */
+    private static final Duration CATCHING_UP = Duration.ofMinutes(5);
+
+    /** The time allowed for returning after a gate exit, if leaving counts as a no-show and breaks are not allowed. */
+    private static final Duration RETURN_TIME = Duration.ofMinutes(15);
+
+    private DepartureRules() {}
+
+    /**
+     * Starts a break, unless another member of the party is still there. If there are neither breaks nor a penalty for
+     * leaving, the seat is kept, unless the user left before the reservation started.
+     */
+    static Optional<SeatEvent> left(RuleContext context, Reservation there, UserId member, Instant time) {
+        if (there.status() != Reservation.Status.CHECKED_IN
+                || there.isAway()
+                || time.isBefore(ArrivalRules.presentSince(context, Proof.GATE, there))
+                || !context.now().isBefore(there.slot().end())) {
+            return Optional.empty();
+        }
+        Optional<Instant> back =
+                PartyPresence.staysInUse(context, there, member) ? Optional.empty() : returnTime(context, there, time);
+        return back.map(deadline ->
+                        away(context, there, PartyPresence.with(context, there, member, false), time, deadline))
+                .or(() -> PartyPresence.change(context, there, member, false));
+    }
+
+    /** Restarts a break that the user had ended before leaving again, unless that would not prolong it. */
+    static Optional<SeatEvent> leftAgain(RuleContext context, Reservation away, Instant time) {
+        return returnTime(context, away, time)
+                .filter(away.checkInDeadline().orElseThrow()::isBefore)
+                .map(deadline -> away(context, away, away.cameBack(), time, deadline));
+    }
+
+    private static Optional<Instant> returnTime(RuleContext context, Reservation there, Instant left) {
+        Optional<Duration> allowed = LocalDayRules.awayTime(context, there, left);
+        if (allowed.isPresent()) {
+            return allowed.map(left::plus);
+        }
+        if (neverCame(context, there, left)) {
+            return Optional.of(left);
+        }
+        return context.rules(there).isOn(BookingRule.LEAVING_COUNTS)
+                ? Optional.of(left.plus(RETURN_TIME))
+                : Optional.empty();
+    }
+
+    /** Returns whether a delayed report of a gate entry checked in a user who had already left before the start. */
+    private static boolean neverCame(RuleContext context, Reservation there, Instant left) {
+        return context.has(Behaviour.DELAYED_GATE_REPORTS)
+                && there.isCheckedInByGate()
+                && left.isBefore(there.staySlot().start())
+                && !context.now().isBefore(there.slot().start());
+    }
+
+    private static SeatEvent away(
+            RuleContext context, Reservation before, Reservation after, Instant left, Instant back) {
+        Instant earliest =
+                left.plus(LATE).isBefore(context.now()) ? context.now().plus(CATCHING_UP) : left;
+        return SeatEvent.Changed.updated(
+                Cause.WENT_AWAY,
+                before,
+                after.withCheckInDeadline(Optional.of(back.isBefore(earliest) ? earliest : back)));
+    }
+}

@@ -1,0 +1,175 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.LocalPeriod;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The draw entries and waitlist entries that a change of seats, opening hours or time zones affects, from level 4 on.
+ * Like reservations in {@link Displacement}, each is cut to the part that is still open, and its user is told.
+ */
+public final class DisplacedRequests {
+
+    private final RuleContext context;
+    private final SortedMap<Integer, Optional<Slot>> drawEntries = new TreeMap<>(); // the possible part, by number
+    private final SortedMap<WaitlistId, Optional<Slot>> waitlistEntries = new TreeMap<>();
+    private final Calendars oldCalendars;
+
+    private DisplacedRequests(RuleContext context) {
+        this.context = context;
+        this.oldCalendars = context.state().calendars();
+    }
+
+    /** Finds the requests that events will affect. Call it before they are applied. */
+    public static DisplacedRequests of(SeatState state, Instant now, List<SeatEvent> events) {
+        var requests = new DisplacedRequests(new RuleContext(state, Actor.SYSTEM, now));
+        if (state.has(Behaviour.DISPLACED_REQUESTS) && (state.draws().size() > 0 || state.waitlistEntries() > 0)) {
+            requests.find(events);
+        }
+        return requests;
+    }
+
+    public int drawEntryCount() {
+        return drawEntries.size();
+    }
+
+    public int waitlistEntryCount() {
+        return waitlistEntries.size();
+    }
+
+    private void find(List<SeatEvent> events) {
+        Calendars calendars = oldCalendars;
+        Map<SeatId, Seat> seats = new TreeMap<>();
+        for (SeatEvent event : events) {
+            if (event instanceof SeatEvent.Changed changed) {
+                if (changed.record() instanceof OpeningHours hours && changed.cause() == Cause.OPENING_HOURS_SET) {
+                    calendars = changed.after().isPresent() ? calendars.with(hours) : calendars.without(hours.number());
+                } else if (changed.record() instanceof Seat seat
+                        && changed.before().orElse(seat) instanceof Seat before
+                        && HopelessWaits.mayClose(before, seat)) {
+                    seats.put(seat.id(), seat);
+                }
+            }
+        }
+        if (calendars != oldCalendars || !seats.isEmpty()) {
+            var before = new OpenTimes(context);
+            var after = new OpenTimes(context, calendars, seats);
+            context.state().draws().entries().forEach(entry -> compare(entry, before, after));
+            context.state().waitlist().all().forEach(entry -> compare(entry, before, after));
+        }
+    }
+
+    private void compare(DrawEntry entry, OpenTimes before, OpenTimes after) {
+        Slot requested = entry.requestedSlot(before.calendar(entry.area()).zone());
+        Optional<Slot> possible = after.longestPart(entry.wish(), requested);
+        boolean isChanged = !possible.equals(before.longestPart(entry.wish(), requested))
+                || Displacement.hasOtherLocalTimes(
+                        before.calendar(entry.area()), after.calendar(entry.area()), requested);
+        if (isChanged && entry.isActive()) {
+            drawEntries.put(entry.number(), possible);
+        }
+    }
+
+    private void compare(WaitlistEntry entry, OpenTimes before, OpenTimes after) {
+        Optional<Slot> wanted = entry.span().filter(span -> span.end().isAfter(context.now()));
+        if (wanted.isEmpty() || entry.notified().isPresent() && entry.offer().isEmpty()) {
+            return;
+        }
+        BitSet seats = SpanOffers.numbers(context.state(), entry);
+        if (entry.seat().isEmpty()) {
+            entry.needs()
+                    .ifPresent(needs ->
+                            seats.and(context.state().seatIndex().in(new Scope(entry.branch(), entry.area()), needs)));
+        }
+        Optional<Slot> possible = after.longestPart(seats, entry.user(), wanted.get());
+        long lost = before.longestPart(seats, entry.user(), wanted.get())
+                        .map(Slot::micros)
+                        .orElse(0L)
+                - possible.map(Slot::micros).orElse(0L);
+        Scope place = entry.seat()
+                .flatMap(context.state()::seat)
+                .map(Scope::of)
+                .orElse(new Scope(entry.branch(), entry.area()));
+        if (lost > 0 || Displacement.hasOtherLocalTimes(before.calendar(place), after.calendar(place), wanted.get())) {
+            waitlistEntries.put(entry.id(), possible);
+        }
+    }
+
+    /**
+     * Changes the affected requests. Call it after the events have been applied.
+     *
+     * @param happens applies an event to the state
+     * @return the events that were applied
+     */
+    List<SeatEvent> apply(Consumer<SeatEvent> happens) {
+        if (drawEntries.isEmpty() && waitlistEntries.isEmpty()) {
+            return List.of();
+        }
+        List<SeatEvent> applied = new ArrayList<>();
+        Consumer<SeatEvent> apply = happens.andThen(applied::add);
+        var open = new OpenTimes(context);
+        drawEntries.forEach((number, possible) -> context.state()
+                .draws()
+                .entry(number)
+                .ifPresent(entry -> displace(entry, possible, open).forEach(apply)));
+        waitlistEntries.forEach((id, possible) -> context.state()
+                .waitlistEntry(id)
+                .flatMap(entry -> possible.flatMap(part -> shorten(entry, part)))
+                .ifPresent(apply));
+        return applied;
+    }
+
+    private List<SeatEvent> displace(DrawEntry entry, Optional<Slot> possible, OpenTimes open) {
+        Calendar calendar = open.calendar(entry.area());
+        Slot requested = entry.requestedSlot(oldCalendars.at(entry.area()).zone());
+        boolean isRezoned = Displacement.hasOtherLocalTimes(oldCalendars.at(entry.area()), calendar, requested);
+        LocalPeriod times =
+                isRezoned ? LocalPeriod.of(requested, calendar.zone()) : entry.requestedTimes(calendar.zone());
+        DrawEntry changed = entry.during(possible.orElse(entry.wish().slot()), times, calendar.zone());
+        if (isRezoned) {
+            changed = changed.in(changed.wish(), changed.area(), DailyDraw.dayOf(calendar, requested));
+        }
+        if (possible.isPresent()) {
+            return List.of(SeatEvent.Changed.updated(Cause.DRAW_CHANGED, entry, changed));
+        }
+        if (entry.weekdays().isEmpty()) {
+            return List.of(SeatEvent.Changed.removed(Cause.DRAW_SKIPPED, entry));
+        }
+        return RepeatingEntries.skip(context, entry, changed, open);
+    }
+
+    /** If the user can't wait for the open part, the entry keeps its period, and {@link HopelessWaits} says so. */
+    private Optional<SeatEvent> shorten(WaitlistEntry entry, Slot part) {
+        Slot span = entry.span().orElseThrow();
+        if (part.equals(context.rest(span))) {
+            return Optional.of(SeatEvent.Changed.updated(Cause.WAIT_CHANGED, entry, entry));
+        }
+        WaitlistEntry shorter = entry.during(part);
+        return entry.notified().isEmpty()
+                        && WaitlistRules.spanRefused(context, shorter, part).isEmpty()
+                ? Optional.of(SeatEvent.Changed.updated(Cause.WAIT_CHANGED, entry, shorter))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,115 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.DrawPriority;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The changes that follow from a decision's events and need the state that these leave, from level 4 on. */
+final class FollowUps {
+
+    /** A stay that was interrupted sooner than this after its start returns its draw priority. */
+    private static final Duration HARDLY_USED = Duration.ofMinutes(30);
+
+    private final RuleContext context;
+    private final Consumer<SeatEvent> happens;
+    private final List<SeatEvent> applied = new ArrayList<>();
+
+    private FollowUps(RuleContext context, Consumer<SeatEvent> happens) {
+        this.context = context;
+        this.happens = happens;
+    }
+
+    /**
+     * Applies the changes that follow from events.
+     *
+     * @param events the decision's events, which have already been applied
+     * @param happens applies an event to the state
+     * @return the further events that were applied
+     */
+    static List<SeatEvent> apply(RuleContext context, List<SeatEvent> events, Consumer<SeatEvent> happens) {
+        var followUps = new FollowUps(context, happens);
+        for (SeatEvent event : events) {
+            if (event instanceof SeatEvent.Changed changed) {
+                followUps.follow(changed);
+            }
+        }
+        return followUps.applied;
+    }
+
+    private void follow(SeatEvent.Changed changed) {
+        if (changed.record() instanceof Reservation after) {
+            if (changed.before().isEmpty()) {
+                after.party().confirmedGuests().forEach(this::withdrawIfBlocked);
+            } else if (changed.before().get() instanceof Reservation before
+                    && before.status().isOpen()
+                    && !after.status().isOpen()) {
+                settleDrawPriority(changed.cause(), after);
+                if (changed.cause() == Cause.COMPLETED) {
+                    PartyPresence.staysOn(context, before).ifPresent(this::apply);
+                }
+            }
+        } else if (changed.record() instanceof User user) {
+            if (user.standing().blocked()) {
+                withdrawIfBlocked(user.id());
+            }
+        } else if (changed.cause() == Cause.SEAT_REPORT_ENDED) {
+            ClosingRules.offerFreeTime(context, (Seat) changed.record()).forEach(this::apply);
+        }
+    }
+
+    /** Withdraws a blocked guest's confirmations. Rooms that are in use keep them. */
+    private void withdrawIfBlocked(UserId guest) {
+        if (GuestChecks.isBlocked(context, guest)) {
+            context.state()
+                    .parties()
+                    .confirmedBy(guest)
+                    .filter(room -> room.status() == Reservation.Status.CONFIRMED)
+                    .toList()
+                    .forEach(room -> apply(PartyRules.declined(context, room, guest)));
+        }
+    }
+
+    private void settleDrawPriority(Cause cause, Reservation over) {
+        Optional<User> user = context.state().user(over.user());
+        if (user.isEmpty()
+                || over.isContinued()
+                || user.get().standing().history().drawPriority().spent().isEmpty()) {
+            return;
+        }
+        AccountHistory history = user.get().standing().history();
+        DrawPriority settled = history.drawPriority().settled(over.stayId(), wasTakenAway(cause, over));
+        if (!settled.equals(history.drawPriority())) {
+            apply(SeatEvent.Changed.updated(
+                    Cause.DRAW_LOSSES_COUNTED, user.get(), user.get().with(history.with(settled))));
+        }
+    }
+
+    /** Returns whether the library or a fault ended the stay before it was of use. */
+    private static boolean wasTakenAway(Cause cause, Reservation over) {
+        if (over.details().interrupted()) {
+            return !over.status().blocks() || over.staySlot().length().compareTo(HARDLY_USED) < 0;
+        }
+        boolean isByStaff = cause == Cause.CANCELLED
+                && over.details().stay().resumableUntil().isEmpty();
+        return over.checkedIn().isEmpty()
+                && (isByStaff
+                        || cause == Cause.APPROVAL_REFUSED
+                        || cause == Cause.NOT_APPROVED
+                        || cause == Cause.CHECK_IN_IMPOSSIBLE);
+    }
+
+    private void apply(SeatEvent event) {
+        happens.accept(event);
+        applied.add(event);
+    }
+}

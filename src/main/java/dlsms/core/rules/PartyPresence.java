@@ -1,0 +1,115 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * Tracks who of a party is at its room. From level 4 on, a stay is in use while any member is known to be there, by a
+ * gate, a door or a check-in.
+ */
+final class PartyPresence {
+
+    private PartyPresence() {}
+
+    static boolean isTracked(RuleContext context, Reservation room) {
+        return !room.party().guests().isEmpty()
+                && context.has(Behaviour.PARTY_PRESENCE)
+                && !room.party().confirmedGuests().isEmpty();
+    }
+
+    /** Returns the member whose presence a check-in by the actor shows. */
+    static UserId checkingIn(RuleContext context, Reservation room) {
+        return PartyRules.isByGuest(context, room) ? context.actor().user() : room.user();
+    }
+
+    /** Returns the reservation after a member has checked in or left. */
+    static Reservation with(RuleContext context, Reservation room, UserId member, boolean isThere) {
+        return isTracked(context, room)
+                ? room.with(room.details().with(room.party().withPresence(member, isThere)))
+                : room;
+    }
+
+    /** Returns the event for a member who joins or leaves a room that stays in use, unless it tells nothing new. */
+    static Optional<SeatEvent> change(RuleContext context, Reservation room, UserId member, boolean isThere) {
+        Reservation after = with(context, room, member, isThere);
+        return after.equals(room)
+                ? Optional.empty()
+                : Optional.of(SeatEvent.Changed.updated(Cause.PARTY_PRESENCE_CHANGED, room, after));
+    }
+
+    /** Returns whether a checked-in room stays in use when one member leaves. */
+    static boolean staysInUse(RuleContext context, Reservation room, UserId leaving) {
+        return isTracked(context, room)
+                && room.members().stream()
+                        .anyMatch(member -> !member.equals(leaving) && isThere(context, room, member));
+    }
+
+    private static boolean isThere(RuleContext context, Reservation room, UserId member) {
+        if (!member.equals(room.user()) && GuestChecks.isBlocked(context, member)) {
+            return false;
+        }
+        // A host who checked in before the first guest confirmed is not listed.
+        boolean isUnlistedHost = member.equals(room.user())
+                && room.party().present().isEmpty()
+                && !room.isCheckedInByGate()
+                && !room.details().noCheckIn()
+                && !hasLeft(context, room, member);
+        return isUnlistedHost
+                || room.party().present().contains(member)
+                || passage(context, member)
+                        .filter(passage ->
+                                passage.showsPresence(context.seatOf(room).branch(), context.now()))
+                        .isPresent();
+    }
+
+    private static boolean hasLeft(RuleContext context, Reservation room, UserId member) {
+        return passage(context, member)
+                .filter(passage -> !passage.entered()
+                        && passage.time().isAfter(room.checkedIn().orElseThrow()))
+                .isPresent();
+    }
+
+    private static Optional<Passage> passage(RuleContext context, UserId member) {
+        return context.state()
+                .user(member)
+                .flatMap(user -> user.standing().history().passage());
+    }
+
+    /**
+     * Checks in the room's next reservation, if it follows at once and has a member in common. A group that stays in
+     * its room passes no door.
+     *
+     * @param used the reservation that has just reached its end, as it was until then
+     */
+    static Optional<SeatEvent> staysOn(RuleContext context, Reservation used) {
+        if (!context.has(Behaviour.PARTY_PRESENCE)
+                || used.isAway()
+                || used.details().noCheckIn()
+                || !context.seatOf(used).isShared()) {
+            return Optional.empty();
+        }
+        Instant end = used.slot().end();
+        return context.state()
+                .overlapping(used.seat(), new Slot(end, end.plus(1, ChronoUnit.MICROS)))
+                .filter(next -> next.status() == Reservation.Status.CONFIRMED && !next.isPending())
+                .filter(next -> next.members().stream()
+                        .anyMatch(member -> used.members().contains(member) && !hasLeft(context, used, member)))
+                .map(next -> {
+                    Reservation there = next.checkedInAt(
+                            context.notAfterNow(next.usableFrom()),
+                            used.details().proof());
+                    for (UserId member : used.party().present()) {
+                        there = with(context, there, member, next.members().contains(member));
+                    }
+                    return SeatEvent.Changed.updated(Cause.CHECKED_IN, next, there);
+                });
+    }
+}
