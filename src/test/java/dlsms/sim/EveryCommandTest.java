@@ -35,6 +35,7 @@ class EveryCommandTest {
     void everyCommandIsAcceptedUnderFaults() {
         KNOWN.forEach(this::run);
         for (long seed = 1; seed <= SEEDS_MAX && !accepted.missing().isEmpty(); seed++) {
+            run(scenario(Workload.TERM, seed));
             run(scenario(Workload.STEPS, seed));
             run(scenario(Workload.LOANS, seed));
             run(scenario(Workload.DRAWS, seed));

@@ -29,7 +29,7 @@ record Options(
 
     static final String USAGE = "usage: simulate --seed N | --seeds FROM..TO | --minutes M [--seed FROM]\n"
             + "       [--threads N] [--nodes N] [--events N] [--faults NONE|NAME,NAME,…] [--log]\n"
-            + "       [--workload CLIENTS|STEPS|LOANS|DRAWS]\nfaults: "
+            + "       [--workload CLIENTS|STEPS|LOANS|DRAWS|TERM]\nfaults: "
             + Arrays.toString(Fault.values());
 
     /** @throws IllegalArgumentException if the arguments are invalid */

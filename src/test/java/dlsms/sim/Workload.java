@@ -5,6 +5,7 @@ import dlsms.core.rules.DailyDrawGenerator;
 import dlsms.core.rules.LendingGenerator;
 import dlsms.core.rules.StepGenerator;
 import dlsms.core.seat.Policy;
+import dlsms.term.TermCommands;
 import java.util.Optional;
 import java.util.Random;
 
@@ -20,7 +21,9 @@ enum Workload {
     /** The commands of {@link LendingGenerator}. */
     LOANS(LendingGenerator.POLICY),
     /** The commands of {@link DailyDrawGenerator}. */
-    DRAWS(Policy.DEFAULT);
+    DRAWS(Policy.DEFAULT),
+    /** The commands of a simulated term, from {@link TermCommands}. */
+    TERM(Policy.DEFAULT);
 
     final Policy policy;
 
@@ -31,7 +34,7 @@ enum Workload {
     /** Returns the seed's workload. Half of the seeds use the clients, and the others a generator. */
     static Workload of(long seed) {
         return switch (Math.floorMod(seed, 4)) {
-            case 2 -> STEPS;
+            case 2 -> Math.floorMod(seed, 16) == 14 ? TERM : STEPS;
             case 3 -> Math.floorMod(seed, 8) == 3 ? LOANS : DRAWS;
             default -> CLIENTS;
         };
@@ -42,6 +45,7 @@ enum Workload {
             case CLIENTS -> Optional.empty();
             case STEPS -> Optional.of(new StepGenerator(seed));
             case DRAWS -> Optional.of(new DailyDrawGenerator(new Random(seed)));
+            case TERM -> Optional.of(new TermCommands(seed));
             case LOANS -> Optional.of(new LendingGenerator(new Random(seed)));
         };
     }

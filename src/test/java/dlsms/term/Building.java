@@ -1,0 +1,149 @@
+package dlsms.term;
+
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatProblem;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Where people really are, which seats are really usable, and what the gates have yet to report. */
+final class Building {
+
+    private static final int GATES_PER_BRANCH = 2;
+
+    private final Layout layout;
+    private final Service service;
+    private final Story story;
+    private final Map<String, List<Gate>> gates = new TreeMap<>();
+    private final Map<UserId, Passage> entries = new TreeMap<>();
+    private final Map<UserId, Reservation> seated = new TreeMap<>();
+    private final Map<SeatId, Obstacle> obstacles = new TreeMap<>();
+    private long passages;
+
+    private record Obstacle(SeatProblem.Kind kind, Instant until) {}
+
+    private record Unreported(UserId user, Passage passage) {}
+
+    private static final class Gate {
+        final Deque<Unreported> queue = new ArrayDeque<>();
+        Instant offlineUntil = Instant.EPOCH;
+    }
+
+    Building(Layout layout, Service service, Story story) {
+        this.layout = layout;
+        this.service = service;
+        this.story = story;
+        layout.branchesWithGates.forEach(branch -> gates.put(
+                branch, Stream.generate(Gate::new).limit(GATES_PER_BRANCH).toList()));
+    }
+
+    boolean isInside(UserId user, String branch) {
+        return branchOf(user).filter(branch::equals).isPresent();
+    }
+
+    Optional<String> branchOf(UserId user) {
+        return Optional.ofNullable(entries.get(user)).map(Passage::branch);
+    }
+
+    /** Returns when the user entered through a gate, if they are still inside. */
+    Optional<Instant> enteredByGate(UserId user) {
+        return Optional.ofNullable(entries.get(user))
+                .filter(entry -> gates.containsKey(entry.branch()))
+                .map(Passage::time);
+    }
+
+    void enter(UserId user, String branch, Dice dice) {
+        if (!isInside(user, branch)) {
+            leave(user, dice);
+            entries.put(user, pass(user, branch, true, dice));
+            reportPassages();
+        }
+    }
+
+    void leave(UserId user, Dice dice) {
+        standUp(user);
+        branchOf(user).ifPresent(branch -> {
+            entries.remove(user);
+            pass(user, branch, false, dice);
+            reportPassages();
+        });
+    }
+
+    private Passage pass(UserId user, String branch, boolean enters, Dice dice) {
+        var passage = new Passage(branch, service.now(), ++passages, enters);
+        story.add(service.now(), user, () -> (enters ? "enters " : "leaves ") + branch);
+        if (gates.containsKey(branch)) {
+            dice.oneOf(gates.get(branch)).queue.add(new Unreported(user, passage));
+        }
+        return passage;
+    }
+
+    /** Lets each gate that is online report its passages, in order. */
+    void reportPassages() {
+        for (Gate gate : gates.values().stream().flatMap(List::stream).toList()) {
+            while (!gate.queue.isEmpty() && gate.offlineUntil.isBefore(service.now()) && !service.isDown()) {
+                service.report(gate.queue.element().user(), gate.queue.element().passage());
+                gate.queue.remove();
+            }
+        }
+    }
+
+    boolean hasUnreportedPassage(UserId user) {
+        return gates.values().stream()
+                .flatMap(List::stream)
+                .flatMap(gate -> gate.queue.stream())
+                .anyMatch(each -> each.user().equals(user));
+    }
+
+    void disconnectGate(Duration time, Dice dice) {
+        dice.anyOf(List.copyOf(gates.values()))
+                .ifPresent(ofBranch ->
+                        dice.oneOf(ofBranch).offlineUntil = service.now().plus(time));
+    }
+
+    boolean hasDoor(SeatId room) {
+        return layout.roomsWithDoors.contains(room);
+    }
+
+    void sit(UserId user, Reservation reservation) {
+        seated.put(user, reservation);
+    }
+
+    void standUp(UserId user) {
+        seated.remove(user);
+    }
+
+    /** Returns the reservation on the strength of which the user sits. */
+    Optional<Reservation> seatOf(UserId user) {
+        return Optional.ofNullable(seated.get(user));
+    }
+
+    Stream<Reservation> sittingAt(SeatId seat) {
+        return seated.values().stream().filter(each -> each.seat().equals(seat));
+    }
+
+    boolean isInUse(ReservationId reservation) {
+        return seated.values().stream().anyMatch(each -> each.id().equals(reservation));
+    }
+
+    void obstruct(SeatId seat, SeatProblem.Kind kind, Duration time) {
+        obstacles.put(seat, new Obstacle(kind, service.now().plus(time)));
+    }
+
+    /** Returns whether the seat is broken or a stranger sits there. */
+    Optional<SeatProblem.Kind> problemAt(SeatId seat) {
+        return Optional.ofNullable(obstacles.get(seat))
+                .filter(each -> each.until().isAfter(service.now()))
+                .map(Obstacle::kind);
+    }
+}

@@ -1,0 +1,16 @@
+package dlsms.term;
+
+import dlsms.core.seat.PersonalNotice;
+
+/** Somebody or something that acts during a term. */
+interface Participant {
+
+    /** Returns the name under which the participant can be left out. */
+    String name();
+
+    /** Acts for the current step. The dice are the participant's own. */
+    void act(Dice dice);
+
+    /** Receives a message. */
+    default void receive(PersonalNotice notice) {}
+}

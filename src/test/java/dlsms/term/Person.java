@@ -1,0 +1,60 @@
+package dlsms.term;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import java.util.List;
+
+/**
+ * Somebody who uses the library.
+ *
+ * @param branch the branch in which they usually work
+ * @param needs the features without which they can't use a desk
+ * @param friends the people with whom they share a room
+ * @param trustsGates whether they rely on a gate to check them in
+ */
+record Person(
+        UserId id,
+        String name,
+        Kind kind,
+        String branch,
+        List<String> needs,
+        List<UserId> friends,
+        boolean trustsGates) {
+
+    enum Kind {
+        /** Does what the latest message asks, in time. */
+        RELIABLE,
+        /** Comes late or not at all, and leaves without checking out. */
+        FORGETFUL,
+        /** Is reliable, and can use only some desks. */
+        WITH_NEED,
+        /** Is reliable, and reserves rooms for friends. */
+        HOST,
+        /** Is reliable, and comes to a host's meetings. */
+        GUEST,
+        /** Is reliable, and stays across midnight. */
+        NIGHT_WORKER,
+        /** Has imported reservations, but no password, and so never sees a page. */
+        SWITCHED,
+        /** Tries whatever might get them more, alone or with friends. */
+        GREEDY,
+        /** Is greedy, and works at the desk. */
+        DESK_ASSISTANT;
+
+        boolean isGreedy() {
+            return this == GREEDY || this == DESK_ASSISTANT;
+        }
+    }
+
+    Actor actor() {
+        return new Actor(id, Role.STUDENT, name);
+    }
+
+    PartyWish party() {
+        return new PartyWish(
+                1, friends.stream().map(friend -> Guest.invited(friend, false)).toList());
+    }
+}

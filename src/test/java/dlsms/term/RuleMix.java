@@ -1,0 +1,171 @@
+package dlsms.term;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.Level;
+import dlsms.feature.settings.RuleFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Draws a library's booking rules: up to two presets, and random rules on top. */
+final class RuleMix {
+
+    private static final List<List<SeatCommand.SetBookingRules>> PRESETS = readPresets();
+
+    private final Dice dice;
+    private final Map<Scope, SortedMap<BookingRule, Integer>> values = new TreeMap<>();
+    private final Map<Scope, Map<BookingRule, String>> texts = new TreeMap<>();
+    private final List<SeatCommand.SetBookingRules> forSomeDays = new ArrayList<>();
+
+    private RuleMix(Dice dice) {
+        this.dice = dice;
+    }
+
+    private static List<List<SeatCommand.SetBookingRules>> readPresets() {
+        try (Stream<Path> files = Files.list(Path.of("src/main/resources/dlsms/pages/presets"))) {
+            List<List<SeatCommand.SetBookingRules>> presets = new ArrayList<>();
+            for (Path file : files.sorted().toList()) {
+                presets.add(RuleFiles.commands(Files.readString(file)));
+            }
+            return presets;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the commands that set the rules. A library of an older level gets only the rules that it knows. */
+    static List<SeatCommand.SetBookingRules> draw(Dice dice, Level level, boolean bindsDeskStaff, LocalDate today) {
+        var mix = new RuleMix(dice);
+        IntStream.range(0, dice.oneOf(0, 0, 1, 1, 2))
+                .forEach(number -> dice.oneOf(PRESETS).forEach(mix::add));
+        mix.addLimits();
+        mix.addPresence();
+        mix.addRelease();
+        mix.addAreas();
+        mix.addSpecialDays(today);
+        mix.values.values().forEach(rules -> rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF));
+        if (bindsDeskStaff && level.has(Behaviour.DESK_STAFF_LIMITS)) {
+            mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, 1);
+        }
+        Stream<SeatCommand.SetBookingRules> usual = mix.values.entrySet().stream()
+                .map(each -> new SeatCommand.SetBookingRules(
+                        each.getKey(),
+                        each.getValue(),
+                        new RuleTerms(mix.texts.getOrDefault(each.getKey(), Map.of()), Optional.empty(), "")));
+        return Stream.concat(usual, mix.forSomeDays.stream()).toList();
+    }
+
+    private void add(SeatCommand.SetBookingRules preset) {
+        if (preset.terms().days().isPresent() || !preset.terms().weekdays().isEmpty()) {
+            var rules = new TreeMap<>(preset.values());
+            rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF);
+            forSomeDays.add(new SeatCommand.SetBookingRules(preset.scope(), rules, preset.terms()));
+        } else {
+            values.computeIfAbsent(preset.scope(), any -> new TreeMap<>()).putAll(preset.values());
+            texts.computeIfAbsent(preset.scope(), any -> new TreeMap<>())
+                    .putAll(preset.terms().texts());
+        }
+    }
+
+    private void addLimits() {
+        set(Scope.ALL, 50, BookingRule.MINUTES_MAX, 120, 240, 480);
+        set(Scope.ALL, 15, BookingRule.MINUTES_MIN, 30, 60);
+        set(Scope.ALL, 15, BookingRule.EXTRA_MINUTES, 60);
+        set(Scope.ALL, 35, BookingRule.DAY_MINUTES_MAX, 240, 360);
+        set(Scope.ALL, 35, BookingRule.DAY_RESERVATIONS_MAX, 1, 1, 2);
+        set(Scope.ALL, 20, BookingRule.WEEK_MINUTES_MAX, 600, 1_500);
+        set(Scope.ALL, 10, BookingRule.WEEK_RESERVATIONS_MAX, 5);
+        set(Scope.ALL, 50, BookingRule.SEATS_AT_A_TIME_MAX, 1);
+        set(Scope.ALL, 30, BookingRule.SITTING_DOWN_IS_FREE, 1);
+        set(Scope.ALL, 8, BookingRule.GAP_MINUTES, 30);
+        set(Scope.ALL, 10, BookingRule.CANCEL_BEFORE_MINUTES, 30);
+        set(Scope.ALL, 15, BookingRule.NO_SHOWS_USE_QUOTA, 1);
+        set(Scope.ALL, 20, BookingRule.LIMITS_FOR_GUESTS, 1);
+    }
+
+    private void addPresence() {
+        set(Scope.ALL, 50, BookingRule.CHECK_IN_EARLY_MINUTES, 10, 30);
+        set(Scope.ALL, 50, BookingRule.CHECK_IN_LATE_MINUTES, 15, 30);
+        set(Scope.ALL, 70, BookingRule.AWAY_MINUTES, 15, 30);
+        set(Scope.ALL, 80, BookingRule.NO_SHOWS_MAX, 1, 2, 3);
+        set(Scope.ALL, 100, BookingRule.PAUSE_DAYS, 1, 2);
+        Stream.of(
+                        BookingRule.LATE_RETURN_COUNTS,
+                        BookingRule.LEAVING_COUNTS,
+                        BookingRule.LATE_CANCEL_COUNTS,
+                        BookingRule.PRESENCE_ON_RETURN)
+                .forEach(flag -> set(Scope.ALL, 40, flag, 1));
+        set(Scope.ALL, 5, BookingRule.NO_CHECK_IN, 1);
+        if (dice.percent(45)) {
+            texts.computeIfAbsent(Scope.ALL, any -> new TreeMap<>())
+                    .put(BookingRule.PRESENCE, dice.oneOf(List.of("code", "desk", "network")));
+        }
+    }
+
+    private void addRelease() {
+        set(Scope.ALL, 55, BookingRule.HOLD_MINUTES, 10, 30, 120);
+        set(Scope.ALL, 70, BookingRule.OFFER_MINUTES, 10, 30);
+        if (dice.percent(70)) {
+            set(Scope.ALL, 100, BookingRule.AHEAD_DAYS_MAX, 1, 1, 2, 3);
+            set(Scope.ALL, 100, BookingRule.AHEAD_FROM, 420, 1_080);
+            set(Scope.ALL, 80, BookingRule.DAILY_DRAW, 1);
+        }
+    }
+
+    private void addAreas() {
+        var rooms = new Scope(Layout.MAIN, Layout.ROOMS);
+        set(rooms, 40, BookingRule.PEOPLE_MIN, 2, 3);
+        set(rooms, 40, BookingRule.CONFIRMATIONS_MIN, 1, 2);
+        set(rooms, 25, BookingRule.APPROVAL_HOURS, 24);
+        set(rooms, 15, BookingRule.PAUSE_ONLY_HERE, 1);
+        set(new Scope(Layout.ANNEX, Layout.ROOMS), 50, BookingRule.PEOPLE_MIN, 3, 5);
+        var carrels = new Scope(Layout.MAIN, "Doctoral");
+        set(carrels, 50, BookingRule.RESERVATION_NEEDED, 1);
+        set(carrels, 20, BookingRule.WEEK_MINUTES_MAX, 240);
+        set(carrels, 10, BookingRule.AHEAD_FROM, 720);
+    }
+
+    private void addSpecialDays(LocalDate today) {
+        if (dice.percent(40)) {
+            LocalDate first = today.plusDays(dice.between(2, 9));
+            var days = Optional.of(new RuleTerms.Days(first, first.plusDays(dice.between(0, 6))));
+            var rules = new TreeMap<>(
+                    dice.percent(50)
+                            ? Map.of(BookingRule.AHEAD_DAYS_MAX, 1, BookingRule.DAILY_DRAW, 1)
+                            : Map.of(BookingRule.DAY_MINUTES_MAX, 120));
+            forSomeDays.add(new SeatCommand.SetBookingRules(
+                    new Scope(Layout.MAIN, ""),
+                    rules,
+                    new RuleTerms(Map.of(BookingRule.GROUPS_ONLY, "student, doctoral"), days, "")));
+        }
+        if (dice.percent(20)) {
+            var terms = new RuleTerms(
+                    Map.of(BookingRule.SLOTS, "09:00-13:00, 13:00-17:00"),
+                    Optional.empty(),
+                    List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY),
+                    "");
+            forSomeDays.add(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(), terms));
+        }
+    }
+
+    private void set(Scope place, double percent, BookingRule rule, int... choices) {
+        if (dice.percent(percent)) {
+            values.computeIfAbsent(place, any -> new TreeMap<>()).put(rule, dice.oneOf(choices));
+        }
+    }
+}

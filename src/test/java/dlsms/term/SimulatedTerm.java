@@ -1,0 +1,135 @@
+package dlsms.term;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+import dlsms.term.judge.Facts;
+import dlsms.term.judge.Judge;
+import dlsms.term.judge.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** One term of one library, with its people and a {@link Judge}. It depends only on its {@link TermSpec}. */
+final class SimulatedTerm implements Facts {
+
+    /** How often people look at the clock. */
+    static final Duration STEP = Duration.ofMinutes(5);
+
+    final TermSpec spec;
+    final Layout layout;
+    final Story story;
+    final Service service;
+    final Building building;
+    final Judge judge;
+
+    /** The stays whose users have knowingly not done what they were told. */
+    final Set<ReservationId> neglected = new TreeSet<>();
+
+    private final Map<UserId, Participant> people = new TreeMap<>();
+    private final Consumer<Step> observer;
+
+    /** @param observer gets each command after the judge */
+    SimulatedTerm(TermSpec spec, Consumer<Step> observer) {
+        this.spec = spec;
+        this.observer = observer;
+        layout = new Layout(spec.seed());
+        story = new Story(layout.people);
+        service = new Service(spec, layout.begin.minus(Duration.ofHours(1)), this::observe);
+        building = new Building(layout, service, story);
+        judge = new Judge(service.state(), this);
+        for (Person person : layout.people) {
+            people.put(
+                    person.id(),
+                    person.kind() == Person.Kind.SWITCHED
+                            ? new Visitor(person, building)
+                            : person.kind().isGreedy() ? new Opportunist(person, this) : new Student(person, this));
+        }
+    }
+
+    static SimulatedTerm run(TermSpec spec) {
+        return new SimulatedTerm(spec, step -> {}).run();
+    }
+
+    SimulatedTerm run() {
+        layout.setup.forEach(service::send);
+        new Staff(this).setRules(new Dice(spec.seed(), "rules", 0));
+        List<Participant> participants = participants();
+        for (int day = spec.firstDay(); day < spec.days(); day++) {
+            int number = day;
+            List<Dice> dice = participants.stream()
+                    .map(each -> new Dice(spec.seed(), each.name(), number))
+                    .toList();
+            Instant begin = layout.begin.plus(Duration.ofDays(day));
+            for (Instant time = begin; time.isBefore(begin.plus(Duration.ofDays(1))); time = time.plus(STEP)) {
+                service.advanceTo(time);
+                building.reportPassages();
+                for (int at = 0; at < participants.size(); at++) {
+                    participants.get(at).act(dice.get(at));
+                }
+            }
+        }
+        judge.conclude();
+        return this;
+    }
+
+    List<Participant> participants() {
+        return Stream.concat(people.values().stream(), new Staff(this).actions().stream())
+                .filter(each -> !spec.leftOut().contains(each.name()))
+                .toList();
+    }
+
+    private void observe(Step step) {
+        story.add(step);
+        judge.observe(step);
+        step.notices().stream()
+                .filter(notice -> people.containsKey(notice.user()))
+                .forEach(notice -> people.get(notice.user()).receive(notice));
+        observer.accept(step);
+    }
+
+    Person person(UserId id) {
+        return layout.people.get(id.value() - 1);
+    }
+
+    @Override
+    public boolean hasFollowed(UserId user, ReservationId stay) {
+        Person person = person(user);
+        return person.kind() != Person.Kind.FORGETFUL
+                && !person.kind().isGreedy()
+                && !spec.leftOut().contains(person.name())
+                && !neglected.contains(stay);
+    }
+
+    @Override
+    public boolean isInside(UserId user, String branch) {
+        return building.isInside(user, branch);
+    }
+
+    @Override
+    public boolean isInUse(ReservationId reservation) {
+        return building.isInUse(reservation);
+    }
+
+    @Override
+    public boolean hasUnreportedPassage(UserId user) {
+        return building.hasUnreportedPassage(user);
+    }
+
+    @Override
+    public boolean isExempt(UserId user) {
+        return user.value() > 0 && person(user).kind() == Person.Kind.DESK_ASSISTANT && !layout.bindsDeskStaff;
+    }
+
+    @Override
+    public Outcome answerTo(UserId user, SeatCommand command) {
+        return service.answerTo(user, command);
+    }
+}

@@ -1,0 +1,119 @@
+package dlsms.term;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.term.judge.Step;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** What happened in a term, kept so that it can be told when a promise is broken. */
+final class Story {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("EEE dd MMM HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final List<Person> people;
+    private final List<Line> lines = new ArrayList<>();
+
+    /** Texts are made only when they are read, because most terms have no failure to explain. */
+    private record Line(Instant time, UserId subject, Supplier<String> text) {}
+
+    Story(List<Person> people) {
+        this.people = people;
+    }
+
+    void add(Instant time, UserId subject, Supplier<String> text) {
+        lines.add(new Line(time, subject, text));
+    }
+
+    void add(Step step) {
+        if (!step.events().isEmpty() || !(step.command() instanceof PresenceCommand.PassGate)) {
+            add(step.time(), step.actor().user(), () -> describe(step));
+        }
+    }
+
+    private String describe(Step step) {
+        var text = new StringBuilder(CommandCodec.describeAnonymously(new Request("", step.actor(), step.command())));
+        if (step.outcome() instanceof Outcome.Rejected why) {
+            text.append("\n      refused: ").append(why.text());
+        }
+        for (SeatEvent event : step.events()) {
+            event.changed()
+                    .filter(changed -> changed.cause() != Cause.PASSED_GATE
+                            && changed.cause() != Cause.USE_COUNTED
+                            && changed.cause() != Cause.DRAW_COUNTED)
+                    .ifPresent(changed -> text.append("\n      ")
+                            .append(changed.cause().label())
+                            .append(describe(changed.record())));
+        }
+        step.notices().stream()
+                .filter(notice -> !notice.kind().isOwn())
+                .forEach(notice -> text.append("\n      %s is told: %s".formatted(name(notice.user()), notice.name())));
+        return text.toString();
+    }
+
+    private String describe(StateRecord record) {
+        return switch (record) {
+            case Reservation one ->
+                ": reservation %s of %s at seat %s, %s, %s%s"
+                        .formatted(
+                                one.id(),
+                                name(one.user()),
+                                one.seat(),
+                                period(one.slot()),
+                                one.status(),
+                                one.isAway() ? ", away" : "");
+            case WaitlistEntry one ->
+                ": entry %s of %s, %s%s"
+                        .formatted(
+                                one.id(),
+                                name(one.user()),
+                                one.span().map(Story::period).orElse("any time"),
+                                one.offer()
+                                        .map(offer -> ", offered seat " + offer.seat())
+                                        .orElse(""));
+            case DrawEntry one ->
+                ": %s, %s".formatted(name(one.user()), period(one.wish().slot()));
+            case User one -> ": " + name(one.id());
+            case Seat one -> ": seat " + one.id();
+            default -> "";
+        };
+    }
+
+    private static String period(Slot slot) {
+        return TIME.format(slot.start()) + " to " + TIME.format(slot.end()).substring("Mon 02 Mar ".length());
+    }
+
+    String name(UserId user) {
+        return user.value() == 0 ? "the library" : people.get(user.value() - 1).name() + " (" + user + ")";
+    }
+
+    /** Returns the last lines up to a moment. Times are in UTC. */
+    String until(Instant moment, int linesMax) {
+        List<Line> told =
+                lines.stream().filter(line -> !line.time().isAfter(moment)).toList();
+        return told.stream()
+                .skip(Math.max(0, told.size() - linesMax))
+                .map(line -> TIME.format(line.time()) + "  " + name(line.subject()) + ": "
+                        + line.text().get())
+                .collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,112 @@
+package dlsms.term;
+
+import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.Level;
+import dlsms.term.judge.Finding;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+/** Runs simulated terms for {@code bin/simulate --term}, prints their summary, and explains the first failure. */
+final class Terms {
+
+    private static final String USAGE =
+            "usage: simulate --term [--seed N | --seeds FROM..TO | --minutes M [--seed FROM]]\n"
+                    + "       [--days N] [--level N] [--threads N] [--explain TEXT]";
+
+    private final Summary summary = new Summary();
+    private final AtomicLong nextSeed = new AtomicLong(1);
+    private long lastSeed = 1;
+    private Optional<Duration> lasting = Optional.empty();
+    private int days = TermSpec.WHOLE_TERM_DAYS;
+    private Level level = Level.NEWEST;
+    private int threads = Runtime.getRuntime().availableProcessors();
+    private String explained = "";
+    private Optional<Failure> earliest = Optional.empty();
+
+    private record Failure(SimulatedTerm term, Finding finding) {
+
+        Duration delay() {
+            return Duration.between(term.layout.begin, finding.time());
+        }
+    }
+
+    /** Exits with 1 if a promise was broken, and with 2 if the arguments are invalid. */
+    public static void main(String[] arguments) throws InterruptedException {
+        var terms = new Terms();
+        try {
+            terms.read(List.of(arguments));
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage() + "\n" + USAGE);
+            System.exit(2);
+        }
+        System.exit(terms.run() ? 0 : 1);
+    }
+
+    private void read(List<String> arguments) {
+        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
+            String option = rest.next();
+            if (!rest.hasNext()) {
+                throw new IllegalArgumentException("unknown, or without a value: " + option);
+            }
+            String value = rest.next();
+            switch (option) {
+                case "--seed", "--seeds" -> {
+                    String[] bounds = value.split("\\.\\.", 2);
+                    nextSeed.set(Long.parseLong(bounds[0]));
+                    lastSeed = Long.parseLong(bounds[bounds.length - 1]);
+                }
+                case "--minutes" -> lasting = Optional.of(Duration.ofSeconds((long) (Double.parseDouble(value) * 60)));
+                case "--days" -> days = Integer.parseInt(value);
+                case "--level" ->
+                    level = Level.of(Integer.parseInt(value))
+                            .filter(known -> known.has(Behaviour.DAILY_DRAWS))
+                            .orElseThrow(() -> new IllegalArgumentException("a term needs a level from 3 on"));
+                case "--threads" -> threads = Integer.parseInt(value);
+                case "--explain" -> explained = value;
+                default -> throw new IllegalArgumentException("unknown option: " + option);
+            }
+        }
+        if (threads < 1 || days < 1 || lastSeed < nextSeed.get()) {
+            throw new IllegalArgumentException("threads and days must be positive, and seeds ascending");
+        }
+        if (lasting.isPresent() && !arguments.contains("--seed")) {
+            nextSeed.set(System.currentTimeMillis() / 1_000 * 100_000); // so that each long run covers new seeds
+        }
+    }
+
+    private boolean run() throws InterruptedException {
+        System.out.println("from seed " + nextSeed + " on, at level " + level.number());
+        long began = System.nanoTime();
+        List<Thread> running = IntStream.range(0, threads)
+                .mapToObj(number -> Thread.ofPlatform().start(() -> runSeeds(began)))
+                .toList();
+        for (Thread thread : running) {
+            thread.join();
+        }
+        System.out.println(summary.text());
+        earliest.ifPresent(failure -> System.out.println(Reduction.explain(failure.term(), failure.finding())));
+        return summary.hasHeld();
+    }
+
+    private void runSeeds(long began) {
+        for (long seed = nextSeed.getAndIncrement();
+                lasting.isPresent() ? System.nanoTime() - began < lasting.get().toNanos() : seed <= lastSeed;
+                seed = nextSeed.getAndIncrement()) {
+            summary.run(TermSpec.of(seed, level, days)).ifPresent(this::note);
+        }
+    }
+
+    /** Keeps the finding that needs the fewest days, because it is the quickest to reduce. */
+    private synchronized void note(SimulatedTerm term) {
+        term.judge.findings().stream()
+                .filter(finding -> finding.kind().contains(explained))
+                .findFirst()
+                .map(finding -> new Failure(term, finding))
+                .filter(next -> earliest.stream().allMatch(known -> next.delay().compareTo(known.delay()) < 0))
+                .ifPresent(next -> earliest = Optional.of(next));
+    }
+}

@@ -1,0 +1,28 @@
+package dlsms.term.judge;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+
+/** What really happens in the library, which the system doesn't see. */
+public interface Facts {
+
+    /** Returns whether the user has done everything that they were told about this stay. */
+    boolean hasFollowed(UserId user, ReservationId stay);
+
+    /** Returns whether the user is in the building of this branch. */
+    boolean isInside(UserId user, String branch);
+
+    /** Returns whether somebody sits at a seat on the strength of this reservation. */
+    boolean isInUse(ReservationId reservation);
+
+    /** Returns whether a gate has yet to report a passage of the user. */
+    boolean hasUnreportedPassage(UserId user);
+
+    /** Returns whether the library means to exempt the user from its limits. */
+    boolean isExempt(UserId user);
+
+    /** Returns what the system would answer if the user sent this command now. */
+    Outcome answerTo(UserId user, SeatCommand command);
+}

@@ -1,0 +1,246 @@
+package dlsms.term.judge;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.LimitPeriod;
+import dlsms.core.seat.Presence;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Checks {@link Promise#LIMITS_HOLD}, whenever users get a seat or more time by themselves. */
+final class LimitCheck {
+
+    /** More replacement seats than anybody needs in a day. */
+    private static final int REPORTS_MAX = 4;
+
+    private final Observations seen;
+    private final Map<ReservationId, Instant> exemptUntil = new TreeMap<>();
+    private final Map<ReservationId, Instant> exemptionOfStay = new TreeMap<>();
+    private final Map<UserId, Deque<Instant>> reports = new TreeMap<>();
+    private final Set<ReservationId> staysToProve = new TreeSet<>();
+
+    LimitCheck(Observations seen) {
+        this.seen = seen;
+    }
+
+    void check(Step step) {
+        for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
+            Reservation after = change.record();
+            boolean addsTime = change.before().stream()
+                    .allMatch(before -> after.slot().end().isAfter(before.slot().end()));
+            if (after.status().isOpen() && addsTime) {
+                checkNewTime(step, change);
+            }
+            if (change.cause() == Cause.PROBLEM_REPORTED) {
+                checkReports(step);
+            }
+            if (change.cause() == Cause.CHECKED_IN) {
+                checkConfirmations(after);
+            }
+            checkProof(change);
+        }
+    }
+
+    private void checkNewTime(Step step, Step.Change<Reservation> change) {
+        Reservation got = change.record();
+        boolean isChosen = step.isBy(got.user()) && !seen.facts.isExempt(got.user())
+                || step.command() instanceof DrawCommand.ServeDraw;
+        boolean isGivenBack = change.cause() == Cause.UNDONE || change.cause() == Cause.GIVEN_AGAIN;
+        boolean isReplacement = step.command() instanceof SeatCommand.ReportProblem;
+        Instant exempt = exemption(step, change, isChosen, isGivenBack || isReplacement);
+        exemptUntil.put(got.id(), exempt);
+        exemptionOfStay.put(got.stayId(), exempt);
+        if (!isChosen || isGivenBack) {
+            return;
+        }
+        BookingRules settings = seen.settings(got.user(), got.seat(), got.slot().start());
+        if (change.before().isEmpty() && settings.isOn(BookingRule.APPROVAL_HOURS) && !got.awaitsApproval()) {
+            found("a room without its approval", got);
+        }
+        if (!isReplacement) {
+            Slot added = step.rest(got.slot())
+                    .from(change.before().map(before -> before.slot().end()).orElse(Instant.EPOCH));
+            checkDays(step, got, added);
+            checkLength(got, settings);
+            checkSeatsAtATime(got, added, settings);
+            if (exempt.isBefore(got.slot().end())) {
+                checkQuotas(got, added, settings);
+            }
+        }
+    }
+
+    /** Returns until when the library has exempted a reservation: by staff or an import, or as a free walk-in. */
+    private Instant exemption(Step step, Step.Change<Reservation> change, boolean isChosen, boolean isContinuation) {
+        Reservation got = change.record();
+        Instant before = exemptionOfStay.getOrDefault(got.stayId(), Instant.EPOCH);
+        BookingRules settings = seen.settings(got.user(), got.seat(), step.time());
+        boolean isWalkIn = got.status() == Reservation.Status.CHECKED_IN
+                && (change.cause() == Cause.SAT_DOWN || before.isAfter(step.time()))
+                && settings.isOn(BookingRule.SITTING_DOWN_IS_FREE)
+                && !settings.isOn(BookingRule.RESERVATION_NEEDED);
+        if (isContinuation) {
+            return before;
+        }
+        if (!isChosen || isWalkIn) {
+            return got.slot().end();
+        }
+        return change.before()
+                .map(old ->
+                        before.isBefore(old.slot().end()) ? before : old.slot().end())
+                .orElse(Instant.EPOCH);
+    }
+
+    private void checkDays(Step step, Reservation got, Slot added) {
+        Calendar calendar = seen.calendar(got.seat());
+        for (Instant moment : List.of(added.start(), added.end().minusMillis(1))) {
+            BookingRules settings = seen.settings(got.user(), got.seat(), moment);
+            List<String> groups = settings.list(BookingRule.GROUPS_ONLY);
+            if (!groups.isEmpty() && !groups.contains(seen.standing(got.user()).group())) {
+                found("a seat on a day for other groups", got);
+            }
+            if (settings.release(calendar, calendar.openingDay(moment))
+                    .filter(step.time()::isBefore)
+                    .isPresent()) {
+                found("a seat before its day is released", got);
+            }
+        }
+    }
+
+    private void checkLength(Reservation got, BookingRules settings) {
+        long max = (long) settings.limit(BookingRule.MINUTES_MAX)
+                + settings.value(BookingRule.EXTRA_MINUTES).orElse(0);
+        if (got.staySlot().length().toMinutes() > max + 1) {
+            found("a stay is longer than allowed", got);
+        }
+    }
+
+    private void checkSeatsAtATime(Reservation got, Slot added, BookingRules settings) {
+        boolean hasAnother = seen.state.reservationsOf(got.user()).stream()
+                .anyMatch(other -> !other.id().equals(got.id())
+                        && other.status().isOpen()
+                        && other.slot().overlaps(added));
+        if (hasAnother && settings.limit(BookingRule.SEATS_AT_A_TIME_MAX) == 1) {
+            found("two seats at a time", got);
+        }
+    }
+
+    private void checkQuotas(Reservation got, Slot added, BookingRules settings) {
+        Calendar calendar = seen.calendar(got.seat());
+        for (Instant moment : List.of(added.start(), added.end().minusMillis(1))) {
+            var day = new Slot(
+                    calendar.begin(calendar.day(moment)),
+                    calendar.begin(calendar.day(moment).plusDays(1)));
+            long minutes = counted(got, BookingRule.DAY_MINUTES_MAX, moment)
+                    .filter(day::overlaps)
+                    .mapToLong(slot -> slot.within(day).length().toMinutes())
+                    .sum();
+            if (minutes > seen.settings(got.user(), got.seat(), moment).limit(BookingRule.DAY_MINUTES_MAX)) {
+                found("more time than a day allows", got);
+            }
+        }
+        RuleTerms.Days days = LimitPeriod.WEEK.around(calendar.day(got.slot().start()), settings);
+        var week = new Slot(
+                calendar.begin(days.first()), calendar.begin(days.last().plusDays(1)));
+        long minutes = sharingLimit(
+                        got, BookingRule.WEEK_MINUTES_MAX, got.slot().start())
+                .filter(each -> week.contains(each.slot().start()))
+                .mapToLong(each -> counted(each).length().toMinutes())
+                .sum();
+        if (minutes > settings.limit(BookingRule.WEEK_MINUTES_MAX)) {
+            found("more time than a week allows", got);
+        }
+    }
+
+    private Stream<Slot> counted(Reservation got, BookingRule limit, Instant moment) {
+        return sharingLimit(got, limit, moment).map(this::counted);
+    }
+
+    private Slot counted(Reservation reservation) {
+        return reservation.slot().from(exemptUntil.getOrDefault(reservation.id(), Instant.MAX));
+    }
+
+    /** Returns the user's reservations under the same limit. Those from before the current settings are left out. */
+    private Stream<Reservation> sharingLimit(Reservation got, BookingRule limit, Instant moment) {
+        Optional<Scope> place = seen.state.rules().setFor(limit, seen.scope(got.user(), got.seat()), moment);
+        return place.isEmpty()
+                ? Stream.empty()
+                : seen.reservationsOf(got.user()).stream()
+                        .filter(each -> each.user().equals(got.user())
+                                && each.status().blocks()
+                                && (each.id().equals(got.id()) || each.created().isAfter(seen.settingsSince())))
+                        .filter(each -> seen.state
+                                .rules()
+                                .setFor(
+                                        limit,
+                                        seen.scope(got.user(), each.seat()),
+                                        each.slot().start())
+                                .equals(place));
+    }
+
+    private void checkReports(Step step) {
+        Deque<Instant> times = reports.computeIfAbsent(step.actor().user(), any -> new ArrayDeque<>());
+        times.add(step.time());
+        times.removeIf(step.time().minus(Duration.ofDays(1))::isAfter);
+        if (times.size() > REPORTS_MAX && !seen.facts.isExempt(step.actor().user())) {
+            seen.found(
+                    Promise.LIMITS_HOLD,
+                    "one person reports seat after seat",
+                    step.actor().user(),
+                    times);
+        }
+    }
+
+    private void checkConfirmations(Reservation room) {
+        List<UserId> guests = room.party().confirmedGuests();
+        long blocked =
+                guests.stream().filter(guest -> seen.standing(guest).blocked()).count();
+        if (blocked > 0 && guests.size() - blocked < room.party().confirmationsNeeded()) {
+            found("a blocked account confirms a room", room);
+        }
+    }
+
+    /** After a report that the seat is empty, only somebody who is there can keep it. */
+    private void checkProof(Step.Change<Reservation> change) {
+        Reservation after = change.record();
+        if (change.cause() == Cause.REPORTED_EMPTY) {
+            staysToProve.add(after.stayId());
+        } else if (after.status() == Reservation.Status.CHECKED_IN
+                && !after.isAway()
+                && staysToProve.remove(after.stayId())) {
+            boolean needsProof = Presence.of(seen.settings(
+                            after.user(), after.seat(), after.slot().start()))
+                    != Presence.NONE;
+            boolean mayBeThere = after.members().stream()
+                    .anyMatch(member -> seen.facts.isExempt(member)
+                            || seen.facts.hasUnreportedPassage(member)
+                            || seen.facts.isInside(
+                                    member, seen.seat(after.seat()).branch()));
+            if (needsProof && !mayBeThere) {
+                found("an empty seat is kept from home", after);
+            }
+        }
+    }
+
+    private void found(String what, Reservation reservation) {
+        seen.found(Promise.LIMITS_HOLD, what, reservation.user(), "reservation " + reservation.id());
+    }
+}

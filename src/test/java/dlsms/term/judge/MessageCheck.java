@@ -1,0 +1,129 @@
+package dlsms.term.judge;
+
+import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.LocalPeriod;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Checks {@link Promise#MESSAGES_ARE_TRUE}. People remember the seat and the local times of the latest message or
+ * answer about a stay, and their calendars get the same.
+ */
+final class MessageCheck {
+
+    /** The refusals that concern only a new reservation, which an undo is not. */
+    private static final Set<Refusal> NEW_RESERVATION_ONLY = EnumSet.of(
+            Refusal.TOO_SHORT,
+            Refusal.LONGER_THAN_ALLOWED,
+            Refusal.START_BETWEEN_STEPS,
+            Refusal.LENGTH_BETWEEN_STEPS,
+            Refusal.NOT_A_SLOT,
+            Refusal.NOT_OPEN_YET,
+            Refusal.DAY_NOT_OPEN_YET,
+            Refusal.ONLY_FOR_NOW,
+            Refusal.TOO_LATE_TO_RESERVE,
+            Refusal.TOO_FEW_PEOPLE,
+            Refusal.TOO_FEW_GUESTS);
+
+    private final Observations seen;
+    private final Map<UserId, Map<ReservationId, Belief>> beliefs = new TreeMap<>();
+
+    private record Belief(SeatId seat, LocalPeriod times, boolean isOpen) {}
+
+    MessageCheck(Observations seen) {
+        this.seen = seen;
+    }
+
+    void check(Step step) {
+        List<Reservation> changed = step.changes(Reservation.class).stream()
+                .map(Step.Change::record)
+                .toList();
+        changed.forEach(each -> each.members().stream().filter(step::isBy).forEach(member -> learn(member, each)));
+        step.notices()
+                .forEach(notice -> notice.reservation().ifPresent(told -> learn(notice.user(), latest(changed, told))));
+        boolean changesSettings = !step.changes(OpeningHours.class).isEmpty();
+        Stream<Reservation> shown = changesSettings
+                ? seen.state.users().stream().flatMap(user -> seen.state.reservationsOf(user.id()).stream())
+                : changed.stream().map(each -> latest(changed, each));
+        shown.filter(each -> each.slot().end().isAfter(step.time())
+                        && each.details().source().isEmpty())
+                .forEach(each -> compare(step, each));
+        if (changesSettings || !step.changes(DrawEntry.class).isEmpty()) {
+            seen.state.draws().entries().forEach(entry -> checkOpen(step, entry));
+        }
+        if (step.command() instanceof SeatCommand.Undo
+                && step.outcome() instanceof Outcome.Rejected why
+                && NEW_RESERVATION_ONLY.contains(why.refusal())) {
+            found(
+                    "the page offers an undo that is refused as a new reservation",
+                    step.actor().user(),
+                    why.refusal());
+        }
+    }
+
+    private static Reservation latest(List<Reservation> changed, Reservation one) {
+        return changed.reversed().stream()
+                .filter(each -> each.stayId().equals(one.stayId()))
+                .max(Comparator.comparing(Reservation::id))
+                .orElse(one);
+    }
+
+    private void learn(UserId user, Reservation reservation) {
+        beliefs.computeIfAbsent(user, any -> new TreeMap<>()).put(reservation.stayId(), belief(reservation));
+    }
+
+    private Belief belief(Reservation reservation) {
+        return new Belief(
+                reservation.seat(),
+                LocalPeriod.of(
+                        reservation.slot(), seen.calendar(reservation.seat()).zone()),
+                reservation.status().isOpen());
+    }
+
+    private void compare(Step step, Reservation shown) {
+        Belief truth = belief(shown);
+        for (UserId member : shown.members()) {
+            Belief belief = beliefs.getOrDefault(member, Collections.emptyMap()).get(shown.stayId());
+            boolean agrees = belief == null
+                    ? !truth.isOpen() || !member.equals(shown.user())
+                    : truth.isOpen() ? truth.equals(belief) : !belief.isOpen();
+            if (!agrees && !seen.state.accounts().orErased(member).isErased()) {
+                found(
+                        step.command() instanceof SeatCommand.SetOpeningHours
+                                ? "new opening hours or a new zone change a stay without a word"
+                                : "a stay changes without a word",
+                        member,
+                        "reservation " + shown.id());
+            }
+        }
+    }
+
+    private void checkOpen(Step step, DrawEntry entry) {
+        Slot slot = step.rest(entry.wish().slot());
+        boolean isOpen = seen.state.seats().stream()
+                .filter(seat -> seat.branch().equals(entry.area().branch()))
+                .anyMatch(seat -> seen.state.calendars().at(seat).isOpen(slot.start(), slot.end()));
+        if (entry.isActive() && !isOpen) {
+            found("the page shows a draw entry for a time that is closed", entry.user(), entry.day());
+        }
+    }
+
+    private void found(String what, UserId user, Object details) {
+        seen.found(Promise.MESSAGES_ARE_TRUE, what, user, details);
+    }
+}

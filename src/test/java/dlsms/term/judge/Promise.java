@@ -1,0 +1,17 @@
+package dlsms.term.judge;
+
+/** The promises of "What students can rely on" in docs/using/rules.md, in that order. */
+public enum Promise {
+    NO_UNFAIR_PENALTY,
+    LOSSES_COST_NOTHING,
+    LIMITS_HOLD,
+    GIVEN_SEATS_ARE_USABLE,
+    NO_SEAT_IS_WASTED,
+    EQUAL_CHANCES,
+    REQUESTS_ARE_ANSWERED,
+    MESSAGES_ARE_TRUE;
+
+    public int number() {
+        return ordinal() + 1;
+    }
+}

@@ -1,0 +1,125 @@
+package dlsms.term.judge;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.UserId;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks {@link Promise#REQUESTS_ARE_ANSWERED}. A waitlist entry needs no message when its period is over or its user
+ * has got a seat for it, and neither does a draw entry whose user was told earlier that it has stopped.
+ */
+final class RequestCheck {
+
+    private final Observations seen;
+
+    /** The local time of day at which each draw entry should start. */
+    private final Map<Integer, LocalTime> startTimes = new TreeMap<>();
+
+    RequestCheck(Observations seen) {
+        this.seen = seen;
+    }
+
+    void check(Step step) {
+        if (step.command() instanceof SeatCommand.EraseUser) {
+            return;
+        }
+        step.changes(DrawEntry.class).forEach(change -> checkDrawEntry(step, change));
+        for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
+            WaitlistEntry entry = change.record();
+            boolean isOver = entry.end().stream().anyMatch(end -> !end.isAfter(step.time()))
+                    || change.cause() == Cause.WAIT_FULFILLED
+                    || change.cause() == Cause.OFFER_TAKEN;
+            boolean ends = change.after().isEmpty() && entry.notified().isEmpty()
+                    || change.before().flatMap(WaitlistEntry::offer).isPresent()
+                            && entry.offer().isEmpty();
+            if (ends && !isOver && !step.isBy(entry.user()) && !step.tells(entry.user())) {
+                found("a waitlist entry or an offer ends without a word", entry.user(), entry.id());
+            }
+        }
+        for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
+            Reservation room = change.record();
+            if (change.before().filter(Reservation::isPending).isPresent()
+                    && !room.isPending()
+                    && !step.isBy(room.user())
+                    && !step.tells(room.user())) {
+                found("a pending room is decided without a word", room.user(), room.id());
+            }
+        }
+    }
+
+    private void checkDrawEntry(Step step, Step.Change<DrawEntry> change) {
+        DrawEntry entry = change.record();
+        Calendar calendar = seen.state.calendars().at(entry.area());
+        LocalDateTime start = calendar.local(entry.wish().slot().start());
+        if (step.command() instanceof DrawCommand.EnterDraw) {
+            startTimes.put(entry.number(), start.toLocalTime());
+            if (change.before()
+                    .filter(old -> !dayOf(old).equals(dayOf(entry))
+                            && !old.wish().slot().overlaps(entry.wish().slot()))
+                    .isPresent()) {
+                found("a draw entry deletes the one for another day", entry.user(), entry.day());
+            }
+        } else if (step.command() instanceof SeatCommand.SetOpeningHours hours
+                && hours.usual().isPresent()) {
+            startTimes.remove(entry.number()); // the time zone may have changed
+        } else if (change.after().isEmpty()) {
+            if (entry.isActive() && !step.isBy(entry.user()) && !step.tells(entry.user())) {
+                found("a draw entry ends without a word", entry.user(), entry.day());
+            }
+        } else if (change.cause() == Cause.DRAW_ENTERED
+                && !change.before()
+                        .orElseThrow()
+                        .wish()
+                        .slot()
+                        .overlaps(entry.wish().slot())) {
+            checkRepetition(step, change.before().orElseThrow(), entry, calendar);
+        }
+    }
+
+    private void checkRepetition(Step step, DrawEntry before, DrawEntry next, Calendar calendar) {
+        UserId user = next.user();
+        if (!next.weekdays().contains(dayOf(next).getDayOfWeek())) {
+            found("a repeating entry returns on another weekday", user, dayOf(next));
+        }
+        boolean skips = dayOf(before)
+                .plusDays(1)
+                .datesUntil(
+                        dayOf(next).isAfter(dayOf(before))
+                                ? dayOf(next)
+                                : dayOf(before).plusDays(1))
+                .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek())
+                        && seen.state.draws().entriesOf(user).stream()
+                                .noneMatch(other -> dayOf(other).equals(day)));
+        if (skips && !step.tells(user, PersonalNotice.Kind.DRAW_SKIPPED)) {
+            found("a repeating entry skips a day without a word", user, dayOf(next));
+        }
+        LocalTime wanted = startTimes.get(next.number());
+        LocalDate date = calendar.day(next.wish().slot().start());
+        if (wanted != null
+                && !calendar.zone()
+                        .instant(date.atTime(wanted))
+                        .equals(next.wish().slot().start())) {
+            found("a repeating entry drifts to another time", user, next.wish().slot());
+        }
+    }
+
+    private LocalDate dayOf(DrawEntry entry) {
+        Calendar calendar = seen.state.calendars().at(entry.area());
+        return calendar.openingDay(entry.requestedSlot(calendar.zone()).start());
+    }
+
+    private void found(String what, UserId user, Object details) {
+        seen.found(Promise.REQUESTS_ARE_ANSWERED, what, user, details);
+    }
+}

@@ -1,0 +1,161 @@
+package dlsms.term.judge;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatNeeds;
+import dlsms.core.seat.SeatPreference;
+import dlsms.core.seat.SeatWish;
+import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.value.UserId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Checks {@link Promise#EQUAL_CHANCES} in the daily draw. Each party's wins are compared with those of the parties that
+ * entered the same draws for the same period and kind of seat.
+ */
+public final class Shares {
+
+    /** The standard deviations that chance explains. More occur less than once in a million comparisons. */
+    private static final double DEVIATIONS_MAX = 5;
+
+    private final Observations seen;
+    private final SortedMap<String, Share> shares = new TreeMap<>();
+
+    /** A party's results in the draws that not all of its rivals won or lost. */
+    public record Share(
+            UserId user, boolean needsAccessibleDesk, int draws, int wins, double expectedWins, double variance) {
+
+        Share plus(boolean hasWon, double chance) {
+            return new Share(
+                    user,
+                    needsAccessibleDesk,
+                    draws + 1,
+                    wins + (hasWon ? 1 : 0),
+                    expectedWins + chance,
+                    variance + chance * (1 - chance));
+        }
+    }
+
+    Shares(Observations seen) {
+        this.seen = seen;
+    }
+
+    public Collection<Share> all() {
+        return shares.values();
+    }
+
+    void check(Step step) {
+        if (step.command() instanceof DrawCommand.ServeDraw) {
+            List<Step.Change<DrawEntry>> results = step.changes(DrawEntry.class).stream()
+                    .filter(change -> change.cause() == Cause.DRAW_WON || change.cause() == Cause.DRAW_LOST)
+                    .filter(change -> isComparable(step, change))
+                    .toList();
+            results.stream()
+                    .collect(Collectors.groupingBy(
+                            change -> rivals(change.record().wish()), TreeMap::new, Collectors.toList()))
+                    .values()
+                    .forEach(this::compare);
+            checkRooms(step);
+        }
+    }
+
+    /** Entries are comparable if they accept the whole branch, and a seat that they could use was in the draw. */
+    private boolean isComparable(Step step, Step.Change<DrawEntry> change) {
+        SeatWish wish = change.record().wish();
+        SeatPreference only = wish.preferences().getFirst();
+        var needs = new SeatNeeds(only.features(), wish.party().people(), true);
+        return wish.preferences().size() == 1
+                && only.place().area().isEmpty()
+                && !only.features().contains(Seat.POWER)
+                && step.changes(Reservation.class).stream()
+                        .anyMatch(won -> won.record().slot().overlaps(wish.slot())
+                                && needs.areMetBy(seen.seat(won.record().seat())));
+    }
+
+    private String rivals(SeatWish wish) {
+        return wish.slot() + " " + wish.party().people() + " "
+                + seen.standing(wish.user()).group();
+    }
+
+    private static SortedSet<UserId> party(SeatWish wish) {
+        var party = new TreeSet<>(List.of(wish.user()));
+        wish.party().guests().forEach(guest -> party.add(guest.user()));
+        return party;
+    }
+
+    private void compare(List<Step.Change<DrawEntry>> rivals) {
+        Map<String, List<Step.Change<DrawEntry>>> parties = rivals.stream()
+                .collect(Collectors.groupingBy(
+                        change -> party(change.record().wish()).toString(), TreeMap::new, Collectors.toList()));
+        List<List<Step.Change<DrawEntry>>> others = parties.values().stream()
+                .filter(entries -> !needsAccessibleDesk(entries))
+                .toList();
+        double chance = (double) others.stream().filter(Shares::hasWon).count() / others.size();
+        if (chance > 0 && chance < 1) {
+            parties.forEach((party, entries) -> {
+                boolean needs = needsAccessibleDesk(entries);
+                var none = new Share(entries.getFirst().record().user(), needs, 0, 0, 0, 0);
+                shares.put(
+                        party + needs, shares.getOrDefault(party + needs, none).plus(hasWon(entries), chance));
+            });
+        }
+    }
+
+    private static boolean hasWon(List<Step.Change<DrawEntry>> entries) {
+        return entries.stream().anyMatch(change -> change.cause() == Cause.DRAW_WON);
+    }
+
+    private static boolean needsAccessibleDesk(List<Step.Change<DrawEntry>> entries) {
+        return entries.getFirst()
+                .record()
+                .wish()
+                .preferences()
+                .getFirst()
+                .features()
+                .contains(SeatFeature.ACCESSIBLE.field());
+    }
+
+    private void checkRooms(Step step) {
+        List<Reservation> rooms = step.changes(Reservation.class).stream()
+                .map(Step.Change::record)
+                .filter(room -> !room.party().guests().isEmpty())
+                .toList();
+        for (Reservation one : rooms) {
+            if (rooms.stream()
+                    .anyMatch(other -> other.slot().overlaps(one.slot())
+                            && one.party().guest(other.user()).isPresent()
+                            && other.party().guest(one.user()).isPresent())) {
+                seen.found(
+                        Promise.EQUAL_CHANCES,
+                        "one party wins two rooms for the same time",
+                        one.user(),
+                        "reservation " + one.id());
+            }
+        }
+    }
+
+    void conclude() {
+        for (Share share : shares.values()) {
+            double excess = (share.wins() - share.expectedWins()) / Math.sqrt(share.variance() + 1);
+            if (excess < -DEVIATIONS_MAX || excess > DEVIATIONS_MAX && !share.needsAccessibleDesk()) {
+                seen.found(
+                        Promise.EQUAL_CHANCES,
+                        share.needsAccessibleDesk()
+                                ? "needing an accessible desk lowers the share of wins"
+                                : "equal entries win unequally often",
+                        share.user(),
+                        share);
+            }
+        }
+    }
+}
