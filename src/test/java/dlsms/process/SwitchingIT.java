@@ -28,6 +28,9 @@ class SwitchingIT {
     private static final Path GUIDE = Path.of("docs/using/switching.md");
     private static final Pattern COMMANDS = Pattern.compile("(?s)```\n(.*?)```");
 
+    /** The large rehearsal takes about ten minutes while another test class shares the machine. */
+    private static final Duration SECTION_TIME_MAX = Duration.ofMinutes(30);
+
     @TempDir
     private Path folder;
 
@@ -39,7 +42,7 @@ class SwitchingIT {
     }
 
     @Test
-    @Timeout(1_800)
+    @Timeout(3_600)
     void largeLibrarySwitches() throws IOException {
         followGuide(5, 300, 200_000);
     }
@@ -83,8 +86,8 @@ class SwitchingIT {
     }
 
     private String shell(String commands) {
-        Tool.Result result =
-                Tool.run("/bin/sh", List.of("-ec", "cd \"$0\"\n" + commands, folder.toString()), variables);
+        Tool.Result result = Tool.run(
+                "/bin/sh", List.of("-ec", "cd \"$0\"\n" + commands, folder.toString()), variables, SECTION_TIME_MAX);
         assertThat(result.exitCode()).as(result::output).isZero();
         return result.output();
     }

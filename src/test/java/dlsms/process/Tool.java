@@ -27,6 +27,11 @@ public final class Tool {
 
     /** @param variables environment variables added to those of this process */
     public static Result run(String program, List<String> arguments, Map<String, String> variables) {
+        return run(program, arguments, variables, ENDS_WITHIN);
+    }
+
+    /** @param limit the time after which the program is killed */
+    static Result run(String program, List<String> arguments, Map<String, String> variables, Duration limit) {
         var command = new ArrayList<String>();
         command.add(Path.of(program).toAbsolutePath().toString());
         command.addAll(arguments);
@@ -36,10 +41,10 @@ public final class Tool {
             var process = builder.start();
             process.getOutputStream().close();
             var output = CompletableFuture.supplyAsync(() -> readAll(process), Thread::startVirtualThread);
-            if (!endsInTime(process)) {
+            if (!endsInTime(process, limit)) {
                 process.destroyForcibly().waitFor();
-                throw new IllegalStateException(
-                        command + " did not end within " + ENDS_WITHIN + ", and said: " + output.join());
+                throw new IllegalStateException(command + " did not end within " + limit + ", and said: "
+                        + output.exceptionally(Throwable::toString).join());
             }
             return new Result(process.exitValue(), output.join());
         } catch (IOException e) {
@@ -50,9 +55,9 @@ public final class Tool {
         }
     }
 
-    private static boolean endsInTime(Process process) throws InterruptedException {
+    private static boolean endsInTime(Process process, Duration limit) throws InterruptedException {
         try {
-            return process.waitFor(ENDS_WITHIN.toSeconds(), TimeUnit.SECONDS);
+            return process.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             process.destroyForcibly(); // the test has stopped waiting for it
             throw e;
