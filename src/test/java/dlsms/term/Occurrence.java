@@ -10,9 +10,11 @@ import java.util.function.Consumer;
  */
 record Occurrence(String name, double perWeek, Consumer<Dice> happen) implements Participant {
 
+    private static final long STEPS_PER_WEEK = Duration.ofDays(7).dividedBy(SimulatedTerm.STEP);
+
     @Override
     public void act(Dice dice) {
-        if (dice.percent(100 * perWeek / Duration.ofDays(7).dividedBy(SimulatedTerm.STEP))) {
+        if (dice.percent(100 * perWeek / STEPS_PER_WEEK)) {
             happen.accept(dice);
         }
     }

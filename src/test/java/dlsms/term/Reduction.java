@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Reduces a term with a finding to the fewest days and participants that still show that kind of finding. */
 final class Reduction {
 
-    private static final int STORY_LINES_MAX = 60;
+    private static final int STORY_LINES_MAX = 30;
 
     private final String kind;
     private SimulatedTerm shortest;
@@ -85,7 +85,8 @@ final class Reduction {
                 "The rules at the end:",
                 settings,
                 "",
-                shortest.story.until(finding.time(), STORY_LINES_MAX),
+                "What happened, with times in UTC:",
+                shortest.story.about(finding.user(), finding.time(), STORY_LINES_MAX),
                 "",
                 "BROKEN: %s; %s; %s".formatted(kind, shortest.story.name(finding.user()), finding.details()),
                 "again: bin/simulate --term --seed %d --level %d"

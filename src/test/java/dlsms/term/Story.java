@@ -23,12 +23,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** What happened in a term, kept so that it can be told when a promise is broken. */
 final class Story {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("EEE dd MMM HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final int LAST_LINES = 6;
 
     private final List<Person> people;
     private final List<Line> lines = new ArrayList<>();
@@ -106,14 +109,19 @@ final class Story {
         return user.value() == 0 ? "the library" : people.get(user.value() - 1).name() + " (" + user + ")";
     }
 
-    /** Returns the last lines up to a moment. Times are in UTC. */
-    String until(Instant moment, int linesMax) {
-        List<Line> told =
-                lines.stream().filter(line -> !line.time().isAfter(moment)).toList();
-        return told.stream()
-                .skip(Math.max(0, told.size() - linesMax))
+    /** Returns the last lines up to a moment that concern a user, and the very last ones whoever they concern. */
+    String about(UserId user, Instant moment, int linesMax) {
+        List<String> all = lines.stream()
+                .filter(line -> !line.time().isAfter(moment))
                 .map(line -> TIME.format(line.time()) + "  " + name(line.subject()) + ": "
                         + line.text().get())
-                .collect(Collectors.joining("\n"));
+                .toList();
+        List<String> told = IntStream.range(0, all.size())
+                .filter(at -> at >= all.size() - LAST_LINES
+                        || all.get(at).contains(name(user))
+                        || all.get(at).contains("user " + user + " "))
+                .mapToObj(all::get)
+                .toList();
+        return told.stream().skip(Math.max(0, told.size() - linesMax)).collect(Collectors.joining("\n"));
     }
 }

@@ -157,7 +157,11 @@ final class ArrivalRules {
                 known(context, command));
         var done = new DoneSoFar();
         if (latest.entered() && latest.branch().equals(command.passage().branch())) {
-            return arrived(context, arrival, done);
+            // The later entry has already checked in what is open.
+            List<Reservation> released = arrival.known().stream()
+                    .filter(each -> !each.status().isOpen())
+                    .toList();
+            return arrived(context, new Arrival(command.user(), Proof.GATE, arrival.time(), released), done);
         }
         Instant left = context.notAfterNow(latest.time());
         List<SeatEvent> events = new ArrayList<>();

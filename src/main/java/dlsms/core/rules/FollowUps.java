@@ -87,7 +87,13 @@ final class FollowUps {
             return;
         }
         AccountHistory history = user.get().standing().history();
-        DrawPriority settled = history.drawPriority().settled(over.stayId(), wasTakenAway(cause, over));
+        boolean isReturned = wasTakenAway(cause, over);
+        if (!isReturned
+                && over.checkedIn().isEmpty()
+                && over.details().stay().resumableUntil().isPresent()) {
+            return; // the user may undo the cancellation
+        }
+        DrawPriority settled = history.drawPriority().settled(over.stayId(), isReturned);
         if (!settled.equals(history.drawPriority())) {
             apply(SeatEvent.Changed.updated(
                     Cause.DRAW_LOSSES_COUNTED, user.get(), user.get().with(history.with(settled))));

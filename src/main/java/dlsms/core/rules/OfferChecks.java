@@ -54,6 +54,7 @@ final class OfferChecks {
                                 own,
                                 isUpcoming(context, own) ? wanted.around(own.slot()) : context.rest(own.slot())))
                         .filter(move -> isWithinLimits(context, seat, move.after(offered)))
+                        .filter(move -> !context.has(Behaviour.ONE_SEAT_CHOOSER) || mayMove(context, seat, move))
                         .isPresent();
     }
 
@@ -83,6 +84,18 @@ final class OfferChecks {
                                 Optional.empty(),
                                 Optional.of(slot.around(own.slot())).filter(any -> isUpcoming(context, own))))
                 : Optional.empty();
+    }
+
+    /** Returns whether the rules allow the move itself, whose period may differ from the one that the user waits for. */
+    private static boolean mayMove(RuleContext context, Seat seat, SeatRequest offer) {
+        Reservation own = offer.instead().orElseThrow();
+        boolean changesTime = isUpcoming(context, own) && !offer.slot().equals(own.slot());
+        return isWithinLimits(
+                        context,
+                        seat,
+                        SeatRequest.insteadOf(
+                                changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE, own, offer.slot()))
+                && (!changesTime || DeadlineRules.tooLateToCancel(context, own).isEmpty());
     }
 
     private static boolean isWithinLimits(RuleContext context, Seat seat, SeatRequest request) {

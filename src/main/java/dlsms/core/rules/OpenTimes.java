@@ -9,7 +9,9 @@ import dlsms.core.seat.state.Calendars;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +26,8 @@ final class OpenTimes {
     private final Calendars calendars;
     private final Map<SeatId, Seat> changedSeats;
     private final Map<Question, Optional<Slot>> answers = new LinkedHashMap<>();
+
+    private final Map<BitSet, Collection<List<Seat>>> areas = new LinkedHashMap<>();
 
     private record Question(BitSet seats, String group, Slot slot) {}
 
@@ -62,25 +66,41 @@ final class OpenTimes {
 
     private Optional<Slot> search(BitSet seats, UserId user, Slot slot) {
         Slot rest = context.rest(slot);
-        Map<Scope, List<Slot>> byArea = new TreeMap<>();
         Optional<Slot> best = Optional.empty();
-        for (int number = seats.nextSetBit(0); number >= 0; number = seats.nextSetBit(number + 1)) {
-            Seat seat = changedSeats.getOrDefault(
-                    new SeatId(number), context.state().seatIndex().seat(number));
-            List<Slot> hours = seat.details().retired()
-                    ? List.of()
-                    : byArea.computeIfAbsent(Scope.of(seat), area -> openHours(seat, user, rest));
-            for (Slot part : Displacement.unblockedParts(seat, hours)) {
-                if (part.equals(rest)) {
-                    return Optional.of(rest);
-                }
-                if (part.length().compareTo(Displacement.USABLE_MIN) >= 0
-                        && best.stream().allMatch(known -> part.micros() > known.micros())) {
-                    best = Optional.of(part);
+        for (List<Seat> area : areas.computeIfAbsent(seats, this::byArea)) {
+            List<Slot> hours = openHours(area.getFirst(), user, rest);
+            for (Seat seat : hours.isEmpty() ? List.<Seat>of() : area) {
+                for (Slot part : Displacement.unblockedParts(seat, hours)) {
+                    if (part.equals(rest)) {
+                        return Optional.of(rest);
+                    }
+                    if (part.length().compareTo(Displacement.USABLE_MIN) >= 0
+                            && best.stream().allMatch(known -> part.micros() > known.micros())) {
+                        best = Optional.of(part);
+                    }
                 }
             }
         }
         return best;
+    }
+
+    /** Groups the seats that are not retired by area. A seat without closures and loans stands for its whole area. */
+    private Collection<List<Seat>> byArea(BitSet numbers) {
+        Map<Scope, List<Seat>> byArea = new TreeMap<>();
+        context.state()
+                .seatIndex()
+                .seats(numbers)
+                .map(seat -> changedSeats.getOrDefault(seat.id(), seat))
+                .filter(seat -> !seat.details().retired())
+                .forEach(seat -> byArea.computeIfAbsent(Scope.of(seat), area -> new ArrayList<>())
+                        .add(seat));
+        byArea.replaceAll((area, seats) -> seats.stream()
+                .filter(seat -> seat.details().closings().isEmpty()
+                        && seat.details().lent().isEmpty())
+                .findFirst()
+                .map(List::of)
+                .orElse(seats));
+        return byArea.values();
     }
 
     private List<Slot> openHours(Seat seat, UserId user, Slot slot) {

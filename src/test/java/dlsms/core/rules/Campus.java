@@ -2,15 +2,22 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatPreference;
+import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
@@ -21,6 +28,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -113,6 +121,56 @@ final class Campus {
         waitsUntil(slot.start());
         accepted(student.checksIn(made));
         waitsUntil(slot.end());
+    }
+
+    /** Advances the clock to the next draw, and serves it. */
+    void draws() {
+        library.waitUntil(Collections.max(
+                List.of(library.now(), library.state.draws().nextDue().orElseThrow())));
+        while (library.state.draws().isDue(library.now())) {
+            library.does(new DrawCommand.ServeDraw(library.events.size()));
+        }
+    }
+
+    /** Reports a passage through a gate of the main branch. */
+    Outcome passes(Student student, boolean enters, String time) {
+        List<ReservationId> recent = library.reservations().stream()
+                .filter(each -> each.user().equals(student.id()))
+                .map(Reservation::id)
+                .toList();
+        return library.does(
+                new PresenceCommand.PassGate(student.id(), new Passage("Main", at(time), 0, enters), recent));
+    }
+
+    /** Imports an open reservation from another system. */
+    Reservation imports(Student student, SeatId seat, Slot slot) {
+        var row = new ImportReservations.Row(
+                student.id(),
+                seat,
+                slot,
+                Reservation.Status.CONFIRMED,
+                library.now(),
+                Optional.empty(),
+                Optional.of("7"),
+                ImportReservations.Extras.NONE);
+        library.does(
+                new ImportReservations(List.of(row), library.state.lastIds().reservation()));
+        return library.reservations().getLast();
+    }
+
+    /** Returns the student's open reservations. */
+    List<Reservation> open(Student student) {
+        return library.state.reservationsOf(student.id()).stream()
+                .filter(each -> each.status().isOpen())
+                .toList();
+    }
+
+    /** Returns the causes of all changes so far, in order. */
+    List<Cause> causes() {
+        return library.events.stream()
+                .flatMap(event -> event.changed().stream())
+                .map(SeatEvent.Changed::cause)
+                .toList();
     }
 
     Reservation.Status status(Reservation reservation) {

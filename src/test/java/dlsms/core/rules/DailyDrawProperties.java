@@ -187,7 +187,7 @@ class DailyDrawProperties {
 
     @Example
     void randomWalksCoverEveryCause() {
-        assertThat(LongStream.range(0, 20)
+        assertThat(LongStream.range(0, 60)
                         .mapToObj(seed ->
                                 walk(seed, (library, request) -> library.does(request.actor(), request.command())))
                         .flatMap(DailyDrawProperties::changes)

@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import static dlsms.core.rules.Library.hour;
 import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.minutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.SpecialDay;
@@ -102,7 +103,7 @@ class HopelessWaitsTest {
         for (int seat = 1; seat <= 3; seat++) {
             library.reserved(1, seat, hours(1, 3));
         }
-        waits(2, Optional.empty(), Optional.of(hours(2, 4)), "");
+        waits(2, Optional.empty(), Optional.of(minutes(170, 240)), "");
         paint(FIRST);
         paint(new SeatId(3));
         assertThat(keepTheirPlace())

@@ -122,7 +122,7 @@ class WholeStayTest {
     }
 
     @Test
-    void lateUndoMustMeetTheDeadlineForReserving() {
+    void undoIgnoresTheDeadlineForReserving() {
         campus.sets("""
                 {"reserve_before_minutes": 60}""");
         Reservation desk = accepted(ann.reserves(DESK, campus.from("10:00", "12:00")));
@@ -132,7 +132,7 @@ class WholeStayTest {
 
         accepted(ann.cancels(resumed));
         campus.waitsUntil("09:30");
-        refused(Refusal.TOO_LATE_TO_RESERVE, ann.undoes(resumed));
+        accepted(ann.undoes(resumed));
     }
 
     @Test

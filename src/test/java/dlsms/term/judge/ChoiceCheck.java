@@ -111,13 +111,15 @@ final class ChoiceCheck {
         String how = given.details().origin().isPresent()
                 ? "a move gives"
                 : step.command() instanceof SeatCommand.ReserveAny ? "any seat gives" : "the draw gives";
+        // Some seats may be refused for a start in the past, and others not, if they were in use until recently.
+        boolean couldSpare = given.slot().start().isAfter(step.time().minusSeconds(60));
         checkSeat(
                 how,
                 given.user(),
                 seen.seat(given.seat()),
                 step.rest(given.slot()),
                 new SeatNeeds(features, given.party().people(), true),
-                true);
+                couldSpare);
         if (step.command() instanceof DrawCommand.ServeDraw
                 && given.slot().start().isBefore(step.time())) {
             found("the draw gives a seat whose start has passed", given.user(), given.id());

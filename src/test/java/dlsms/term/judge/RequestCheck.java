@@ -14,6 +14,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks {@link Promise#REQUESTS_ARE_ANSWERED}. A waitlist entry needs no message when its period is over or its user
@@ -98,9 +99,7 @@ final class RequestCheck {
                         dayOf(next).isAfter(dayOf(before))
                                 ? dayOf(next)
                                 : dayOf(before).plusDays(1))
-                .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek())
-                        && seen.state.draws().entriesOf(user).stream()
-                                .noneMatch(other -> dayOf(other).equals(day)));
+                .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek()) && !hasEntry(step, user, day));
         if (skips && !step.tells(user, PersonalNotice.Kind.DRAW_SKIPPED)) {
             found("a repeating entry skips a day without a word", user, dayOf(next));
         }
@@ -112,6 +111,13 @@ final class RequestCheck {
                         .equals(next.wish().slot().start())) {
             found("a repeating entry drifts to another time", user, next.wish().slot());
         }
+    }
+
+    private boolean hasEntry(Step step, UserId user, LocalDate day) {
+        return Stream.concat(
+                        seen.state.draws().entriesOf(user).stream(),
+                        step.changes(DrawEntry.class).stream().flatMap(change -> change.before().stream()))
+                .anyMatch(entry -> entry.user().equals(user) && dayOf(entry).equals(day));
     }
 
     private LocalDate dayOf(DrawEntry entry) {

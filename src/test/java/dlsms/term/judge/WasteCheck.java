@@ -40,7 +40,8 @@ final class WasteCheck {
                         .forEach(freed -> checkSeat(step, before.seat(), freed));
             });
         }
-        step.changes(Seat.class)
+        step.changes(Seat.class).stream()
+                .filter(change -> !change.before().equals(change.after()))
                 .forEach(change -> checkSeat(step, change.record().id(), new Slot(step.time(), Instant.MAX)));
         for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
             change.before()

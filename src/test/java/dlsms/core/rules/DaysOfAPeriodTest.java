@@ -1,0 +1,101 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.anyIn;
+import static dlsms.core.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Slot;
+import dlsms.feature.settings.TimeZones;
+import java.time.DayOfWeek;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Checks periods that touch several days. */
+class DaysOfAPeriodTest {
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Student ann = campus.ann;
+
+    @Test
+    void everyDayDecidesWhoMayReserve() {
+        campus.sets(
+                "[{check_in_late_minutes: 15}, {first_day: '2026-03-03', last_day: '2026-03-20', groups_only: 'student'}]");
+
+        refused(Refusal.ONLY_FOR_GROUPS, ann.reserves(DESK, campus.from("23:59", "20:00")));
+        campus.waitsUntil("2026-03-03 09:00");
+        refused(Refusal.ONLY_FOR_GROUPS, ann.reserves(DESK, campus.from("2026-03-02 23:59", "20:00")));
+    }
+
+    @Test
+    void everyDayMustBeReleased() {
+        campus.sets(
+                "{first_day: '2026-03-04', last_day: '2026-03-20', ahead_days_max: 1, ahead_from: '18:00', daily_draw: true}");
+
+        assertThat(refused(Refusal.DAY_NOT_OPEN_YET, ann.reserves(DESK, campus.from("2026-03-03 23:59", "20:00")))
+                        .possibleFrom())
+                .contains(campus.at("2026-03-03 18:00"));
+    }
+
+    @Test
+    void startBeforeTodayClaimsNothingOfYesterday() {
+        campus.sets("{check_in_late_minutes: 15}");
+
+        assertThat(accepted(ann.reserves(DESK, campus.from("2026-03-01 23:59", "12:00")))
+                        .slot())
+                .isEqualTo(campus.from("00:00", "12:00"));
+    }
+
+    @Test
+    void eveningEntryLeavesTheNextDaysEntry() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        ann.enters(campus.from("2026-03-05 09:00", "17:00"), anyIn(""));
+
+        ann.enters(campus.from("2026-03-04 20:00", "01:00"), anyIn(""));
+        campus.draws();
+
+        assertThat(campus.open(ann)).hasSize(2);
+    }
+
+    @Test
+    void overnightEntryRepeatsAfterAWeek() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        ann.does(new DrawCommand.EnterDraw(
+                ann.wish(campus.from("2026-03-03 20:00", "02:00"), anyIn("")), List.of(DayOfWeek.TUESDAY)));
+
+        campus.draws();
+
+        assertThat(nextPeriod()).isEqualTo(campus.from("2026-03-10 20:00", "02:00"));
+    }
+
+    @Test
+    void repeatingEntryReturnsToItsTimeAfterTheClocksChange() {
+        var berlin = new SeatCommand.UsualHours(TimeZones.table("Europe/Berlin", library.now()), new TreeMap<>());
+        library.does(new SeatCommand.SetOpeningHours(
+                Scope.ALL, Optional.of(berlin), new TreeMap<>(), new TreeSet<>(), false));
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        campus.waitsUntil("2026-03-27 08:00");
+        ann.does(new DrawCommand.EnterDraw(
+                ann.wish(campus.from("2026-03-28 01:30", "05:00"), anyIn("")), List.of(DayOfWeek.values())));
+
+        campus.draws();
+        assertThat(nextPeriod())
+                .as("03:30, because 02:30 is skipped")
+                .isEqualTo(campus.from("2026-03-29 01:30", "04:00"));
+        campus.draws();
+        assertThat(nextPeriod()).as("02:30 again").isEqualTo(campus.from("2026-03-30 00:30", "04:00"));
+    }
+
+    private Slot nextPeriod() {
+        return library.state.draws().entriesOf(ann.id()).getFirst().wish().slot();
+    }
+}

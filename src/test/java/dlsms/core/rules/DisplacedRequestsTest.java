@@ -1,0 +1,169 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Campus.DOCTORAL_DESK;
+import static dlsms.core.rules.Campus.OTHER_TABLE;
+import static dlsms.core.rules.Campus.TABLE;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.anyIn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.DrawPriority;
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Slot;
+import dlsms.feature.settings.TimeZones;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that closures, outages and time zones treat requests as they treat reservations. */
+class DisplacedRequestsTest {
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private final Student cem = campus.cem;
+
+    private final Slot tuesday = campus.from("2026-03-03 09:00", "18:00");
+
+    @Test
+    void drawEntryIsCutToAShortDayAndGrowsBack() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', minutes_min: 480}");
+        ann.enters(tuesday, anyIn(""));
+
+        opens("2026-03-03", OpenSpan.of(480, 720));
+        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-03 09:00", "12:00"));
+        opens("2026-03-03", OpenSpan.of(480, 960));
+        campus.draws();
+
+        assertThat(campus.causes()).filteredOn(Cause.DRAW_CHANGED::equals).hasSize(2);
+        assertThat(campus.open(ann).getFirst().slot()).isEqualTo(campus.from("2026-03-03 09:00", "16:00"));
+    }
+
+    @Test
+    void closedDayEndsAnEntryAndMovesARepeatingOne() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        ben.enters(tuesday, anyIn(""));
+        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(DayOfWeek.values())));
+
+        opens("2026-03-03");
+
+        assertThat(campus.causes()).filteredOn(Cause.DRAW_SKIPPED::equals).hasSize(2);
+        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-04 09:00", "18:00"));
+    }
+
+    @Test
+    void repeatingEntryTellsOfClosedAndShortDays() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        opens("2026-03-04");
+        opens("2026-03-05", OpenSpan.of(480, 720));
+        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(DayOfWeek.values())));
+
+        campus.draws();
+        assertThat(campus.causes()).containsSubsequence(Cause.DRAW_WON, Cause.DRAW_SKIPPED, Cause.DRAW_CHANGED);
+        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-05 09:00", "12:00"));
+        campus.draws();
+        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-06 09:00", "18:00"));
+    }
+
+    @Test
+    void seatFromADelayedDrawCanBeMissedWithoutPenalty() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', no_shows_max: 1}");
+        ann.enters(tuesday, anyIn(""));
+
+        library.waitUntil(campus.at("2026-03-03 10:00"));
+        campus.draws();
+        assertThat(campus.open(ann).getFirst().slot()).isEqualTo(campus.from("10:00", "18:00"));
+        campus.waitsUntil("10:15");
+
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void winThatTheLibraryCancelsReturnsItsPriority() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        User user = library.state.user(ann.id()).orElseThrow();
+        library.state.restore(user.with(user.standing().history().with(new DrawPriority(3, 0, List.of()))));
+        ann.enters(tuesday, anyIn(""));
+        campus.draws();
+        accepted(ann.undoes(accepted(ann.cancels(campus.open(ann).getFirst()))));
+        assertThat(ann.standing().history().drawLosses()).isZero();
+
+        opens("2026-03-03");
+
+        assertThat(ann.standing().history().drawPriority()).isEqualTo(new DrawPriority(3, 0, List.of()));
+    }
+
+    @Test
+    void waitlistEntryIsCutToAShortDay() {
+        accepted(ben.reserves(DOCTORAL_DESK, tuesday));
+        ann.reservesAny(tuesday, anyIn("Doctoral"));
+
+        opens("2026-03-03", OpenSpan.of(480, 720));
+
+        assertThat(campus.causes()).contains(Cause.WAIT_CHANGED).doesNotContain(Cause.WAIT_HOPELESS);
+        assertThat(library.waitlist().getFirst().span()).contains(campus.from("2026-03-03 09:00", "12:00"));
+    }
+
+    @Test
+    void offerThatStaffOverrideWaitsAgainInItsPosition() {
+        campus.sets("{hold_minutes: 10}");
+        Reservation bens = accepted(ben.reserves(OTHER_TABLE, tuesday));
+        Stream.of(ann, cem)
+                .forEach(each -> each.does(new SeatCommand.JoinWaitlist(
+                        each.id(),
+                        Optional.empty(),
+                        "Main",
+                        Optional.of(tuesday.start()),
+                        Optional.of(tuesday.end()),
+                        "Groups")));
+
+        library.reserved(campus.dana.id().value(), TABLE.value(), tuesday);
+        accepted(ben.cancels(bens));
+
+        assertThat(library.waitlist())
+                .extracting(entry -> entry.offer().map(Offer::seat))
+                .containsExactly(Optional.of(OTHER_TABLE), Optional.empty());
+    }
+
+    @Test
+    void newTimeZoneIsAnnouncedForReservationsAndRequests() {
+        accepted(ben.reserves(DOCTORAL_DESK, tuesday));
+        cem.reservesAny(tuesday, anyIn("Doctoral"));
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        ann.enters(tuesday, anyIn(""));
+
+        var zone = new SeatCommand.UsualHours(TimeZones.table("America/New_York", library.now()), new TreeMap<>());
+        library.does(
+                new SeatCommand.SetOpeningHours(Scope.ALL, Optional.of(zone), new TreeMap<>(), new TreeSet<>(), false));
+
+        assertThat(campus.causes()).contains(Cause.TIME_ZONE_CHANGED, Cause.WAIT_CHANGED, Cause.DRAW_CHANGED);
+        assertThat(campus.open(ben).getFirst().slot()).isEqualTo(tuesday);
+    }
+
+    private DrawEntry entry() {
+        assertThat(library.state.draws().size()).isOne();
+        return library.state.draws().entriesOf(ann.id()).getFirst();
+    }
+
+    private void opens(String day, OpenSpan... open) {
+        var days = new TreeMap<>(Map.of(LocalDate.parse(day), new SpecialDay(List.of(open), "Staff meeting")));
+        library.does(new SeatCommand.SetOpeningHours(Scope.ALL, Optional.empty(), days, new TreeSet<>(), true));
+    }
+}

@@ -1,0 +1,135 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.OTHER_DESK;
+import static dlsms.core.rules.Campus.ROOM;
+import static dlsms.core.rules.Campus.TABLE;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatSchedule;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that presence belongs to the party and the place. */
+class PartyPresenceTest {
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private final Student cem = campus.cem;
+
+    @Test
+    void roomStaysInUseUntilTheLastMemberLeaves() {
+        campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
+        Reservation room = meeting("09:00", "12:00");
+        campus.passes(ben, true, "08:00");
+        campus.waitsUntil("09:00");
+        assertThat(campus.status(room)).as("checked in by a guest's entry").isEqualTo(Reservation.Status.CHECKED_IN);
+        campus.passes(ann, true, "09:00");
+        campus.waitsUntil("09:30");
+        campus.passes(ann, false, "09:30");
+        campus.waitsUntil("11:00");
+        assertThat(campus.open(ann)).singleElement().matches(each -> !each.isAway());
+
+        campus.passes(ben, false, "11:00");
+
+        assertThat(campus.open(ann).getFirst().checkInDeadline()).contains(campus.at("11:15"));
+    }
+
+    @Test
+    void guestWhoCheckedInKeepsTheRoomDuringTheHostsBreak() {
+        campus.sets("{away_minutes: 15}");
+        Reservation room = meeting("08:00", "12:00");
+        accepted(ann.checksIn(room));
+        accepted(ben.checksIn(room));
+
+        assertThat(accepted(ann.stepsAway(room)).isAway()).isFalse();
+        assertThat(accepted(ann.checksOut(room)).party().present())
+                .as("who was there is not kept")
+                .isEmpty();
+    }
+
+    @Test
+    void groupThatStaysIsCheckedInForItsNextReservation() {
+        Reservation first = meeting("08:00", "10:00");
+        Reservation second = meeting("10:00", "12:00");
+        Reservation others = accepted(cem.reservesFor(2, ROOM, campus.from("12:00", "13:00")));
+        accepted(ben.checksIn(first));
+
+        campus.waitsUntil("10:00");
+        assertThat(campus.status(second)).isEqualTo(Reservation.Status.CHECKED_IN);
+        campus.waitsUntil("12:00");
+        assertThat(campus.status(others)).isEqualTo(Reservation.Status.CONFIRMED);
+    }
+
+    @Test
+    void entryCountsAlthoughItIsReportedAfterTheExit() {
+        campus.sets("{no_shows_max: 1}");
+        Reservation desk = accepted(ann.reserves(DESK, campus.from("08:00", "12:00")));
+        campus.waitsUntil("09:00");
+        campus.passes(ann, false, "09:00");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+
+        campus.passes(ann, true, "08:05");
+
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(campus.status(desk)).isEqualTo(Reservation.Status.CANCELLED);
+        assertThat(campus.open(ann)).as("she has left").isEmpty();
+        assertThat(campus.passes(ann, true, "08:05")).isEqualTo(new Outcome.Done());
+    }
+
+    @Test
+    void earlyCheckInOccupiesTheSeat() {
+        campus.sets("{check_in_early_minutes: 30}");
+        Reservation room = accepted(ann.reserves(ROOM, campus.from("08:25", "12:00")));
+        accepted(ann.checksIn(room));
+
+        refused(Refusal.SEAT_TAKEN, ben.sitsDown(ROOM, campus.at("08:25")));
+        SeatSchedule schedule = library.state.schedule(ROOM).orElseThrow();
+        assertThat(schedule.isTaken(campus.from("08:00", "08:25"))).isTrue();
+        assertThat(DoorAccess.of(library.state, schedule, library.state.user(ann.id()), library.now())
+                        .reason())
+                .isEqualTo(DoorAccess.Reason.RESERVED);
+    }
+
+    @Test
+    void moveByStaffKeepsTheReportOfAnEmptySeat() {
+        campus.sets("{presence: 'desk'}");
+        Stream.of(
+                        new SeatCommand.SitDown(ann.id(), TABLE, campus.at("12:00")),
+                        new SeatCommand.SitDown(ben.id(), DESK, campus.at("12:00")))
+                .forEach(library::does);
+        accepted(ben.does(new PresenceCommand.ReportEmpty(TABLE, Optional.empty())));
+
+        library.does(new SeatCommand.ChangeSeat(TABLE, Library.closed(true), SeatCommand.WhenReserved.MOVE));
+        refused(Refusal.DESK_NEEDED, ann.checksIn(campus.open(ann).getFirst()));
+        library.does(new SeatCommand.Move(campus.open(ann).getFirst().id(), OTHER_DESK));
+        refused(Refusal.DESK_NEEDED, ann.checksIn(campus.open(ann).getFirst()));
+    }
+
+    @Test
+    void unusedImportedReservationBringsNoPenalty() {
+        campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
+        campus.imports(ann, DESK, campus.from("09:00", "12:00"));
+        campus.waitsUntil("09:30");
+        campus.passes(ann, false, "09:30");
+
+        campus.waitsUntil("10:00");
+
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    private Reservation meeting(String start, String end) {
+        return accepted(ben.confirms(accepted(ann.reserves(ROOM, campus.from(start, end), ben))));
+    }
+}

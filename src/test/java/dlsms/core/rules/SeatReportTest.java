@@ -1,0 +1,124 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.DOCTORAL_DESK;
+import static dlsms.core.rules.Campus.OTHER_TABLE;
+import static dlsms.core.rules.Campus.TABLE;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.anyIn;
+import static dlsms.core.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatProblem;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Assignment;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.StaffRole;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a report of an occupied or broken seat is a state of the seat. */
+class SeatReportTest {
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private final Student cem = campus.cem;
+
+    @Test
+    void brokenSeatIsNotChosenUntilTheDayEnds() {
+        Reservation moved = reportsBroken(ann, TABLE);
+        assertThat(moved.seat()).isEqualTo(OTHER_TABLE);
+
+        assertThat(ben.reservesAny(campus.from("08:00", "12:00"), anyIn("Groups")))
+                .isInstanceOf(Outcome.WaitlistJoined.class);
+        assertThat(cem.reservesAny(campus.from("2026-03-03 08:00", "12:00"), anyIn("Groups")))
+                .isInstanceOf(Outcome.ReservedSeveral.class);
+        assertThat(campus.open(cem).getFirst().seat()).isEqualTo(TABLE);
+        assertThat(library.state.nextDue()).contains(campus.at("12:00"));
+        campus.waitsUntil("2026-03-03 00:00");
+        assertThat(library.state.seatIndex().reported()).isEmpty();
+    }
+
+    @Test
+    void occupiedSeatIsOfferedAfterAnHour() {
+        ben.waitsFor(TABLE);
+        accepted(ann.reports(accepted(ann.reserves(TABLE, campus.from("08:00", "12:00")))));
+        cem.reservesAny(campus.from("08:00", "12:00"), anyIn("Groups"));
+        assertThat(library.told()).isEmpty();
+        assertThat(library.state.nextDue()).contains(campus.at("09:00"));
+
+        campus.waitsUntil("09:00");
+
+        assertThat(library.told()).hasSize(1);
+    }
+
+    @Test
+    void sittingDownByHandEndsTheReport() {
+        reportsBroken(ann, TABLE);
+
+        accepted(ben.sitsDown(TABLE, campus.at("10:00")));
+
+        assertThat(library.state.seatIndex().reported()).isEmpty();
+    }
+
+    @Test
+    void deskStaffEndAReportOrCloseTheSeatForTheDay() {
+        library.does(new SeatCommand.ChangeUser(
+                cem.id(),
+                UserChange.NONE.assigned(Optional.of(new Assignment(StaffRole.DESK, List.of("Main"), false)))));
+        refused(Refusal.NO_OPEN_REPORT, cem.does(new SeatCommand.EndSeatReport(TABLE, true)));
+        Reservation later = accepted(ben.reserves(TABLE, campus.from("13:00", "15:00")));
+        reportsBroken(ann, TABLE);
+        reportsBroken(campus.dana, DESK);
+        refused(Refusal.NOT_ALLOWED, ben.does(new SeatCommand.EndSeatReport(TABLE, false)));
+
+        cem.does(new SeatCommand.EndSeatReport(DESK, false));
+        cem.does(new SeatCommand.EndSeatReport(TABLE, true));
+
+        assertThat(library.state.seatIndex().reported()).isEmpty();
+        assertThat(campus.open(ben))
+                .singleElement()
+                .extracting(Reservation::seat, Reservation::slot)
+                .containsExactly(OTHER_TABLE, later.slot());
+        assertThat(refused(Refusal.SEAT_CLOSED_THEN, ben.sitsDown(TABLE, campus.at("09:00")))
+                        .possibleFrom())
+                .contains(campus.at("2026-03-03 00:00"));
+    }
+
+    @Test
+    void nobodyEmptiesARoomWithReports() {
+        IntStream.range(0, 5).forEach(more -> campus.addSeat("Main", "Groups"));
+        Reservation hers = accepted(ann.reserves(TABLE, campus.from("08:00", "12:00")));
+        for (int report = 0; report < SeatProblemRules.REPORTS_MAX; report++) {
+            hers = accepted(ann.reports(hers));
+        }
+
+        assertThat(refused(Refusal.TOO_MANY_REPORTS, ann.reports(hers)).possibleFrom())
+                .contains(campus.at("2026-03-03 08:00"));
+        assertThat(library.state.seatIndex().reported()).hasSize(SeatProblemRules.REPORTS_MAX);
+    }
+
+    @Test
+    void givingBackABrokenSeatCostsNoReservation() {
+        campus.sets("{day_reservations_max: 1, week_reservations_max: 1}");
+        Reservation hers = reportsBroken(ann, DOCTORAL_DESK);
+        campus.waitsUntil("08:05");
+        accepted(ann.checksOut(hers));
+
+        accepted(ann.reserves(DESK, campus.from("08:05", "12:00")));
+    }
+
+    private Reservation reportsBroken(Student student, SeatId seat) {
+        Reservation own = accepted(student.reserves(seat, campus.from("08:00", "12:00")));
+        return accepted(
+                student.does(new SeatCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, Optional.empty())));
+    }
+}

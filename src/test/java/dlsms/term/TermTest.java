@@ -1,0 +1,111 @@
+package dlsms.term;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.value.Level;
+import dlsms.term.judge.Promise;
+import dlsms.tier.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs a few short terms, and checks that the judge finds broken promises. */
+class TermTest {
+
+    private static final int DAYS = 7;
+    private static final int SEEDS_MAX = 40;
+
+    @Test
+    void promisesHoldInShortTermsThatMeetEveryNewCause() {
+        Set<Cause> missing = EnumSet.range(Cause.SEAT_REPORTED, Cause.DRAW_PARTY_WON);
+        for (long seed = 1; seed <= 4 || !missing.isEmpty() && seed <= SEEDS_MAX; seed++) {
+            SimulatedTerm term = new SimulatedTerm(
+                            TermSpec.of(seed, Level.NEWEST, DAYS),
+                            step -> step.events()
+                                    .forEach(event ->
+                                            event.changed().ifPresent(changed -> missing.remove(changed.cause()))))
+                    .run();
+            term.judge.findings().stream().findFirst().ifPresent(finding -> {
+                throw new AssertionError(Reduction.explain(term, finding));
+            });
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    @Tier.Release
+    void promisesHoldInWholeTerms() {
+        var summary = new Summary();
+        LongStream.rangeClosed(1, 10)
+                .forEach(seed -> summary.run(TermSpec.of(seed, Level.NEWEST, TermSpec.WHOLE_TERM_DAYS)));
+
+        assertThat(summary.hasHeld()).as(summary::text).isTrue();
+    }
+
+    @Test
+    void seedDeterminesTheTerm() {
+        TermSpec spec = TermSpec.of(1, Level.NEWEST, 2);
+
+        assertThat(SimulatedTerm.run(spec).service.state().hash())
+                .isEqualTo(SimulatedTerm.run(spec).service.state().hash());
+    }
+
+    /** The first seed is one that shows the defect. If a change makes it miss, the next ones are tried. */
+    @ParameterizedTest
+    @CsvSource({
+        "DEAF_GATES, NO_UNFAIR_PENALTY, 1, 7",
+        "INTERRUPTED_STAYS_COUNT, LOSSES_COST_NOTHING, 5, 14",
+        "UNCHECKED_EXTENSIONS, LIMITS_HOLD, 1, 7",
+        "IGNORED_NEEDS, GIVEN_SEATS_ARE_USABLE, 1, 7",
+        "NEEDLESS_WAITING, NO_SEAT_IS_WASTED, 1, 3",
+        "VANISHING_ENTRIES, REQUESTS_ARE_ANSWERED, 1, 7",
+        "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 1, 7"
+    })
+    void judgeFindsAPlantedDefect(Defect defect, Promise promise, long firstSeed, int days) {
+        assertFound(defect, promise, firstSeed, days);
+    }
+
+    @Test
+    @Tier.All
+    void judgeFindsUnequalChancesInAWholeTerm() {
+        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 2, TermSpec.WHOLE_TERM_DAYS);
+    }
+
+    private static void assertFound(Defect defect, Promise promise, long firstSeed, int days) {
+        OptionalLong seed = LongStream.range(firstSeed, firstSeed + SEEDS_MAX)
+                .filter(each ->
+                        SimulatedTerm.run(TermSpec.of(each, Level.NEWEST, days).with(defect)).judge.findings().stream()
+                                .anyMatch(finding -> finding.promise() == promise))
+                .findFirst();
+        assertThat(seed).isPresent();
+        System.out.println(defect + " is found with seed " + seed.getAsLong());
+    }
+
+    @Test
+    void failureIsReducedToTheStoryOfAFewPeople() {
+        SimulatedTerm term = SimulatedTerm.run(TermSpec.of(1, Level.NEWEST, 2).with(Defect.NEEDLESS_WAITING));
+
+        String story = Reduction.explain(term, term.judge.findings().getFirst());
+
+        assertThat(story.lines().findFirst().orElseThrow().split(", ")).hasSizeLessThanOrEqualTo(2);
+        assertThat(story).contains("WaitlistJoined", "BROKEN: promise 5", "bin/simulate --term --seed 1");
+    }
+
+    @Test
+    void judgeImportsNothingFromTheRules() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/test/java/dlsms/term/judge"))) {
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("dlsms.core.rules"));
+        }
+    }
+}
