@@ -51,8 +51,11 @@ export function sentence(notice, seat) {
     case 'APPROVED': return say('news.approved', { ...seat, when }) + why;
     case 'APPROVAL_REFUSED': return say('news.approval-refused', { ...seat, when }) + why;
     case 'NOT_APPROVED': return say('news.not-approved', { ...seat, when });
-    case 'DRAW_WON': case 'DRAW_LOST': case 'DRAW_REFUSED': case 'DRAW_STOPPED':
+    case 'DRAW_WON': case 'DRAW_LOST': case 'DRAW_REFUSED': case 'DRAW_STOPPED': case 'DRAW_PARTY_WON':
       return say(`news.${notice.kind}`, { ...seat, when });
+    case 'DRAW_CHANGED': case 'WAIT_CHANGED': return say(`news.${notice.kind}`, { when }) + why;
+    case 'DRAW_SKIPPED': return say('news.DRAW_SKIPPED', { when })
+      + (notice.resume_time ? ` ${say('news.draw-resumes', { day: day(time(notice.resume_time)) })}` : '') + why;
     case 'REPORTED_EMPTY': return say('news.reported-empty', seat);
     case 'PLACE_OFFERED': case 'PLACE_REPLACED': return say(`news.${notice.kind}`, { until }) + why;
     case 'LOAN_ENDS_SOON': case 'APPLICATION_WAITS': case 'PLACE_IMPROVED': case 'PLACE_LOST': case 'OFFER_LAPSED':

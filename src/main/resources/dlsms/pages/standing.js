@@ -77,6 +77,12 @@ export function standing(seat, { from, until, closing }, mine) {
   return { kind, until: kind === 'offered' ? undefined : moment(freeFrom(taken, inTheWay.end)) };
 }
 
+/**
+ * Whether the seat has a report that is still open at that time. The pages never suggest such a seat.
+ * @param {Seat} seat @param {Date} from
+ */
+export const isReported = ({ report }, from) => Boolean(report) && time(report?.end_time) > from;
+
 /** Requests for "now" start at the current minute, so a seat reserved from within that minute counts as taken. */
 const minute = 60_000;
 

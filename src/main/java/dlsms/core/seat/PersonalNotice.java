@@ -331,6 +331,11 @@ public record PersonalNotice(
             return isOptional() || isOnlyForWebhooks() || this == OWN_ACCEPTED || this == OWN_DECLINED;
         }
 
+        /** Returns whether the kind needs {@link Behaviour#DISPLACED_REQUESTS}. */
+        public boolean isAboutDisplacedRequest() {
+            return this == DRAW_CHANGED || this == DRAW_SKIPPED || this == DRAW_PARTY_WON || this == WAIT_CHANGED;
+        }
+
         /** Returns whether the user has to act within minutes. */
         public boolean isUrgent() {
             return switch (this) {

@@ -44,7 +44,12 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                 .ifPresent(news -> message.setAllocationId(news.allocation())
                         .setLoanId(news.loan().map(Loan::number).orElse(0))
                         .setPlaceId(news.place()));
-        notice.until().map(Convert::timestamp).ifPresent(message::setEndTime);
+        notice.until()
+                .map(Convert::timestamp)
+                .ifPresent(
+                        notice.kind() == PersonalNotice.Kind.DRAW_SKIPPED
+                                ? message::setResumeTime
+                                : message::setEndTime);
         notice.wanted()
                 .ifPresent(wanted -> message.setStartTime(Convert.timestamp(wanted.start()))
                         .setEndTime(Convert.timestamp(wanted.end())));

@@ -1,6 +1,7 @@
 package dlsms.feature.privacy;
 
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.LoanLimits;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.TermsOfUse;
@@ -113,7 +114,8 @@ final class DataCategoryMessages {
         add(
                 "reservations",
                 "reservations: seat, times, check-in and its proof, breaks, reports of an empty seat, guests and their"
-                        + " answers, approval, outcome; the answer to a room question, which an erasure deletes",
+                        + " answers, who of them is in the room while it is in use, approval, outcome;"
+                        + " the answer to a room question, which an erasure deletes",
                 "to give out seats and rooms, and for reports",
                 "the person, guests, staff, other users",
                 reservationsKept(held.keeping()));
@@ -124,14 +126,16 @@ final class DataCategoryMessages {
                 "the person",
                 "until the entry is removed or replaced" + orOld("the wait is over"));
         if (held.has(BookingRule.DAILY_DRAW)
-                || held.anybody(user -> user.standing().history().drawLosses() > 0)) {
+                || held.anybody(
+                        user -> !user.standing().history().drawPriority().equals(DrawPriority.NONE))) {
             add(
                     "draw_entries",
                     "entries in the daily draw: period, preferences, guests, room answer, weekdays;"
                             + " the number of lost draws",
                     "to give out seats in random order, starting with the people who lost most often",
                     "the person, the system",
-                    "an entry until its last draw; the number until the next win or the end of the account");
+                    "an entry until its last draw; the number until the end of the next reservation that is won,"
+                            + " or of the account");
         }
     }
 
@@ -200,6 +204,14 @@ final class DataCategoryMessages {
                     "to apply the library's limits",
                     "the system",
                     "until a later period replaces them" + orOld("their period is over"));
+        }
+        if (held.anybody(user -> !user.standing().history().problemReports().isEmpty())) {
+            add(
+                    "problem_reports",
+                    "times of the person's latest reports of occupied or broken seats",
+                    "to limit the number of reports in a day",
+                    "the person",
+                    "until later reports replace them" + orOld(""));
         }
         if (held.anybody(user -> user.standing().history().passage().isPresent())) {
             add(

@@ -2,6 +2,7 @@ package dlsms.feature.privacy;
 
 import dlsms.core.seat.AccountHistory;
 import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.PeriodUse;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.value.UserId;
@@ -80,7 +81,8 @@ final class PersonalDataMessages {
 
     private static void addHistory(PersonalData.Builder data, AccountHistory history) {
         history.life().used().map(Convert::timestamp).ifPresent(data::setUseTime);
-        data.setDrawLosses(history.drawLosses());
+        addDrawPriority(data, history.drawPriority());
+        history.problemReports().stream().map(Convert::timestamp).forEach(data::addProblemReportTimes);
         data.setEndedByStaff(history.life().endedByStaff());
         Stream.concat(
                         history.pauses().stream(),
@@ -114,6 +116,15 @@ final class PersonalDataMessages {
                         .setEntered(passage.entered())));
     }
 
+    private static void addDrawPriority(PersonalData.Builder data, DrawPriority priority) {
+        data.setDrawLosses(priority.total()).setAccessibleDrawLosses(priority.accessibleLosses());
+        priority.spent()
+                .forEach(spent -> data.addSpentDrawLossesBuilder()
+                        .setFirstId(spent.stay().value())
+                        .setLosses(spent.losses() + spent.accessibleLosses())
+                        .setAccessibleLosses(spent.accessibleLosses()));
+    }
+
     private static CountedUse use(PeriodUse use, Scope area, PeriodUse.Amount amount) {
         return CountedUse.newBuilder()
                 .setPeriod(use.period().name().toLowerCase(Locale.ROOT))
@@ -140,6 +151,10 @@ final class PersonalDataMessages {
                 .details()
                 .forEach(detail -> data.addInvitations(
                         ReservationMessages.forGuest(detail, found.user().id())));
+        Stream.concat(found.reservations().details().stream(), found.invitations().details().stream())
+                .map(Reservations.Detail::reservation)
+                .filter(room -> room.party().present().contains(found.user().id()))
+                .forEach(room -> data.addPresentReservationIds(room.number()));
         found.waitlist().stream().map(WaitlistApi::entry).forEach(data::addWaitlistEntries);
         found.drawEntries().stream().map(DailyDrawApi::entry).forEach(data::addDrawEntries);
         if (!found.reservations().isComplete()) {

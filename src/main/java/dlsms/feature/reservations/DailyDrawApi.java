@@ -122,6 +122,9 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
                 .addAllGuests(entered.guests())
                 .setRoomAnswer(entry.wish().party().roomAnswer())
                 .setStopped(!entry.isActive());
+        entered.requested()
+                .ifPresent(slot -> message.setRequestedStartTime(Convert.timestamp(slot.start()))
+                        .setRequestedEndTime(Convert.timestamp(slot.end())));
         entry.wish().preferences().forEach(each -> message.addPreferences(WishMessages.of(each)));
         entry.weekdays().forEach(day -> message.addWeekdays(day.getValue()));
         return message.build();

@@ -12,6 +12,7 @@ import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.state.DrawBook;
 import dlsms.core.seat.state.SeatIndex;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.SeatAnswer;
 import dlsms.service.Call;
@@ -37,8 +38,12 @@ public final class DailyDraws {
         this.gateway = gateway;
     }
 
-    /** An entry with the time of its draw, and its guests as the user entered them. */
-    public record Entered(DrawEntry entry, Instant drawTime, List<String> guests) {
+    /**
+     * An entry with the time of its draw, and its guests as the user entered them.
+     *
+     * @param requested the period that the user asked for, if the entry has another one
+     */
+    public record Entered(DrawEntry entry, Instant drawTime, List<String> guests, Optional<Slot> requested) {
 
         public static Entered of(SeatState state, DrawEntry entry) {
             return new Entered(
@@ -46,7 +51,11 @@ public final class DailyDraws {
                     state.draws().servedAt(entry.area(), entry.day()),
                     entry.wish().party().guests().stream()
                             .flatMap(guest -> guest.identifier(state.accounts().orErased(guest.user())).stream())
-                            .toList());
+                            .toList(),
+                    entry.requested()
+                            .map(times ->
+                                    times.in(state.calendars().at(entry.area()).zone()))
+                            .filter(slot -> !slot.equals(entry.wish().slot())));
         }
     }
 

@@ -45,6 +45,7 @@ public final class ReservationMessages {
         reservation.details().source().ifPresent(source -> message.setSourceId(source.id()));
         reservation.details().series().ifPresent(first -> message.setSeriesId(first.value()));
         reservation.details().proof().map(Proof::field).ifPresent(message::setProof);
+        reservation.details().countedFrom().map(Convert::timestamp).ifPresent(message::setCountedFromTime);
         if (!reservation.party().equals(dlsms.core.seat.Party.NONE)) {
             message.setParty(party(detail));
         }

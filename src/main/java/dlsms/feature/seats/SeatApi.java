@@ -25,6 +25,7 @@ import dlsms.wire.v1.Availability;
 import dlsms.wire.v1.Branch;
 import dlsms.wire.v1.ChangePreview;
 import dlsms.wire.v1.CreateSeatRequest;
+import dlsms.wire.v1.EndSeatReportRequest;
 import dlsms.wire.v1.GetAvailabilityRequest;
 import dlsms.wire.v1.GetSeatLabelRequest;
 import dlsms.wire.v1.GetSeatRequest;
@@ -328,6 +329,15 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                                 change,
                                 request.getMoveReservations())),
                 PreviewMessages::message);
+    }
+
+    @Override
+    public void endSeatReport(EndSeatReportRequest request, StreamObserver<Seat> to) {
+        var command = new SeatCommand.EndSeatReport(new SeatId(request.getSeatId()), request.getCloseForToday());
+        Replies.send(
+                to,
+                incoming -> seats.endReport(incoming.call("").because(request.getReason()), command),
+                SeatMessages::seat);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dlsms.wire.v1.Branch;
 import dlsms.wire.v1.Seat;
 import dlsms.wire.v1.SeatClosing;
 import dlsms.wire.v1.SeatPosition;
+import dlsms.wire.v1.SeatProblem;
 import dlsms.wire.v1.Taken;
 import java.util.Comparator;
 import java.util.Map;
@@ -47,6 +48,12 @@ public final class SeatMessages {
                 .position()
                 .ifPresent(position -> message.setPosition(
                         SeatPosition.newBuilder().setX(position.x()).setY(position.y())));
+        seat.details()
+                .report()
+                .ifPresent(report -> message.getReportBuilder()
+                        .setKind(SeatProblem.Kind.valueOf(report.kind().name()))
+                        .setCreateTime(Convert.timestamp(report.period().start()))
+                        .setEndTime(Convert.timestamp(report.period().end())));
         NamedFieldCodec.writeQuantities(seat.details(), message);
         NamedFieldCodec.write(seat.details().texts(), message);
         if (view.available()) {

@@ -99,12 +99,25 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
         return closures.isEmpty() ? Optional.empty() : Optional.of(closures.getLast());
     }
 
-    /** Returns the periods in which the seat is unavailable without a reservation: offered, closed or lent. */
+    /** Returns the periods in which the seat is unavailable outside its reservations. */
     static Stream<Taken> blocked(SeatSchedule seat) {
         SeatDetails details = seat.seat().details();
         Stream<Taken> unreservable = Stream.concat(
                 details.closings().stream().map(closing -> new Taken(closing.slot(), Why.CLOSED)),
                 details.lent().stream().map(slot -> new Taken(slot, Why.LENT)));
-        return Stream.concat(seat.offered().stream().map(slot -> new Taken(slot, Why.OFFERED)), unreservable);
+        return Stream.concat(
+                seat.offered().stream()
+                        .map(slot -> new Taken(slot, isEarlyUse(seat, slot) ? Why.PRESENT : Why.OFFERED)),
+                unreservable);
+    }
+
+    /** Returns whether a user who has checked in before the start of their reservation has the seat at that moment. */
+    static boolean isUsedEarly(SeatSchedule seat, Instant moment) {
+        return seat.offered().stream().anyMatch(slot -> slot.contains(moment) && isEarlyUse(seat, slot));
+    }
+
+    private static boolean isEarlyUse(SeatSchedule seat, Slot held) {
+        return seat.after(held.end(), 1).stream()
+                .anyMatch(next -> next.earlyUse().equals(Optional.of(held)));
     }
 }

@@ -35,10 +35,11 @@ record SeatViews(Instant now, Calendars calendars) {
             SeatSchedule schedule, Holding held, Optional<Slot> window, Optional<SeatTimes> times, boolean open) {
         Seat seat = schedule.seat();
         boolean taken = window.map(schedule::isTaken).orElseGet(() -> held.by().isPresent() || schedule.isBlocked(now));
-        return new Seats.SeatView(seat, status(seat, held), open && !taken && !seat.maintenance(), times);
+        return new Seats.SeatView(seat, status(schedule, held), open && !taken && !seat.maintenance(), times);
     }
 
-    private Seats.Status status(Seat seat, Holding held) {
+    private Seats.Status status(SeatSchedule schedule, Holding held) {
+        Seat seat = schedule.seat();
         if (seat.isClosed(new Slot(now, now.plusNanos(1)))) {
             boolean isClosedByStaff = seat.maintenance()
                     || seat.details().closings().stream()
@@ -48,7 +49,7 @@ record SeatViews(Instant now, Calendars calendars) {
         boolean occupied = held.by()
                 .filter(reservation -> reservation.status() == Reservation.Status.CHECKED_IN)
                 .isPresent();
-        return occupied ? Seats.Status.OCCUPIED : Seats.Status.AVAILABLE;
+        return occupied || SeatTimes.isUsedEarly(schedule, now) ? Seats.Status.OCCUPIED : Seats.Status.AVAILABLE;
     }
 
     /**

@@ -220,7 +220,7 @@ public final class Seats {
      * The availability of a seat in a window.
      *
      * @param conflicts the overlapping reservations, ordered by start
-     * @param blocked the periods in which the seat is offered, closed or lent
+     * @param blocked the periods in which the seat is offered, closed, lent, or used after an early check-in
      * @param nextFree the earliest start at which the seat is free for the window's length; empty if there is none in
      *     the next months
      */
@@ -333,6 +333,11 @@ public final class Seats {
                         Outcome.Changed.class,
                         Outcome.Changed::record))
                 .thenCompose(result -> result.thenShow(changed -> get(call.here(result.index()), id)));
+    }
+
+    public CompletableFuture<Result<SeatView>> endReport(Call call, SeatCommand.EndSeatReport command) {
+        return gateway.propose(call, command, Outcome.Changed.class, Outcome.Changed::record)
+                .thenCompose(result -> result.thenShow(changed -> get(call.here(result.index()), command.seat())));
     }
 
     /** Returns what {@link #change} would do to reservations and loans, if it may shorten and cancel reservations. */

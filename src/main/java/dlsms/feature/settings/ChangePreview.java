@@ -1,6 +1,7 @@
 package dlsms.feature.settings;
 
 import dlsms.core.rules.Decision;
+import dlsms.core.rules.DisplacedRequests;
 import dlsms.core.rules.SeatRules;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
@@ -17,6 +18,7 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +31,12 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param reservations the reservations that would be shortened, moved or cancelled, ordered by start
  * @param loans the number of loans whose holders would be notified
+ * @param rezoned the number of reservations that would only get other local times
  */
-public record ChangePreview(List<Affected> reservations, int loans) {
+public record ChangePreview(List<Affected> reservations, int loans, int rezoned, Requests requests) {
+
+    /** The numbers of draw entries and waitlist entries that would be displaced, and of offers withdrawn. */
+    public record Requests(int drawEntries, int waitlistEntries, int offers) {}
 
     /** @param after the reservation that the user would have; empty if it would be cancelled */
     public record Affected(String userName, Booked before, Optional<Booked> after) {
@@ -48,26 +54,27 @@ public record ChangePreview(List<Affected> reservations, int loans) {
     public static CompletableFuture<Result<ChangePreview>> of(Gateway gateway, Call call, SeatCommand command) {
         var rules = new SeatRules(gateway.machine().policy());
         return Inputs.check(gateway.tooNew(command.since()))
-                .then(fine -> gateway.read(
-                        call, state -> of(state, rules.decide(state, call.actor(), gateway.now(), command))))
+                .then(fine -> gateway.read(call, state -> {
+                    Instant now = gateway.now();
+                    return of(state, now, rules.decide(state, call.actor(), now, command));
+                }))
                 .thenApply(result -> result.flatMap(preview -> preview));
     }
 
-    private static Result<ChangePreview> of(SeatState state, Decision decision) {
+    private static Result<ChangePreview> of(SeatState state, Instant now, Decision decision) {
         if (decision.outcome() instanceof Outcome.Rejected why) {
             return Result.failed(new Failure.Rejected(why));
         }
         Map<ReservationId, Reservation> before = new TreeMap<>(); // by stay
         Map<ReservationId, Booked> after = new TreeMap<>();
-        int loans = 0;
         for (SeatEvent event : decision.events()) {
-            if (event instanceof SeatEvent.Changed changed && changed.record() instanceof Reservation next) {
+            if (event instanceof SeatEvent.Changed changed
+                    && changed.cause() != Cause.TIME_ZONE_CHANGED
+                    && changed.record() instanceof Reservation next) {
                 changed.before().ifPresent(old -> before.put(next.stayId(), (Reservation) old));
                 if (next.status().isOpen()) {
                     after.put(next.stayId(), booked(state, next));
                 }
-            } else if (event instanceof SeatEvent.Changed changed && changed.cause() == Cause.LENT_SEAT_CLOSED) {
-                loans += 1;
             }
         }
         List<Affected> affected = before.values().stream()
@@ -77,7 +84,18 @@ public record ChangePreview(List<Affected> reservations, int loans) {
                         booked(state, old),
                         Optional.ofNullable(after.get(old.stayId()))))
                 .toList();
-        return Result.ok(new ChangePreview(affected, loans));
+        DisplacedRequests displaced = DisplacedRequests.of(state, now, decision.events());
+        var requests = new Requests(
+                displaced.drawEntryCount(), displaced.waitlistEntryCount(), count(decision, Cause.OFFER_OVER));
+        return Result.ok(new ChangePreview(
+                affected, count(decision, Cause.LENT_SEAT_CLOSED), count(decision, Cause.TIME_ZONE_CHANGED), requests));
+    }
+
+    private static int count(Decision decision, Cause cause) {
+        return (int) decision.events().stream()
+                .flatMap(event -> event.changed().stream())
+                .filter(changed -> changed.cause() == cause)
+                .count();
     }
 
     private static Booked booked(SeatState state, Reservation reservation) {

@@ -28,6 +28,10 @@ record Column<R>(String name, boolean isTime, Function<R, Optional<?>> value, Pr
         return new Column<>(name, isTime, value, condition);
     }
 
+    Column<R> auditedOnlyIfSet() {
+        return auditedOnlyIf(record -> value.apply(record).isPresent());
+    }
+
     static <R> Column<R> number(String name, Function<R, Integer> value) {
         return new Column<>(name, record -> Optional.of(value.apply(record)));
     }

@@ -23,7 +23,16 @@ final class DrawColumns {
             text("preferences", entry -> entry.wish().preferencesText()),
             number("people", entry -> entry.wish().party().people()),
             text("weekdays", entry -> joined(entry.weekdays().stream().map(DayOfWeek::getValue))),
-            flag("stopped", entry -> !entry.isActive()));
+            flag("stopped", entry -> !entry.isActive()),
+            new Column<DrawEntry>(
+                            "requested_from",
+                            entry ->
+                                    entry.requested().map(times -> times.start().toString()))
+                    .auditedOnlyIfSet(),
+            new Column<DrawEntry>(
+                            "requested_until",
+                            entry -> entry.requested().map(times -> times.end().toString()))
+                    .auditedOnlyIfSet());
 
     static final List<Column<DrawResult>> RESULT = List.of(
             text("branch", DrawResult::branch),

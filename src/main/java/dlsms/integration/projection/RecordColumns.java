@@ -6,6 +6,7 @@ import static dlsms.integration.projection.Column.optionalTime;
 import static dlsms.integration.projection.Column.text;
 import static dlsms.integration.projection.Column.time;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.AccountFlag;
@@ -103,7 +104,19 @@ final class RecordColumns {
                     "lent",
                     seat -> seat.details().lent().stream()
                             .map(slot -> slot.start() + "/" + slot.end())
-                            .collect(Collectors.joining("\n")))));
+                            .collect(Collectors.joining("\n"))),
+            new Column<Seat>(
+                            "report",
+                            seat -> seat.details()
+                                    .report()
+                                    .map(report -> report.kind().name()))
+                    .auditedOnlyIfSet(),
+            Column.<Seat>optionalTime(
+                            "reported_until",
+                            seat -> seat.details()
+                                    .report()
+                                    .map(report -> report.period().end()))
+                    .auditedOnlyIfSet()));
 
     static final List<Column<Reservation>> RESERVATIONS = List.of(
             number("user_id", reservation -> reservation.user().value()),
@@ -141,7 +154,10 @@ final class RecordColumns {
                     reservation -> reservation
                             .details()
                             .problem()
-                            .map(problem -> problem.kind().name())));
+                            .map(problem -> problem.kind().name())),
+            Column.<Reservation>optionalTime(
+                            "counted_from", reservation -> reservation.details().countedFrom())
+                    .auditedOnlyIfSet());
 
     static final List<Column<WaitlistEntry>> WAITLIST = List.of(
             number("user_id", entry -> entry.user().value()),
@@ -173,8 +189,7 @@ final class RecordColumns {
                                     rules -> rules.terms()
                                             .days()
                                             .map(days -> days.last().toString())),
-                            new Column<>("weekdays", RecordColumns::weekdays)
-                                    .auditedOnlyIf(rules -> weekdays(rules).isPresent()),
+                            new Column<>("weekdays", RecordColumns::weekdays).auditedOnlyIfSet(),
                             text("explanation", rules -> rules.terms().explanation())),
                     Stream.of(BookingRule.values()).map(RecordColumns::column))
             .toList();
@@ -234,9 +249,7 @@ final class RecordColumns {
     /** Returns a rule's column. Older releases must seal the same audit rows, so newer rules appear only if set. */
     private static Column<BookingRules> column(BookingRule rule) {
         var column = new Column<BookingRules>(rule.field(), rules -> value(rules, rule));
-        return rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0
-                ? column
-                : column.auditedOnlyIf(rules -> value(rules, rule).isPresent());
+        return rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0 ? column : column.auditedOnlyIfSet();
     }
 
     private static Optional<String> weekdays(BookingRules rules) {
@@ -268,6 +281,11 @@ final class RecordColumns {
         json.add("guests", guests);
         json.addProperty("approved", party.approved());
         party.deadline().ifPresent(moment -> json.addProperty("pending_until", moment.toString()));
+        if (!party.present().isEmpty()) {
+            var present = new JsonArray();
+            party.present().forEach(member -> present.add(member.value()));
+            json.add("present", present);
+        }
         return Optional.of(json.toString());
     }
 

@@ -1,7 +1,7 @@
-/** Shows what a change of seats or opening hours would do to reservations and loans, before staff make it. */
+/** Shows what a change of seats or opening hours would do to reservations, requests and loans, before staff make it. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { ask } from '../api.js';
+import { ask, Problem } from '../api.js';
 import { datedPeriod } from '../times.js';
 import { say } from '../words.js';
 import { desk, sayOfSeat, seatName } from './desk.js';
@@ -9,7 +9,10 @@ import { desk, sayOfSeat, seatName } from './desk.js';
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {Schemas['ChangePreview']} Preview */
 
-const counts = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan']);
+/** The effects for which the API doesn't refuse a change. */
+const others = /** @type {const} */ (['time_zone_changed', 'draw_entry', 'waitlist_entry', 'offer']);
+
+const counts = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan', ...others]);
 
 /** @param {Preview[]} previews @param {typeof counts[number]} name */
 const sum = (previews, name) => previews.reduce((total, each) => total + (each[`${name}_count`] ?? 0), 0);
@@ -45,17 +48,24 @@ export const effects = (previews) => html`
         <span class="turns">→</span> ${effect(each)}</li>`)}</ul>` : nothing}`;
 
 /**
- * Returns a function that changes opening hours, and a view of the reservations that made the API refuse the change.
+ * Returns a function that changes opening hours, and a view of the change's effects. A change that affects people is
+ * made only after its effects have been shown.
  * @param {string} path
  * @param {string} previewPath
  */
 export function previewedHours(path, previewPath) {
   /** @type {Preview[]} */
   let previews = [];
+  const otherCounts = () => others.map((name) => sum(previews, name));
   return {
-    view: () => (desk.refusal === 'CLOSING_HITS_RESERVATIONS' ? effects(previews) : nothing),
+    view: () =>
+      (desk.refusal === 'CLOSING_HITS_RESERVATIONS' || otherCounts().some(Boolean) ? effects(previews) : nothing),
     send: async (/** @type {object} */ body) => {
+      const shown = otherCounts().join();
       previews = [await ask(previewPath, { verb: 'POST', body })];
+      if (!affectedCount(previews) && otherCounts().some(Boolean) && otherCounts().join() !== shown) {
+        throw new Problem(400, { detail: say('staff.preview-confirm') });
+      }
       await ask(path, { verb: 'POST', body });
     },
   };

@@ -208,10 +208,15 @@ export const reportProblem = (old, kind) => proven(async (code) => {
 export function change(group, what) {
   const left = [...group]; // a retry with a code skips completed ones
   return proven(async (code) => {
+    let changed;
     for (; left.length; left.shift()) {
-      await post(`/v1/reservations/${left[0].id}:${what}`, { code });
+      changed = await post(`/v1/reservations/${left[0].id}:${what}`, { code });
     }
     rememberSeat(group[0].seat_id);
+    if (what === 'stepAway' && !changed.away) {
+      page.notice = say('mine.said-no-break');
+      return '';
+    }
     return say(what === 'checkIn' ? 'mine.said-there' : 'mine.said-away', allCalled(group));
   });
 }

@@ -12,7 +12,7 @@ import { askOverview, openDays, pathOf } from './overview.js';
 import { areasOf, endOutage, learnSeat, names, page, roomIds, seatAndArea, show, signedInAs } from './page.js';
 import { daysAfter } from './reservations/slots.js';
 import { daysMax } from './reservations/starts.js';
-import { rulesOn } from './reservations/wish.js';
+import { rulesFrom } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
@@ -39,7 +39,7 @@ useZone(localStorage.getItem(zones) ?? undefined);
 export function rulesAt(place) {
   const isLater = place.start_time && time(place.start_time) > libraryNow();
   return isLater && placeOf(place) === placeOf(page) && Object.keys(page.laterRules).length
-    ? rulesOn(date(time(place.start_time))) : rules.get(placeOf(place)) ?? {};
+    ? rulesFrom(time(place.start_time)) : rules.get(placeOf(place)) ?? {};
 }
 
 /** @param {{branch?: string, area?: string}} place */

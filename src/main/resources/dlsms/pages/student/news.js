@@ -34,6 +34,10 @@ const hasApplication = (...statuses) => (notice, later) => isLatest(notice, late
 /** @param {Notice} notice */
 const loanOf = (notice) => page.loans?.loans.find(({ id }) => id === notice.loan_id);
 
+/** @param {Notice} notice */
+const isEntered = ({ start_time: start, end_time: end }) =>
+  page.overview?.draw_entries?.some((each) => each.start_time === start && each.end_time === end);
+
 const user = () => page.overview?.user;
 
 /**
@@ -60,6 +64,11 @@ const checks = [
     && !page.waiting.some((each) => time(each.create_time) > time(notice.create_time))],
   [['DRAW_STOPPED'], (notice) => isRecent(notice)
     && !page.overview?.draw_entries?.some((each) => each.weekdays.length)],
+  [['WAIT_CHANGED'], (notice) =>
+    page.waiting.some((each) => each.desired_time === notice.start_time && each.desired_end_time === notice.end_time)],
+  [['DRAW_CHANGED'], isEntered],
+  [['DRAW_SKIPPED'], (notice) => isAhead(notice.end_time) && !isEntered(notice)],
+  [['DRAW_PARTY_WON'], (notice) => isAhead(notice.end_time)],
   [['PAUSED'], ({ end_time: end }) => isAhead(end) && isAhead(user()?.paused_until_time)],
   [['PAUSED_HERE'], ({ end_time: end }) => isAhead(end)
     && user()?.local_suspensions.some((each) => each.end_time === end)],

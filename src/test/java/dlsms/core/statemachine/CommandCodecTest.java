@@ -64,6 +64,7 @@ class CommandCodecTest {
                             new SeatCommand.JoinWaitlist(USER, Optional.empty(), "Main", Optional.empty()),
                             new SeatCommand.Notify(SEAT, "free\nnow"),
                             new SeatCommand.Operation("x".repeat(65_536), "client-1"),
+                            new SeatCommand.EndSeatReport(new SeatId(1), true),
                             new SeatCommand.SetRetention(-1)))
             .toList();
 

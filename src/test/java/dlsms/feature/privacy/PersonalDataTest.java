@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.AccountFlag;
 import dlsms.core.seat.Announcement;
 import dlsms.core.seat.Application;
@@ -12,6 +13,7 @@ import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanKey;
 import dlsms.core.seat.LoanNews;
 import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.LocalPeriod;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.QueuedMessage;
@@ -81,6 +83,7 @@ class PersonalDataTest {
             Map.entry(LocalDate.class, LocalDate.of(2026, 11, 2)),
             Map.entry(Slot.class, new Slot(NOW, NOW.plusSeconds(60))),
             Map.entry(Scope.class, new Scope("Main", "Hall")),
+            Map.entry(LocalPeriod.class, LocalPeriod.of(new Slot(NOW, NOW.plusSeconds(120)), ZoneOffsets.UTC)),
             Map.entry(UserId.class, USER),
             Map.entry(UserSet.class, UserSet.of(new byte[] {1 << 1})),
             Map.entry(SeatId.class, new SeatId(1)),
@@ -122,7 +125,8 @@ class PersonalDataTest {
                 own,
                 own,
                 List.of(new Waitlist.Waiting(full(WaitlistEntry.class), user, 1)),
-                List.of(new DailyDraws.Entered(full(DrawEntry.class), NOW, List.of("S2"))),
+                List.of(new DailyDraws.Entered(
+                        full(DrawEntry.class), NOW, List.of("S2"), Optional.of(new Slot(NOW, NOW.plusSeconds(120))))),
                 List.of(full(PersonalNotice.class)),
                 List.of(full(QueuedMessage.class)),
                 List.of(full(Announcement.class)),

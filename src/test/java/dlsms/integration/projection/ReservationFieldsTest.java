@@ -53,6 +53,7 @@ class ReservationFieldsTest {
                     "source_id",
                     ReservationDetails.USUAL.withSource(Optional.of(new ImportSource("cs_1", Optional.of(NOW))))),
             Map.entry("uncounted", ReservationDetails.USUAL.withUncounted(true)),
+            Map.entry("counted_from", ReservationDetails.USUAL.withCountedFrom(Optional.of(NOW))),
             Map.entry("reported_at", ReservationDetails.USUAL.with(new ReservationDetails.EmptyReport(NOW, true))),
             Map.entry(
                     "party",
@@ -62,14 +63,16 @@ class ReservationFieldsTest {
                             2,
                             Optional.of(NOW),
                             Optional.of(NOW.plusSeconds(60)),
-                            false))),
+                            false,
+                            List.of(new UserId(1))))),
             Map.entry("room_answer", ReservationDetails.USUAL.withRoomAnswer("Seminar")),
             Map.entry("extensions", ReservationDetails.USUAL.withExtensions(2)),
             Map.entry("no_check_in", ReservationDetails.USUAL.withNoCheckIn(true)),
             Map.entry("seat_problem", ReservationDetails.USUAL.with(new SeatProblem(SeatProblem.Kind.BROKEN, NOW))));
 
     /** Fields with a different name in the API. It exposes only whether an empty-seat report is open. */
-    private static final Map<String, String> OTHER_NAMES_IN_API = Map.of("reported_at", "reported_empty");
+    private static final Map<String, String> OTHER_NAMES_IN_API =
+            Map.of("reported_at", "reported_empty", "counted_from", "counted_from_time");
 
     @Test
     void everyReservationFieldHasAnExample() {

@@ -3,6 +3,7 @@ package dlsms.core.seat.command;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.LocalName;
 import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.value.Behaviour;
@@ -73,6 +74,9 @@ final class CommandLevels {
     private static Behaviour needs(SeatCommand.OfFeature command) {
         return switch (command) {
             case SeatCommand.ChooseMessages choice when choice.withoutPassword() -> Behaviour.PASSWORD_RESETS;
+            case MessagingCommand.SetWebhook(Webhook webhook)
+            when webhook.extraKinds().stream().anyMatch(PersonalNotice.Kind::isAboutDisplacedRequest) ->
+                Behaviour.DISPLACED_REQUESTS;
             case MessagingCommand.SetWebhook(Webhook webhook) when hasOptions(webhook) -> Behaviour.WEBHOOK_OPTIONS;
             case SeatCommand.OwnMessages _, MessagingCommand _ -> Behaviour.MESSAGES;
             case PresenceCommand _ -> Behaviour.PRESENCE_PROOFS;

@@ -30,7 +30,7 @@ export const kinds = {
 /** The fields omitted from change lists, because they never change or another field covers them. */
 export const unlisted = [
   'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason', 'more_closures',
-  'other_names',
+  'other_names', 'report', 'reported_until',
 ];
 
 /** The events whose changed fields are listed. */

@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { isClosed, overlaps } from '../../standing.js';
+import { isClosed, isReported, overlaps } from '../../standing.js';
 import { date, ending, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, close, desk, open, sayOfSeat, seatKind, seatName, seats, show } from '../desk.js';
@@ -41,7 +41,7 @@ export function bookFor(wish) {
     seat: wish.seat ?? 0, date: isToday ? date(from) : wish.date,
     from: timeOfDay(from), until: timeOfDay(until), isNow: isToday && !wish.from,
   });
-  state.seat ||= free()[0]?.id ?? 0;
+  state.seat ||= free().find((seat) => !isReported(seat, start()))?.id ?? 0;
   choosePerson(wish.user);
   open(view);
 }
@@ -77,13 +77,16 @@ function view() {
   const choices = free();
   const chosen = desk.live?.seats.get(state.seat);
   const isTaken = chosen && !choices.includes(chosen);
-  const shown = isTaken ? [chosen, ...choices] : choices;
+  const reportedLast = [...choices].sort((one, other) => +isReported(one, start()) - +isReported(other, start()));
+  const shown = isTaken ? [chosen, ...reportedLast] : reportedLast;
   return form(say('staff.book-for'), html`
     ${who()}
     ${select(seatKind(state.seat), 'seat', shown.map((seat) => ({
       id: seat.id ?? 0,
-      text: [seatName(seat), areaName(seat.area), ...(isTaken && seat === chosen ? [say('staff.taken-then')] : [])]
-        .join(' · '),
+      text: [
+        seatName(seat), areaName(seat.area), isTaken && seat === chosen && say('staff.taken-then'),
+        isReported(seat, start()) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
+      ].filter(Boolean).join(' · '),
     })), state.seat, (event) => { state.seat = Number(value(event)); show(); })}
     <div class="triple">
       <label class="field">${say('staff.date')} <input type="date" name="date" required .value=${state.date}

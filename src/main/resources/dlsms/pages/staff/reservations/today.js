@@ -2,19 +2,20 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { isClosed, lentAt } from '../../standing.js';
+import { isClosed, isReported, lentAt } from '../../standing.js';
 import { clock, date, deadline, libraryNow, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { attention, lendingNotices, loadAttention } from '../attention.js';
 import { approvals } from './approvals.js';
 import { bookFor } from './booking.js';
 import { dayGrid, keepNearNow, returnToNow } from './day.js';
-import { all, areaName, desk, look, path, seatKind, seatNameOf, seats } from '../desk.js';
+import { all, areaName, attempt, desk, look, path, seatKind, seatNameOf, seats } from '../desk.js';
 import { finder } from './find.js';
 import { closedNotice, forgetOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, dayAndTime, openReservation } from './reservation.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
+/** @typedef {import('../desk.js').Seat} Seat */
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
 const minute = 60_000;
@@ -228,17 +229,31 @@ function due() {
   return list('staff.due', 'staff.here-by', 'staff.none-due', those.map((each) => person(each, 'staff.check-in')));
 }
 
-/** Lists the day's reports of occupied and broken seats, newest first. Renders nothing if there are none. */
+/** Lists the open reports of occupied and broken seats, newest first. Renders nothing if there are none. */
 function problems() {
-  const at = (/** @type {Reservation} */ each) => time(each.seat_problem?.create_time);
-  const those = state.reservations.filter((each) => each.seat_problem)
-    .sort((one, other) => at(other).getTime() - at(one).getTime());
-  return those.length ? list('staff.problems', 'staff.reported-at', 'staff.none-due', those.map((each) => html`<li>
-    <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
-    <small>${seatOf(each.seat_id)} <time>${clock(at(each))}</time></small>
-    <span class="problem">${say(`staff.problem-${/** @type {'BROKEN'} */ (each.seat_problem?.kind)}`)}${
-      each.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''}</span></li>`)) : nothing;
+  const at = (/** @type {Seat} */ seat) => +time(seat.report?.create_time);
+  const those = seats().filter((seat) => isReported(seat, libraryNow())).sort((one, other) => at(other) - at(one));
+  return those.length ? list('staff.problems', 'staff.reported-at', 'staff.none-due', those.map(report)) : nothing;
 }
+
+/** @param {Seat} seat */
+function report({ id, report: open }) {
+  const reporter = state.reservations.filter((each) => each.seat_id === id && each.seat_problem).pop();
+  const button = (/** @type {import('../../words.js').Text} */ action, /** @type {boolean} */ closes) => html`
+    <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => endReport(id, closes)}>
+      ${say(action)}</button>`;
+  return html`<li class="report">
+    <small><span>${seatOf(id)} <span class="problem">${say(`staff.problem-${/** @type {'BROKEN'} */ (open?.kind)}`)}
+      </span></span> <time>${clock(time(open?.create_time))}</time></small>
+    ${reporter ? html`<button class="name" @click=${() => openReservation(reporter)}>${reporter.user_name}${
+      reporter.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''}</button>` : nothing}
+    <div class="row">${button('staff.end-report', false)}${button('staff.close-today', true)}</div></li>`;
+}
+
+/** @param {number} seat @param {boolean} closes whether to close the seat for the rest of the day */
+const endReport = (seat, closes) => attempt(async () => {
+  await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: closes } });
+}, say(closes ? 'staff.said-closed-today' : 'staff.said-report-ended'));
 
 function away() {
   const those = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);

@@ -41,7 +41,12 @@ const withdraw = (entry) => act(async () => {
 /** @param {Entry} entry */
 function edit(entry) {
   go('seats');
-  watchSeat({ ...entry, area: entry.preferences.find((each) => each.area)?.area ?? '' });
+  watchSeat({
+    branch: entry.branch,
+    area: entry.preferences.find((each) => each.area)?.area ?? '',
+    start_time: entry.requested_start_time ?? entry.start_time,
+    end_time: entry.requested_end_time ?? entry.end_time,
+  });
 }
 
 /** @param {number[]} weekdays */

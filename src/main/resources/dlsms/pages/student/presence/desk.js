@@ -3,7 +3,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { widthOf, words } from '../../room.js';
-import { isRoom, nameOf, overlaps, standing } from '../../standing.js';
+import { isReported, isRoom, nameOf, overlaps, standing } from '../../standing.js';
 import { ending, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserve, sitDown, wait } from '../act.js';
@@ -15,6 +15,7 @@ import { rulesAt, watch } from '../data.js';
 import { reportButton } from './empty.js';
 import { areaName, attempt, called, go, learnSeat, page, whereIs } from '../page.js';
 import { ticket } from './proof.js';
+import { reportNote } from '../reservations/sheet.js';
 import { isSittingOnly } from '../reservations/slots.js';
 import { lengthChips } from '../reservations/when.js';
 import { canHave, endAt, wanted } from '../reservations/wish.js';
@@ -92,6 +93,7 @@ function offer(seat, wish) {
     && !(each.reason === 'CODE_NEEDED' && ticket())));
   return html`
     <p class="state free">${words(now)}</p>
+    ${reportNote(seat, wish.from)}
     ${other ? html`
       <p>${say('desk.has-other', { ...called(other.seat_id), time: ending(new Date(other.end_time ?? 0)) })}</p>
       ${approvalWarning(other)}
@@ -128,7 +130,7 @@ function reserveFirst(seat, now, why) {
 function taken(seat, now, wish) {
   const free = [...(page.live?.seats.values() ?? [])]
     .map((each) => ({ seat: each, now: standing(each, wish, page.mine), fits: true }))
-    .filter((each) => each.now.kind === 'free');
+    .filter((each) => each.now.kind === 'free' && !isReported(each.seat, wish.from));
   const next = nearestTo(seat, free);
   const area = areaName(next?.seat.area);
   return html`

@@ -161,19 +161,24 @@ const lists = (data) => [...seatLists(data), ...loanLists(data), ...conductLists
  */
 const listOf = (title, all, row) => [title, (all ?? []).map(row)];
 
+/** @param {PersonalData} data @param {{id: number}} reservation */
+const presence = (data, { id }) => Boolean(data.present_reservation_ids?.includes(id)) && tell('present');
+
 /** @param {PersonalData} data */
 const seatLists = (data) => [
   listOf('reservations', data.reservations, (each) =>
-    reserved(each, joined(tell(`status-${/** @type {'CONFIRMED'} */ (each.status)}`), each.room_answer))),
+    reserved(each, joined(tell(`status-${/** @type {'CONFIRMED'} */ (each.status)}`), each.room_answer,
+      presence(data, each)))),
   listOf('invitations', data.invitations, (each) => reserved(each, joined(tell('host', { name: each.user_name ?? '' }),
     tell(`answer-${/** @type {'INVITED'} */ (each.party?.guests?.[0]?.answer ?? 'INVITED')}`),
-    each.status === 'CANCELLED' && tell('status-CANCELLED')))),
+    each.status === 'CANCELLED' && tell('status-CANCELLED'), presence(data, each)))),
   listOf('waitlist', data.waitlist_entries, (each) => [
     joined(branchName(each.branch), each.seat_id ? tell('seat', called(each.seat_id)) : each.area),
     tell('since', { time: at(each.create_time) })]),
   listOf('draw-entries', data.draw_entries, (each) =>
     [periodOf(each), joined(branchName(each.branch), each.room_answer)]),
   listOf('draw-losses', data.draw_losses ? [data.draw_losses] : [], (count) => [String(count), '']),
+  listOf('spent-losses', data.spent_draw_losses, (each) => [String(each.losses), '']),
   listOf('charges', data.charges, (each) => [
     periodOf(each),
     joined(tell('seat', called(each.seat_id)), tell(each.as_guest ? 'as-guest' : 'status-NO_SHOW'))]),
@@ -203,6 +208,7 @@ const conductLists = (data) => [
     (each) => [at(each), '']),
   listOf('pauses', data.pauses, (each) => [`${dated(each.start_time)} – ${dated(each.end_time)}`, '']),
   listOf('reports', data.empty_seat_reports, (each) => [at(each.time), each.came_back ? tell('came-back') : '']),
+  listOf('problem-reports', data.problem_report_times, (each) => [at(each), '']),
   listOf('passage', data.passage && [data.passage], (each) =>
     [at(each.time), joined(branchName(each.branch), tell(each.entered ? 'entered' : 'left'))]),
   listOf('identities', data.identities, (each) => [each.subject ?? '', each.issuer ?? '']),

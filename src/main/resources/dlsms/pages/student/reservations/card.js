@@ -132,7 +132,8 @@ function choices(group) {
     const edit = group.length > 1 ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
       : { text: say('change.act'), isLast: true, act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => giveBack(series) };
-    const isMissed = hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation);
+    const isMissed = hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation)
+      && !reservation.interrupted;
     return [
       ...(canCheckIn && !isAutomatic && !isPending(reservation) ? [checkIn] : []), ...(hasBegun ? [] : [edit]),
       { ...extend, isLast: true }, { ...finish, text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel') },

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
-import { isRoom, nameOf, overlaps } from '../../standing.js';
+import { isReported, isRoom, nameOf, overlaps } from '../../standing.js';
 import { clock, deadline, ending, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, wait } from '../act.js';
@@ -62,12 +62,18 @@ export function sheet(group, wish, area) {
         ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.from)}${bar()?.dayAxis(wish.from)}</div>
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}
       ${isLost ? waysOut()?.neighbour(shown, wish, area) : nothing}
+      ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
       ${isFree ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
     : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? html`
         <button class="wide wait" @click=${() => wait(wish.from, wish.until, seat.id)}>
           ${say('seats.wait-this', called(seat.id))}</button>` : nothing}
     </section>`;
 }
+
+/** Renders a warning if the seat has an open report. @param {Seat} seat @param {Date} from */
+export const reportNote = (seat, from) => (isReported(seat, from) ? html`<p class="alert seat-report" role="status">
+  ${say(`problem.reported-${/** @type {'BROKEN'} */ (seat.report?.kind)}`,
+    { ...called(seat.id), time: clock(time(seat.report?.create_time)) })}</p>` : nothing);
 
 /** @param {Seat} seat */
 export function openSheet({ id }) {

@@ -1,7 +1,7 @@
 /** Suggests alternative seats and times when the selected seat is not available. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { contextOf, isRoom, standing } from '../../standing.js';
+import { contextOf, isReported, isRoom, standing } from '../../standing.js';
 import { clock, date, ending, libraryNow, shortDay } from '../../times.js';
 import { count, say } from '../../words.js';
 import { reserve, wait } from '../act.js';
@@ -31,8 +31,8 @@ function choose({ seat }) {
  * @param {Shown[]} area
  */
 export function neighbour({ seat }, wish, area) {
-  const next = nearestTo(seat, area.filter((each) =>
-    each.fits && each.now.kind === 'free' && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)));
+  const next = nearestTo(seat, area.filter((each) => each.fits && each.now.kind === 'free'
+    && !isReported(each.seat, wish.from) && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)));
   if (!next) {
     return nothing;
   }
@@ -65,7 +65,8 @@ function later(from) {
  */
 function inThisArea(wish, fitting) {
   const end = (/** @type {Shown} */ { now }) => now.until?.getTime() ?? Infinity;
-  const [longest] = fitting.filter((each) => each.now.kind === 'short').sort((one, other) => end(other) - end(one));
+  const [longest] = fitting.filter((each) => each.now.kind === 'short' && !isReported(each.seat, wish.from))
+    .sort((one, other) => end(other) - end(one));
   if (longest && canHave(longest, wish)) {
     return html`<button class="main" @click=${() => choose(longest)}>
       ${say('out.shorter', { ...called(longest.seat.id),
@@ -86,7 +87,7 @@ function inAnotherArea(wish) {
   /** @type {Map<string, number>} */
   const free = new Map();
   for (const seat of page.live?.seats.values() ?? []) {
-    if (seat.area !== page.area && standing(seat, wish, page.mine).kind === 'free') {
+    if (seat.area !== page.area && !isReported(seat, wish.from) && standing(seat, wish, page.mine).kind === 'free') {
       free.set(seat.area, (free.get(seat.area) ?? 0) + 1);
     }
   }

@@ -34,8 +34,17 @@ export function rulesOn(day) {
   return since ? page.laterRules[since] : page.rules;
 }
 
-/** Returns the booking rules for the requested day. */
-export const rulesThen = () => (page.start ? rulesOn(date(page.start)) : page.rules);
+/**
+ * Returns the booking rules for a start. After midnight, those of the day before apply until the area closes.
+ * @param {Date} start
+ */
+export function rulesFrom(start) {
+  const open = page.open?.find((each) => time(each.start_time) <= start && start < time(each.end_time));
+  return rulesOn(date(open ? time(open.start_time) : start));
+}
+
+/** Returns the booking rules for the requested start. */
+export const rulesThen = () => (page.start ? rulesFrom(page.start) : page.rules);
 
 /** How long before a draw users can enter. */
 const drawOpenMillis = 7 * dayMinutes * minute;

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { arrange, room } from '../../room.js';
-import { isRoom, nameOf, opensNext, overlaps, standing } from '../../standing.js';
+import { isReported, isRoom, nameOf, opensNext, overlaps, standing } from '../../standing.js';
 import { clock, date, day } from '../../times.js';
 import { count, say } from '../../words.js';
 import { asOf } from '../reservations/card.js';
@@ -117,7 +117,7 @@ function anySeats(wish, area, proposed) {
   const mayLookElsewhere = !hasOne(wish) && !isWaiting && page.together === 1;
   const other = mayLookElsewhere && [...(page.live?.seats.values() ?? [])].find((seat) =>
     !isRoom(seat) && [...page.features].every((each) => seat.features.includes(each))
-      && standing(seat, wish, []).kind === 'free');
+      && !isReported(seat, wish.from) && standing(seat, wish, []).kind === 'free');
   return other ? [{ seat: other, now: standing(other, wish, []), fits: true }] : [];
 }
 
@@ -158,7 +158,9 @@ function kindOf(seats) {
 
 /** @param {Wish} wish @param {Shown[]} seats @param {boolean} isOld whether the seats may be outdated */
 function seatsPage(wish, seats, isOld) {
-  const free = seats.filter((each) => each.fits && each.now.kind === 'free');
+  const allFree = seats.filter((each) => each.fits && each.now.kind === 'free');
+  const free = allFree.filter(({ seat }) =>
+    !isReported(seat, wish.from) || [page.chosen, page.changing?.seat_id].includes(seat.id));
   const isSitting = isSittingOnly(rulesThen()); // then users choose the seat by sitting down
   const found = isSitting ? seats.filter(({ seat }) => seat.id === page.chosen) : propose(wish, seats, free);
   const any = isSitting ? [] : anySeats(wish, seats, found ?? []);
@@ -176,7 +178,7 @@ function seatsPage(wish, seats, isOld) {
       ${isList ? listed()?.list(seats, group, wish) : html`
         <div class="map"><div class="hall" @click=${choose}>${room(seats, group, planOf())}</div></div>`}
       <div class="under">
-        ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, free.length, isList ? [] : seats)}
+        ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, allFree.length, isList ? [] : seats)}
         <div class="zoom">
           <button aria-label=${say('seats.further')} @click=${() => moves?.further()}>−</button>
           <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>

@@ -1,0 +1,91 @@
+package dlsms.feature.seats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.http.JsonCalls;
+import dlsms.http.OnOneNode;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the API shows reported seats, early check-ins, and the side effects of changes by staff. */
+class SeatStatesOverHttpTest extends OnOneNode {
+
+    private JsonCalls staff;
+    private JsonCalls student;
+    private int seat;
+    private Instant now;
+
+    @BeforeEach
+    void addSeat() {
+        staff = JsonCalls.staff(node);
+        student = JsonCalls.student(node, "ada");
+        seat = staff.ok("POST /v1/branches/Lane/seats", "{'area':'A'}")
+                .get("id")
+                .getAsInt();
+        now = node.one.clock.now();
+    }
+
+    private String reserve(Duration ahead) {
+        String body = "{'seat_id':%d,'start_time':'%s','end_time':'%s'}"
+                .formatted(seat, now.plus(ahead), now.plus(ahead).plusSeconds(3_600));
+        return "POST /v1/reservations/"
+                + student.ok("POST /v1/reservations", body).get("id");
+    }
+
+    private JsonObject listed() {
+        return student.get("/v1/branches/Lane/seats")
+                .getAsJsonArray("seats")
+                .get(0)
+                .getAsJsonObject();
+    }
+
+    @Test
+    void reportIsListedUntilStaffEndIt() {
+        student.ok(reserve(Duration.ZERO) + ":reportProblem", "{'kind':'OCCUPIED'}");
+        assertThat(listed().getAsJsonObject("report").get("kind").getAsString()).isEqualTo("OCCUPIED");
+
+        String end = "POST /v1/seats/" + seat + ":endReport";
+        assertThat(student.send(end, "{}").statusCode()).isEqualTo(403);
+        staff.ok(end, "{}");
+        assertThat(listed().has("report")).isFalse();
+        assertThat(staff.outcome(end, "{'close_for_today':true}")).isEqualTo("NO_OPEN_REPORT");
+    }
+
+    @Test
+    void staffCloseAReportedSeatForToday() {
+        student.ok(reserve(Duration.ZERO) + ":reportProblem", "{'kind':'BROKEN'}");
+        JsonObject closed =
+                staff.ok("POST /v1/seats/" + seat + ":endReport", "{'close_for_today':true,'reason':'Lamp'}");
+        assertThat(closed.has("report")).isFalse();
+        assertThat(closed.getAsJsonObject("closing").get("reason").getAsString())
+                .isEqualTo("Lamp");
+    }
+
+    @Test
+    void seatIsOccupiedAfterAnEarlyCheckIn() {
+        staff.ok("POST /v1/bookingRules:set", "{'branch':'Lane','check_in_early_minutes':15}");
+        student.ok(reserve(Duration.ofMinutes(10)) + ":checkIn", "{}");
+        assertThat(listed().get("state").getAsString()).isEqualTo("OCCUPIED");
+        assertThat(listed().getAsJsonArray("taken")).hasSize(2);
+        assertThat(listed().toString()).doesNotContain("\"offered\":true");
+    }
+
+    @Test
+    void previewOfAnotherTimeZoneShortensNothing() {
+        Duration ahead = Duration.ofHours(3);
+        reserve(ahead);
+        JsonCalls.student(node, "bob")
+                .ok(
+                        "POST /v1/waitlist",
+                        "{'seat_id':%d,'desired_time':'%s','desired_end_time':'%s'}"
+                                .formatted(
+                                        seat, now.plus(ahead), now.plus(ahead).plusSeconds(3_600)));
+        JsonObject preview = staff.ok("POST /v1/openingHours:preview", "{'branch':'Lane','time_zone':'Asia/Tokyo'}");
+        assertThat(preview.get("time_zone_changed_count").getAsInt()).isEqualTo(1);
+        assertThat(preview.get("waitlist_entry_count").getAsInt()).isEqualTo(1);
+        assertThat(preview.get("shortened_count").getAsInt()).isZero();
+    }
+}
