@@ -9,6 +9,8 @@ import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** Applies an exit through a gate to a checked-in reservation. {@link ArrivalRules} records the passage. */
@@ -36,8 +38,9 @@ final class DepartureRules {
                 || !context.now().isBefore(there.slot().end())) {
             return Optional.empty();
         }
-        Optional<Instant> back =
-                PartyPresence.staysInUse(context, there, member) ? Optional.empty() : returnTime(context, there, time);
+        Optional<Instant> back = PartyPresence.staysInUse(context, there, member)
+                ? Optional.empty()
+                : returnTime(context, there, PartyPresence.emptySince(context, there, time));
         return back.map(deadline ->
                         away(context, there, PartyPresence.with(context, there, member, false), time, deadline))
                 .or(() -> PartyPresence.change(context, there, member, false));
@@ -51,15 +54,19 @@ final class DepartureRules {
     }
 
     private static Optional<Instant> returnTime(RuleContext context, Reservation there, Instant left) {
+        // A member who looks in early must not use up the party's break before the start.
+        Instant from = PartyPresence.isTracked(context, there)
+                ? Collections.max(List.of(left, there.slot().start()))
+                : left;
         Optional<Duration> allowed = LocalDayRules.awayTime(context, there, left);
         if (allowed.isPresent()) {
-            return allowed.map(left::plus);
+            return allowed.map(from::plus);
         }
         if (neverCame(context, there, left)) {
             return Optional.of(left);
         }
         return context.rules(there).isOn(BookingRule.LEAVING_COUNTS)
-                ? Optional.of(left.plus(RETURN_TIME))
+                ? Optional.of(from.plus(RETURN_TIME))
                 : Optional.empty();
     }
 

@@ -114,11 +114,11 @@ final class Eligibility {
                                 day -> day == asked ? Optional.empty() : LocalDayRules.tooMuchOfADay(day)));
             case PERIOD_QUOTA -> PeriodRules.refused(asked);
             case PEOPLE ->
-                PartyRules.refused(
-                        asked.context(),
-                        asked.seat(),
-                        asked.request(),
-                        asked.request().party());
+                asked.onEachDay(day -> PartyRules.refused(
+                        day.context(),
+                        day.seat(),
+                        day.request(),
+                        asked.request().party()));
             case CAPACITY -> Availability.full(asked);
         };
     }

@@ -47,6 +47,10 @@ final class NoShowRules {
         if (wasAutomatic && context.has(Behaviour.LATE_RETURN_NEEDS_CHECK_IN)) {
             return false;
         }
+        boolean isUnusable = away.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
+        if (isUnusable || PartyPresence.guestLeftLast(context, away)) {
+            return false;
+        }
         return context.rules(away).isOn(BookingRule.LATE_RETURN_COUNTS) || leftWithoutCheckingOut(context, away);
     }
 

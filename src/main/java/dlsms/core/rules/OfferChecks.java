@@ -1,6 +1,7 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.WaitlistEntry;
@@ -46,6 +47,11 @@ final class OfferChecks {
         if (isWithinLimits(context, seat, new SeatRequest(BookingPath.OFFER, entry.user(), wanted).after(offered))) {
             return true;
         }
+        // Only an offer turns a reservation into a move; see asMove.
+        if (context.has(Behaviour.ONE_SEAT_CHOOSER)
+                && !makesOffers(context.about(free).rules(seat, entry.user()))) {
+            return false;
+        }
         return offered.stream().noneMatch(each -> each.slot().overlaps(wanted))
                 && ownDuring(context, entry.user(), wanted)
                         .filter(own -> isFreeForTheRest(context, seat, own, free))
@@ -86,7 +92,7 @@ final class OfferChecks {
                 : Optional.empty();
     }
 
-    /** Returns whether the rules allow the move itself, whose period may differ from the one that the user waits for. */
+    /** Returns whether the rules allow the move itself, whose period may differ from the awaited one. */
     private static boolean mayMove(RuleContext context, Seat seat, SeatRequest offer) {
         Reservation own = offer.instead().orElseThrow();
         boolean changesTime = isUpcoming(context, own) && !offer.slot().equals(own.slot());
@@ -148,5 +154,9 @@ final class OfferChecks {
                 .without(free)
                 .allMatch(part -> !seat.isClosed(part)
                         && context.state().overlapping(seat.id(), part).isEmpty());
+    }
+
+    private static boolean makesOffers(BookingRules rules) {
+        return rules.isOn(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);
     }
 }

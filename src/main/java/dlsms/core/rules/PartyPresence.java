@@ -9,6 +9,8 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,6 +52,34 @@ final class PartyPresence {
         return isTracked(context, room)
                 && room.members().stream()
                         .anyMatch(member -> !member.equals(leaving) && isThere(context, room, member));
+    }
+
+    /** Returns when the last member left, given one exit. Gates may report the members' exits in any order. */
+    static Instant emptySince(RuleContext context, Reservation room, Instant exit) {
+        return isTracked(context, room)
+                ? lastExit(context, room, room.members()).filter(exit::isBefore).orElse(exit)
+                : exit;
+    }
+
+    /** Returns whether a guest was the last to leave. Only the host can check out, so the host is not to blame. */
+    static boolean guestLeftLast(RuleContext context, Reservation room) {
+        if (!isTracked(context, room)) {
+            return false;
+        }
+        Instant hostLeft = lastExit(context, room, List.of(room.user())).orElse(Instant.EPOCH);
+        return lastExit(context, room, room.party().confirmedGuests())
+                .filter(exit ->
+                        exit.isAfter(hostLeft) && room.checkedIn().stream().anyMatch(exit::isAfter))
+                .isPresent();
+    }
+
+    private static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
+        String branch = context.seatOf(room).branch();
+        return members.stream()
+                .flatMap(member -> passage(context, member).stream())
+                .filter(passage -> !passage.entered() && passage.branch().equals(branch))
+                .map(passage -> context.notAfterNow(passage.time()))
+                .max(Comparator.naturalOrder());
     }
 
     private static boolean isThere(RuleContext context, Reservation room, UserId member) {
@@ -101,7 +131,8 @@ final class PartyPresence {
                 .overlapping(used.seat(), new Slot(end, end.plus(1, ChronoUnit.MICROS)))
                 .filter(next -> next.status() == Reservation.Status.CONFIRMED && !next.isPending())
                 .filter(next -> next.members().stream()
-                        .anyMatch(member -> used.members().contains(member) && !hasLeft(context, used, member)))
+                        .filter(member -> used.members().contains(member) && !hasLeft(context, used, member))
+                        .anyMatch(member -> next.user().equals(used.user()) || isThere(context, used, member)))
                 .map(next -> {
                     Reservation there = next.checkedInAt(
                             context.notAfterNow(next.usableFrom()),

@@ -115,9 +115,14 @@ final class PartyRules {
         if (isPlain(context, wish)) {
             return made;
         }
-        BookingRules rules = context.binding(made);
-        int needed = rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0);
-        Optional<Instant> approveBy = rules.positive(BookingRule.APPROVAL_HOURS)
+        List<BookingRules> days = rulesOfEachDay(context, made);
+        int needed = days.stream()
+                .mapToInt(rules -> rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0))
+                .max()
+                .orElse(0);
+        Optional<Instant> approveBy = days.stream()
+                .flatMap(rules -> rules.positive(BookingRule.APPROVAL_HOURS).stream())
+                .findFirst()
                 .map(hours -> context.now().plus(Duration.ofHours(hours)));
         if (wish.isAlone() && needed == 0 && approveBy.isEmpty()) {
             return made;
@@ -125,6 +130,16 @@ final class PartyRules {
         Party party = new Party(1, List.of(), needed, made.party().confirmBy(), approveBy, false)
                 .with(wish.people(), wish.guests(), confirmDeadline(context, made));
         return made.with(made.details().with(party));
+    }
+
+    private static List<BookingRules> rulesOfEachDay(RuleContext context, Reservation made) {
+        if (!context.has(Behaviour.RULES_OF_EACH_DAY) || context.actor().staff()) {
+            return List.of(context.binding(made));
+        }
+        var request = new SeatRequest(BookingPath.OFFER, made.user(), made.slot());
+        return RuledRequest.of(context, context.seatOf(made), request).days().stream()
+                .map(RuledRequest::rules)
+                .toList();
     }
 
     /** Applies the new seat's rules for guests and approval. A move by staff keeps the existing approval. */
@@ -138,7 +153,10 @@ final class PartyRules {
                 .filter(any -> context.rules(there).isOn(BookingRule.CONFIRMATIONS_MIN))
                 .filter(any -> !inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
         var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
-        return withParty(context, there.with(there.details().with(guestsOnly)), old.wish());
+        Reservation moved = withParty(context, there.with(there.details().with(guestsOnly)), old.wish());
+        return old.present().isEmpty()
+                ? moved
+                : moved.with(moved.details().with(moved.party().withPresent(old.present())));
     }
 
     private static Instant confirmDeadline(RuleContext context, Reservation reservation) {

@@ -90,7 +90,9 @@ final class SeatChooser {
             return Optional.empty();
         }
         var alike = new SeatPreference(Optional.empty(), Scope.of(own), own.features(), Optional.of(own.id()));
-        int people = Math.min(from.party().people(), own.details().people());
+        // Without a stated party size, the room's capacity is all that is known of the need.
+        int capacity = own.details().people();
+        int people = from.party().people() > 1 ? Math.min(from.party().people(), capacity) : capacity;
         Predicate<Seat> isOther = isUsable.and(
                 seat -> seat.area().equals(own.area()) && !seat.id().equals(own.id()));
         Slot rest = context.rest(from.slot());

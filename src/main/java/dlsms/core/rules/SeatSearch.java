@@ -152,7 +152,7 @@ final class SeatSearch {
     }
 
     private boolean isFree(Seat seat) {
-        Slot slot = context.sinceFree(seat.id(), wish.slot());
+        Slot slot = context.claimed(seat.id(), wish.slot());
         return !seat.isClosed(slot)
                 && context.state().overlapping(seat.id(), slot).isEmpty()
                 && context.state()

@@ -60,8 +60,8 @@ class ContinuationTest {
 
     @Test
     void walkInIsFreeOnlyWhereOneCouldSitDown() {
-        campus.sets(
-                "[{week_minutes_max: 60, sitting_down_is_free: true}, {branch: 'Main', area: 'Doctoral', reservation_needed: true}]");
+        campus.sets("[{week_minutes_max: 60, sitting_down_is_free: true}, "
+                + "{branch: 'Main', area: 'Doctoral', reservation_needed: true}]");
         Reservation there = accepted(ann.moves(accepted(ann.sitsDown(DESK, campus.at("13:00"))), TABLE));
 
         assertThat(accepted(ann.changesEnd(there, campus.at("14:00"))).details().uncounted())

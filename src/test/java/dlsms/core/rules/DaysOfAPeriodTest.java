@@ -28,8 +28,8 @@ class DaysOfAPeriodTest {
 
     @Test
     void everyDayDecidesWhoMayReserve() {
-        campus.sets(
-                "[{check_in_late_minutes: 15}, {first_day: '2026-03-03', last_day: '2026-03-20', groups_only: 'student'}]");
+        campus.sets("[{check_in_late_minutes: 15}, "
+                + "{first_day: '2026-03-03', last_day: '2026-03-20', groups_only: 'student'}]");
 
         refused(Refusal.ONLY_FOR_GROUPS, ann.reserves(DESK, campus.from("23:59", "20:00")));
         campus.waitsUntil("2026-03-03 09:00");
@@ -38,8 +38,8 @@ class DaysOfAPeriodTest {
 
     @Test
     void everyDayMustBeReleased() {
-        campus.sets(
-                "{first_day: '2026-03-04', last_day: '2026-03-20', ahead_days_max: 1, ahead_from: '18:00', daily_draw: true}");
+        campus.sets("{first_day: '2026-03-04', last_day: '2026-03-20', "
+                + "ahead_days_max: 1, ahead_from: '18:00', daily_draw: true}");
 
         assertThat(refused(Refusal.DAY_NOT_OPEN_YET, ann.reserves(DESK, campus.from("2026-03-03 23:59", "20:00")))
                         .possibleFrom())

@@ -129,6 +129,86 @@ class PartyPresenceTest {
         assertThat(ann.standing().pausedUntil()).isEmpty();
     }
 
+    @Test
+    void breakStartsWithTheLastExitWhateverTheOrderOfReports() {
+        campus.sets("{away_minutes: 30}");
+        meetingInUse();
+        campus.waitsUntil("10:20");
+        campus.passes(ann, false, "10:20");
+
+        campus.passes(ben, false, "09:30");
+
+        assertThat(campus.open(ann).getFirst().checkInDeadline()).contains(campus.at("10:50"));
+    }
+
+    @Test
+    void guestWhoLooksInEarlyDoesNotLoseTheRoom() {
+        campus.sets("{away_minutes: 15, check_in_early_minutes: 30}");
+        meeting("09:00", "12:00");
+        campus.waitsUntil("08:40");
+        campus.passes(ben, true, "08:35");
+        campus.passes(ben, false, "08:40");
+
+        campus.waitsUntil("09:10");
+        campus.passes(ann, true, "09:10");
+
+        assertThat(campus.open(ann)).singleElement().matches(each -> !each.isAway());
+    }
+
+    @Test
+    void hostIsNotPenalisedIfAGuestLeavesLast() {
+        campus.sets("{leaving_counts: true, no_shows_max: 1}");
+        meetingInUse();
+        campus.waitsUntil("11:00");
+        campus.passes(ann, false, "10:00");
+        campus.passes(ben, false, "11:00");
+
+        campus.waitsUntil("11:30");
+
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void guestsStayPresentAfterAMove() {
+        campus.sets("{away_minutes: 15}");
+        Reservation room = meeting("08:00", "12:00");
+        accepted(ann.checksIn(room));
+        accepted(ben.checksIn(room));
+        campus.waitsUntil("08:10");
+
+        ann.stepsAway(accepted(ann.moves(room, Campus.OTHER_ROOM)));
+
+        assertThat(campus.open(ann)).singleElement().matches(each -> !each.isAway());
+    }
+
+    @Test
+    void absentGuestOfTwoMeetingsDoesNotCheckInTheSecond() {
+        accepted(ann.checksIn(meeting("08:00", "10:00")));
+        Reservation second = accepted(ben.confirms(accepted(cem.reserves(ROOM, campus.from("10:00", "12:00"), ben))));
+
+        campus.waitsUntil("10:00");
+
+        assertThat(campus.status(second)).isEqualTo(Reservation.Status.CONFIRMED);
+    }
+
+    @Test
+    void approvalAppliesOnEachDayOfAMeeting() {
+        campus.sets("{weekdays: ['TUESDAY'], branch: 'Main', area: 'Rooms', approval_hours: 24, people_min: 4}");
+
+        refused(Refusal.TOO_FEW_PEOPLE, ann.reserves(ROOM, campus.from("23:59", "04:00")));
+        assertThat(accepted(ann.reservesFor(4, ROOM, campus.from("23:59", "04:00")))
+                        .isPending())
+                .isTrue();
+    }
+
+    private void meetingInUse() {
+        meeting("09:00", "12:00");
+        campus.waitsUntil("09:00");
+        campus.passes(ann, true, "09:00");
+        campus.passes(ben, true, "09:00");
+    }
+
     private Reservation meeting(String start, String end) {
         return accepted(ben.confirms(accepted(ann.reserves(ROOM, campus.from(start, end), ben))));
     }

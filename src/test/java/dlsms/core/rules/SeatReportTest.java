@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
@@ -114,6 +115,26 @@ class SeatReportTest {
         accepted(ann.checksOut(hers));
 
         accepted(ann.reserves(DESK, campus.from("08:05", "12:00")));
+    }
+
+    @Test
+    void leavingABrokenSeatBringsNoPenalty() {
+        campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
+        reportsBroken(ann, DOCTORAL_DESK);
+        campus.waitsUntil("08:05");
+        campus.passes(ann, false, "08:05");
+
+        campus.waitsUntil("08:30");
+
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void replacementIsNoSmallerIfThePartySizeIsUnknown() {
+        campus.changes(Campus.OTHER_ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 2));
+
+        assertThat(reportsBroken(ann, Campus.ROOM).seat()).isEqualTo(Campus.ROOM);
     }
 
     private Reservation reportsBroken(Student student, SeatId seat) {
