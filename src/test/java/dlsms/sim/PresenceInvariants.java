@@ -13,6 +13,7 @@ import dlsms.core.seat.value.Passage;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.UserId;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -37,7 +38,12 @@ final class PresenceInvariants {
     /** Each user's newest gate passage, keyed by the log index at which it became the newest. */
     private final SortedMap<UserId, NavigableMap<Long, Passage>> passages = new TreeMap<>();
 
-    private final SortedSet<ReservationId> checkedIn = new TreeSet<>();
+    /** The users who have entered, even if a gate reported it after a later passage. */
+    private final SortedSet<UserId> entered = new TreeSet<>();
+
+    /** The reservations whose check-in is accounted for, as they were last seen. */
+    private final SortedMap<ReservationId, Reservation> checkedIn = new TreeMap<>();
+
     private final SortedSet<ReservationId> reported = new TreeSet<>();
     private boolean areScreensOff;
 
@@ -56,25 +62,32 @@ final class PresenceInvariants {
         }
         for (Reservation each : done.reservations()) {
             boolean isThere = each.status() == Reservation.Status.CHECKED_IN && !each.isAway();
-            boolean isNew = isThere && checkedIn.add(each.id()) && !hasEntered(each);
+            boolean isNew = isThere && checkedIn.put(each.id(), each) == null && !needsNoCommand(each);
             if ((isNew || isThere && reported.remove(each.id())) && !needsNoProof.test(each)) {
                 watch.holds(CHECK_IN_IS_PROVEN, areScreensOff || isProven(done, each), () -> "no proof in " + done);
             }
         }
     }
 
-    /** Returns whether a gate passage accounts for the check-in, which a tick may have made without any command. */
-    private boolean hasEntered(Reservation reservation) {
-        return reservation.isCheckedInByGate()
-                && passages.getOrDefault(reservation.user(), new TreeMap<>()).values().stream()
-                        .anyMatch(Passage::entered);
+    /** Returns whether a tick may have made the check-in: after a member's entry, or for a group that stays on. */
+    private boolean needsNoCommand(Reservation reservation) {
+        return reservation.isCheckedInByGate() && reservation.members().stream().anyMatch(entered::contains)
+                || checkedIn.values().stream()
+                        .anyMatch(before -> before.seat().equals(reservation.seat())
+                                && before.slot().end().equals(reservation.slot().start())
+                                && !Collections.disjoint(before.members(), reservation.members()));
     }
 
     private void passed(RegularsLog.Accepted done, PresenceCommand.PassGate pass) {
         Optional<Passage> before = newest(pass.user(), done.index());
         boolean isNewer = before.stream().allMatch(known -> ORDER.compare(pass.passage(), known) > 0);
         boolean isOutdated = done.outcome() instanceof Outcome.Done;
-        watch.holds(PASSAGE_NEVER_BACK, isNewer != isOutdated, () -> "after " + before + " comes " + done);
+        // An older entry may still check in or withdraw a no-show.
+        boolean isExpected = isNewer ? !isOutdated : isOutdated || pass.passage().entered();
+        watch.holds(PASSAGE_NEVER_BACK, isExpected, () -> "after " + before + " comes " + done);
+        if (pass.passage().entered()) {
+            entered.add(pass.user());
+        }
         if (isNewer) {
             passages.computeIfAbsent(pass.user(), any -> new TreeMap<>()).put(done.index(), pass.passage());
         }
@@ -87,13 +100,14 @@ final class PresenceInvariants {
     }
 
     private boolean isProven(RegularsLog.Accepted done, Reservation there) {
-        boolean hasCode = switch (done.command()) {
+        boolean hasProof = switch (done.command()) {
             case SeatCommand.CheckIn in -> in.proof().equals(Optional.of(Proof.CODE));
             case SeatCommand.SitDown down -> down.proof().equals(Optional.of(Proof.CODE));
             case PresenceCommand.Arrive arrive -> true;
+            case PresenceCommand.PassGate pass -> pass.passage().entered();
             default -> false;
         };
-        return hasCode
+        return hasProof
                 || newest(there.user(), done.index()).filter(Passage::entered).isPresent();
     }
 
@@ -104,10 +118,13 @@ final class PresenceInvariants {
             watch.holds(PASSAGE_NEVER_BACK, stored.equals(newest), () -> stored + " is stored instead of " + newest);
         }
         for (Reservation each : RegularWishes.open(state)) {
-            watch.holds(
-                    CHECK_IN_IS_PROVEN,
-                    each.status() != Reservation.Status.CHECKED_IN || checkedIn.contains(each.id()) || hasEntered(each),
-                    () -> "no command has checked in " + each);
+            if (each.status() == Reservation.Status.CHECKED_IN) {
+                watch.holds(
+                        CHECK_IN_IS_PROVEN,
+                        checkedIn.containsKey(each.id()) || needsNoCommand(each),
+                        () -> "no command has checked in " + each);
+                checkedIn.put(each.id(), each);
+            }
         }
     }
 }
