@@ -83,7 +83,8 @@ final class PresenceInvariants {
         boolean isNewer = before.stream().allMatch(known -> ORDER.compare(pass.passage(), known) > 0);
         boolean isOutdated = done.outcome() instanceof Outcome.Done;
         // An older entry may still check in or withdraw a no-show.
-        boolean isExpected = isNewer ? !isOutdated : isOutdated || pass.passage().entered();
+        boolean isExpected =
+                isNewer ? !isOutdated : isOutdated || pass.passage().entered();
         watch.holds(PASSAGE_NEVER_BACK, isExpected, () -> "after " + before + " comes " + done);
         if (pass.passage().entered()) {
             entered.add(pass.user());

@@ -227,7 +227,8 @@ final class Attendance {
     }
 
     private void sitDown(Reservation there, Dice dice) {
-        building.sittingAt(there.seat()).forEach(other -> term.judge.observeMeetingAtSeat(there, other.id()));
+        building.sittingAt(there.seat())
+                .forEach(other -> term.judge.observeMeetingAtSeat(there, other.id(), service.now()));
         Optional<SeatProblem.Kind> problem = building.problemAt(there.seat());
         if (problem.isEmpty() || !isHost(there)) {
             building.sit(person.id(), there);

@@ -54,13 +54,13 @@ final class Summary {
             SimulatedTerm term = new SimulatedTerm(spec, steps::add).run();
             add(term, steps);
             return Optional.of(term);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) { // a thread that dies must not look like a term without findings
             add(e, spec.seed());
             return Optional.empty();
         }
     }
 
-    private synchronized void add(RuntimeException crash, long seed) {
+    private synchronized void add(Throwable crash, long seed) {
         seedsByFinding
                 .computeIfAbsent("exception at " + crash.getStackTrace()[0], first -> {
                     crash.printStackTrace();

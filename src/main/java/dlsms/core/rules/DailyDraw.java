@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
@@ -156,7 +157,7 @@ final class DailyDraw {
         List<SeatPreference> accessible = served.wish().preferences().stream()
                 .takeWhile(SeatChooser::asksForAccessible)
                 .toList();
-        if (hasRoom(served)) {
+        if (partyRoom(served).isPresent()) {
             return false;
         }
         AnySeatRules.Choice choice = choose(served, served.wish().with(accessible));
@@ -172,9 +173,10 @@ final class DailyDraw {
             return;
         }
         DrawEntry served = asServed(entry);
-        if (hasRoom(served)) {
+        Optional<Reservation> room = partyRoom(served);
+        if (room.isPresent()) {
             end(Cause.DRAW_PARTY_WON, entry);
-            setPriority(entry, priority(entry).reset());
+            setPriority(entry, priority(entry).spentOn(room.get().stayId()));
             repeat(entry, served);
             return;
         }
@@ -200,15 +202,21 @@ final class DailyDraw {
                 .orElse(served);
     }
 
-    private boolean hasRoom(DrawEntry served) {
-        return context.has(Behaviour.ONE_CHANCE_PER_PARTY) && DrawParties.hasRoom(state, served.wish());
+    private Optional<Reservation> partyRoom(DrawEntry served) {
+        return context.has(Behaviour.ONE_CHANCE_PER_PARTY) ? DrawParties.room(state, served.wish()) : Optional.empty();
     }
 
     private AnySeatRules.Choice choose(DrawEntry served, SeatWish wish) {
-        return anySeat.choose(
-                contextOf(state, served.user(), context.now()),
-                DrawEntryRules.request(context, BookingPath.DRAW, served),
-                new SeatCommand.ReserveAny(wish, 1, true));
+        Function<SeatRequest, AnySeatRules.Choice> choose = request -> anySeat.choose(
+                contextOf(state, served.user(), context.now()), request, new SeatCommand.ReserveAny(wish, 1, true));
+        SeatRequest request = DrawEntryRules.request(context, BookingPath.DRAW, served);
+        AnySeatRules.Choice choice = choose.apply(request);
+        if (choice.preference().isPresent() || request.requested().isEmpty()) {
+            return choice;
+        }
+        // The shortened period may be allowed at seats where the requested one is not.
+        AnySeatRules.Choice shortened = choose.apply(new SeatRequest(BookingPath.DRAW, served.user(), request.slot()));
+        return shortened.preference().isPresent() ? shortened : choice;
     }
 
     /** Returns false if some areas are drawn later. An entry that accepts their seats hasn't lost before then. */

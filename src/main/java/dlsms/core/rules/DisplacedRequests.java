@@ -167,6 +167,11 @@ public final class DisplacedRequests {
             return Optional.of(SeatEvent.Changed.updated(Cause.WAIT_CHANGED, entry, entry));
         }
         WaitlistEntry shorter = entry.during(part);
+        if (entry.notified().isEmpty()
+                && context.state().waitlistOf(entry.user()).stream()
+                        .anyMatch(other -> other.notified().isEmpty() && other.isLike(shorter))) {
+            return Optional.of(SeatEvent.Changed.removed(Cause.WAITLIST_LEFT, entry)); // the other entry stands for it
+        }
         return entry.notified().isEmpty()
                         && WaitlistRules.spanRefused(context, shorter, part).isEmpty()
                 ? Optional.of(SeatEvent.Changed.updated(Cause.WAIT_CHANGED, entry, shorter))

@@ -2,10 +2,12 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.Guest;
+import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.state.SeatState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -46,16 +48,16 @@ final class DrawParties {
         return lowest;
     }
 
-    /** Returns whether one of the wish's guests has a room at that time, to which they have invited its user. */
-    static boolean hasRoom(SeatState state, SeatWish wish) {
-        return !wish.party().guests().isEmpty()
-                && state.parties().invitationsOf(wish.user()).stream()
-                        .filter(room -> room.slot().overlaps(wish.slot())
-                                && !room.party()
-                                        .guest(wish.user())
-                                        .orElseThrow()
-                                        .hasDeclined())
-                        .anyMatch(room -> wish.party().guests().stream()
-                                .anyMatch(guest -> guest.user().equals(room.user())));
+    /** Returns a room that one of the wish's guests has at that time, and to which they have invited its user. */
+    static Optional<Reservation> room(SeatState state, SeatWish wish) {
+        List<Guest> guests = wish.party().guests();
+        if (guests.isEmpty()) {
+            return Optional.empty();
+        }
+        return state.parties().invitationsOf(wish.user()).stream()
+                .filter(room -> room.slot().overlaps(wish.slot())
+                        && !room.party().guest(wish.user()).orElseThrow().hasDeclined()
+                        && guests.stream().anyMatch(guest -> guest.user().equals(room.user())))
+                .findFirst();
     }
 }

@@ -53,7 +53,8 @@ final class FollowUps {
             } else if (changed.before().get() instanceof Reservation before
                     && before.status().isOpen()
                     && !after.status().isOpen()) {
-                settleDrawPriority(changed.cause(), after);
+                settleDrawPriority(changed.cause(), after, after.user());
+                after.party().guests().forEach(guest -> settleDrawPriority(changed.cause(), after, guest.user()));
                 if (changed.cause() == Cause.COMPLETED) {
                     PartyPresence.staysOn(context, before).ifPresent(this::apply);
                 }
@@ -79,8 +80,8 @@ final class FollowUps {
         }
     }
 
-    private void settleDrawPriority(Cause cause, Reservation over) {
-        Optional<User> user = context.state().user(over.user());
+    private void settleDrawPriority(Cause cause, Reservation over, UserId member) {
+        Optional<User> user = context.state().user(member);
         if (user.isEmpty()
                 || over.isContinued()
                 || user.get().standing().history().drawPriority().spent().isEmpty()) {

@@ -84,13 +84,17 @@ final class LocalDayRules {
         if (!limitsDays(asked.rules()) || asked.isUncounted()) {
             return Optional.empty();
         }
-        int minutesMax = asked.rules().limit(BookingRule.DAY_MINUTES_MAX);
-        int numberMax = asked.rules().limit(BookingRule.DAY_RESERVATIONS_MAX);
         LocalDate date = asked.calendar().day(asked.slot().start());
         Instant begin = asked.calendar().begin(date);
         while (begin.isBefore(asked.slot().end())) {
             date = date.plusDays(1);
             var day = new Slot(begin, asked.calendar().begin(date));
+            BookingRules rules =
+                    begin.isAfter(asked.slot().start()) && asked.context().has(Behaviour.RULES_OF_EACH_DAY)
+                            ? asked.context().about(day).binding(asked.seat(), asked.user())
+                            : asked.rules();
+            int minutesMax = rules.limit(BookingRule.DAY_MINUTES_MAX);
+            int numberMax = rules.limit(BookingRule.DAY_RESERVATIONS_MAX);
             if (microsWanted(asked, day) > Micros.ofMinutes(minutesMax)) {
                 return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).from(day.end()));
             }

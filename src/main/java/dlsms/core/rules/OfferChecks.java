@@ -4,6 +4,7 @@ import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatNeeds;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Behaviour;
@@ -47,9 +48,7 @@ final class OfferChecks {
         if (isWithinLimits(context, seat, new SeatRequest(BookingPath.OFFER, entry.user(), wanted).after(offered))) {
             return true;
         }
-        // Only an offer turns a reservation into a move; see asMove.
-        if (context.has(Behaviour.ONE_SEAT_CHOOSER)
-                && !makesOffers(context.about(free).rules(seat, entry.user()))) {
+        if (context.has(Behaviour.ONE_SEAT_CHOOSER) && !becomesMove(context.about(free), seat, entry)) {
             return false;
         }
         return offered.stream().noneMatch(each -> each.slot().overlaps(wanted))
@@ -156,7 +155,10 @@ final class OfferChecks {
                         && context.state().overlapping(seat.id(), part).isEmpty());
     }
 
-    private static boolean makesOffers(BookingRules rules) {
-        return rules.isOn(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);
+    /** Returns whether {@link #asMove} can apply: it needs an offer, and a user who comes alone. */
+    private static boolean becomesMove(RuleContext context, Seat seat, WaitlistEntry entry) {
+        BookingRules rules = context.rules(seat, entry.user());
+        boolean makesOffers = rules.isOn(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);
+        return makesOffers && entry.needs().map(SeatNeeds::people).orElse(1) == 1;
     }
 }

@@ -107,7 +107,7 @@ final class SpanOffers {
             }
             // The search for a seat has just failed, so there is nothing to offer.
             case WaitlistEntry added
-            when changed.before().isEmpty() && added.needs().isPresent() -> {}
+            when changed.before().isEmpty() && added.needs().isPresent() && !hasBegun(added) -> {}
             case WaitlistEntry extended when changed.cause() == Cause.OFFER_EXTENDED -> {}
             case WaitlistEntry entry ->
                 look(
@@ -125,6 +125,12 @@ final class SpanOffers {
             case PlaceDetails details -> {}
             case LoanRecord _, DailyDrawRecord _, OwnTexts _ -> {}
         }
+    }
+
+    /** Returns whether the search included past time, so that the rest alone may yet be possible. */
+    private boolean hasBegun(WaitlistEntry entry) {
+        return context.has(Behaviour.RULES_OF_EACH_DAY)
+                && entry.desired().filter(context.now()::isAfter).isPresent();
     }
 
     private void placeChanged(PlaceRecord set, Slot when) {

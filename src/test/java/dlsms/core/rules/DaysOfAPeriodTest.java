@@ -37,6 +37,24 @@ class DaysOfAPeriodTest {
     }
 
     @Test
+    void approvalAppliesOnEachDayOfAMeeting() {
+        campus.sets("{weekdays: ['TUESDAY'], branch: 'Main', area: 'Rooms', approval_hours: 24, people_min: 4}");
+
+        refused(Refusal.TOO_FEW_PEOPLE, ann.reserves(Campus.ROOM, campus.from("23:59", "04:00")));
+        assertThat(accepted(ann.reservesFor(4, Campus.ROOM, campus.from("23:59", "04:00")))
+                        .isPending())
+                .isTrue();
+    }
+
+    @Test
+    void dailyLimitOfOneWeekdayDoesNotCountTheNextDay() {
+        campus.sets("{weekdays: ['MONDAY'], day_minutes_max: 60}");
+
+        refused(Refusal.DAY_TOO_LONG, ann.reserves(DESK, campus.from("22:30", "03:00")));
+        accepted(ann.reserves(DESK, campus.from("23:30", "03:00")));
+    }
+
+    @Test
     void everyDayMustBeReleased() {
         campus.sets("{first_day: '2026-03-04', last_day: '2026-03-20', "
                 + "ahead_days_max: 1, ahead_from: '18:00', daily_draw: true}");

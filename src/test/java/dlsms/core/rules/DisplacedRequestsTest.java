@@ -12,7 +12,9 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.DrawPriority;
+import dlsms.core.seat.Guest;
 import dlsms.core.seat.Offer;
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.User;
@@ -155,6 +157,51 @@ class DisplacedRequestsTest {
 
         assertThat(campus.causes()).contains(Cause.TIME_ZONE_CHANGED, Cause.WAIT_CHANGED, Cause.DRAW_CHANGED);
         assertThat(campus.open(ben).getFirst().slot()).isEqualTo(tuesday);
+    }
+
+    @Test
+    void waitsThatAreCutToTheSamePeriodAreMerged() {
+        accepted(ben.reserves(Campus.DOCTORAL_DESK, tuesday));
+        ann.reservesAny(campus.from("2026-03-03 09:00", "13:00"), anyIn("Doctoral"));
+        ann.reservesAny(campus.from("2026-03-03 09:00", "14:00"), anyIn("Doctoral"));
+
+        opens("2026-03-03", OpenSpan.of(480, 720));
+
+        assertThat(library.state.waitlistOf(ann.id()))
+                .extracting(entry -> entry.span().orElseThrow())
+                .containsExactly(campus.from("2026-03-03 09:00", "12:00"));
+    }
+
+    @Test
+    void cutEntryWinsASeatThatAllowsOnlyTheShorterPeriod() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        ann.enters(tuesday, anyIn("Doctoral"));
+        opens("2026-03-03", OpenSpan.of(480, 720));
+        campus.sets("{branch: 'Main', area: 'Doctoral', minutes_max: 180}");
+
+        campus.draws();
+
+        assertThat(campus.open(ann)).hasSize(1);
+    }
+
+    @Test
+    void closedDayReturnsTheGuestsPriorityToo() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        var priority = new DrawPriority(3, 0, List.of());
+        for (Student each : List.of(ann, ben)) {
+            User user = library.state.user(each.id()).orElseThrow();
+            library.state.restore(user.with(user.standing().history().with(priority)));
+            var party = new PartyWish(2, List.of(Guest.invited((each == ann ? ben : ann).id(), false)));
+            each.does(new DrawCommand.EnterDraw(each.wish(tuesday, anyIn("")).with(party), List.of()));
+        }
+        campus.draws();
+        assertThat(campus.causes()).contains(Cause.DRAW_PARTY_WON);
+
+        opens("2026-03-03");
+
+        assertThat(List.of(ann, ben))
+                .extracting(each -> each.standing().history().drawPriority())
+                .containsOnly(priority);
     }
 
     private DrawEntry entry() {

@@ -192,16 +192,6 @@ class PartyPresenceTest {
         assertThat(campus.status(second)).isEqualTo(Reservation.Status.CONFIRMED);
     }
 
-    @Test
-    void approvalAppliesOnEachDayOfAMeeting() {
-        campus.sets("{weekdays: ['TUESDAY'], branch: 'Main', area: 'Rooms', approval_hours: 24, people_min: 4}");
-
-        refused(Refusal.TOO_FEW_PEOPLE, ann.reserves(ROOM, campus.from("23:59", "04:00")));
-        assertThat(accepted(ann.reservesFor(4, ROOM, campus.from("23:59", "04:00")))
-                        .isPending())
-                .isTrue();
-    }
-
     private void meetingInUse() {
         meeting("09:00", "12:00");
         campus.waitsUntil("09:00");

@@ -112,7 +112,10 @@ final class ChoiceCheck {
                 ? "a move gives"
                 : step.command() instanceof SeatCommand.ReserveAny ? "any seat gives" : "the draw gives";
         // Some seats may be refused for a start in the past, and others not, if they were in use until recently.
-        boolean couldSpare = given.slot().start().isAfter(step.time().minusSeconds(60));
+        Slot wanted = step.command() instanceof SeatCommand.ReserveAny any
+                ? any.wish().slot()
+                : given.slot();
+        boolean couldSpare = wanted.start().isAfter(step.time().minusSeconds(60));
         checkSeat(
                 how,
                 given.user(),

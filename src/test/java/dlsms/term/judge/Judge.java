@@ -3,6 +3,7 @@ package dlsms.term.judge;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.ReservationId;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -40,8 +41,8 @@ public final class Judge {
     }
 
     /** Judges an arrival at a seat where somebody already sits. */
-    public void observeMeetingAtSeat(Reservation arriving, ReservationId sitting) {
-        penalties.checkHolders(arriving, sitting);
+    public void observeMeetingAtSeat(Reservation arriving, ReservationId sitting, Instant time) {
+        penalties.checkHolders(arriving, sitting, time);
     }
 
     /** Judges what needs a whole term. */

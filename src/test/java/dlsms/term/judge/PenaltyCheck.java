@@ -39,13 +39,18 @@ final class PenaltyCheck {
         });
     }
 
-    void checkHolders(Reservation arriving, ReservationId sitting) {
+    void checkHolders(Reservation arriving, ReservationId sitting, Instant time) {
         seen.state
                 .reservation(sitting)
                 .filter(other -> other.status() == Reservation.Status.CHECKED_IN
+                        && other.slot().end().isAfter(time)
                         && !other.stayId().equals(arriving.stayId())
                         && !other.user().equals(arriving.user()))
-                .ifPresent(other -> found("two valid holders meet at one seat", arriving));
+                .ifPresent(other -> seen.found(
+                        Promise.NO_UNFAIR_PENALTY,
+                        "two valid holders meet at one seat",
+                        arriving.user(),
+                        "reservations %s and %s, %s".formatted(arriving.id(), other.id(), other.slot())));
     }
 
     /** Several seats with the same start count as one no-show, so the user must have followed for all of them. */
