@@ -168,6 +168,7 @@ final class Attendance {
                         .isPresent();
         if (staysInRoom
                 && !due.isPending()
+                && due.checkInDeadline().isEmpty() // after a late approval, the page asks for a check-in
                 && due.created().isBefore(due.slot().start())
                 && due.party().equals(before.get().party().withPresent(List.of()))) {
             passesNoDoor = due.id();

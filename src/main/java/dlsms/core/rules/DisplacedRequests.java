@@ -70,6 +70,11 @@ public final class DisplacedRequests {
                         && changed.before().orElse(seat) instanceof Seat before
                         && HopelessWaits.mayClose(before, seat)) {
                     seats.put(seat.id(), seat);
+                } else if (changed.before().orElse(null) instanceof DrawEntry stopped
+                        && !stopped.isActive()
+                        && changed.after().orElse(null) instanceof DrawEntry resumed
+                        && resumed.isActive()) {
+                    catchUp(resumed);
                 }
             }
         }
@@ -78,6 +83,15 @@ public final class DisplacedRequests {
             var after = new OpenTimes(context, calendars, seats);
             context.state().draws().entries().forEach(entry -> compare(entry, before, after));
             context.state().waitlist().all().forEach(entry -> compare(entry, before, after));
+        }
+    }
+
+    /** Applies the closures that were made while an entry was stopped. */
+    private void catchUp(DrawEntry resumed) {
+        Slot slot = resumed.wish().slot();
+        Optional<Slot> possible = new OpenTimes(context).longestPart(resumed.wish(), slot);
+        if (!possible.equals(Optional.of(context.rest(slot)))) {
+            drawEntries.put(resumed.number(), possible);
         }
     }
 

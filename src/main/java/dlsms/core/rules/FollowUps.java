@@ -50,6 +50,10 @@ final class FollowUps {
         if (changed.record() instanceof Reservation after) {
             if (changed.before().isEmpty()) {
                 after.party().confirmedGuests().forEach(this::withdrawIfBlocked);
+                if (changed.cause() == Cause.UNDONE) {
+                    spendAgain(after, after.user());
+                    after.party().guests().forEach(guest -> spendAgain(after, guest.user()));
+                }
             } else if (changed.before().get() instanceof Reservation before
                     && before.status().isOpen()
                     && !after.status().isOpen()) {
@@ -95,9 +99,22 @@ final class FollowUps {
             return; // the user may undo the cancellation
         }
         DrawPriority settled = history.drawPriority().settled(over.stayId(), isReturned);
-        if (!settled.equals(history.drawPriority())) {
-            apply(SeatEvent.Changed.updated(
-                    Cause.DRAW_LOSSES_COUNTED, user.get(), user.get().with(history.with(settled))));
+        boolean mayResume = settled.total() > history.drawPriority().total()
+                && over.details().stay().resumableUntil().isPresent();
+        setPriority(user.get(), mayResume ? settled.watching(over.stayId()) : settled);
+    }
+
+    private void spendAgain(Reservation resumed, UserId member) {
+        context.state()
+                .user(member)
+                .ifPresent(user -> setPriority(
+                        user, user.standing().history().drawPriority().resumed(resumed.stayId())));
+    }
+
+    private void setPriority(User user, DrawPriority priority) {
+        AccountHistory history = user.standing().history();
+        if (!priority.equals(history.drawPriority())) {
+            apply(SeatEvent.Changed.updated(Cause.DRAW_LOSSES_COUNTED, user, user.with(history.with(priority))));
         }
     }
 

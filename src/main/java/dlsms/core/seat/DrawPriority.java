@@ -73,6 +73,19 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
                 .orElse(new DrawPriority(losses, accessibleLosses, others));
     }
 
+    /** Remembers a stay whose priority was returned, but which its user can still resume. */
+    public DrawPriority watching(ReservationId stay) {
+        return new DrawPriority(
+                losses,
+                accessibleLosses,
+                Stream.concat(spent.stream(), Stream.of(new Spent(stay, 0, 0))).toList());
+    }
+
+    /** Spends the priority again, if it was returned for a stay that is now resumed. */
+    public DrawPriority resumed(ReservationId stay) {
+        return spent.contains(new Spent(stay, 0, 0)) ? settled(stay, false).spentOn(stay) : this;
+    }
+
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
     void hashInto(StableHash hash) {
         if (losses > 0) {

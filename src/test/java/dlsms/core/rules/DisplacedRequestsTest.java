@@ -204,6 +204,36 @@ class DisplacedRequestsTest {
                 .containsOnly(priority);
     }
 
+    @Test
+    void undoSpendsAReturnedPriorityAgain() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        User user = library.state.user(ann.id()).orElseThrow();
+        library.state.restore(user.with(user.standing().history().with(new DrawPriority(3, 0, List.of()))));
+        ann.enters(tuesday, anyIn(""));
+        campus.draws();
+        opens("2026-03-03", OpenSpan.of(480, 960));
+        Reservation cancelled = accepted(ann.cancels(campus.open(ann).getFirst()));
+        assertThat(ann.standing().history().drawLosses()).isEqualTo(3);
+
+        accepted(ann.undoes(cancelled));
+
+        assertThat(ann.standing().history().drawLosses()).isZero();
+    }
+
+    @Test
+    void resumedEntrySkipsADayThatClosedWhileItWasStopped() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        accepted(ann.reserves(Campus.DESK, campus.from("09:00", "12:00")));
+        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(DayOfWeek.values())));
+        campus.waitsUntil("09:30");
+        assertThat(entry().isActive()).isFalse();
+        opens("2026-03-03");
+
+        campus.passes(ann, true, "09:00");
+
+        assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-04 09:00", "18:00"));
+    }
+
     private DrawEntry entry() {
         assertThat(library.state.draws().size()).isOne();
         return library.state.draws().entriesOf(ann.id()).getFirst();

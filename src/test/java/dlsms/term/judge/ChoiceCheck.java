@@ -121,12 +121,21 @@ final class ChoiceCheck {
                 given.user(),
                 seen.seat(given.seat()),
                 step.rest(given.slot()),
-                new SeatNeeds(features, given.party().people(), true),
+                new SeatNeeds(features, people(step, given), true),
                 couldSpare);
         if (step.command() instanceof DrawCommand.ServeDraw
                 && given.slot().start().isBefore(step.time())) {
             found("the draw gives a seat whose start has passed", given.user(), given.id());
         }
+    }
+
+    /** Staff may have put a party at a seat that is too small. Its replacement need not be larger. */
+    private int people(Step step, Reservation given) {
+        return step.changes(Reservation.class).stream()
+                .map(Step.Change::record)
+                .filter(old -> old.stayId().equals(given.stayId()) && !old.id().equals(given.id()))
+                .map(old -> seen.seat(old.seat()).details().people())
+                .reduce(given.party().people(), Math::min);
     }
 
     private void checkSeat(String how, UserId user, Seat seat, Slot slot, SeatNeeds needs, boolean couldSpare) {
