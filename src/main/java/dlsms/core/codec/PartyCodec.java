@@ -23,7 +23,8 @@ final class PartyCodec {
     static dlsms.wire.command.Party encode(Party party) {
         var record = encode(party.people(), party.guests())
                 .setConfirmationsNeeded(party.confirmationsNeeded())
-                .setApproved(party.approved());
+                .setApproved(party.approved())
+                .setGuestLeftLast(party.guestLeftLast());
         party.present().forEach(member -> record.addPresent(member.value()));
         party.confirmBy().map(Micros::of).ifPresent(record::setConfirmBy);
         party.approveBy().map(Micros::of).ifPresent(record::setApproveBy);
@@ -56,7 +57,8 @@ final class PartyCodec {
                 ValueCodec.optional(record.hasConfirmBy(), record.getConfirmBy()),
                 ValueCodec.optional(record.hasApproveBy(), record.getApproveBy()),
                 record.getApproved(),
-                record.getPresentList().stream().map(UserId::new).toList());
+                record.getPresentList().stream().map(UserId::new).toList(),
+                record.getGuestLeftLast());
     }
 
     static PartyWish wish(dlsms.wire.command.Party record) {

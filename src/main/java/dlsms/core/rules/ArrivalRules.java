@@ -181,7 +181,7 @@ final class ArrivalRules {
                 }
                 case CHECKED_IN ->
                     cameBack(context, arrival, each)
-                            .flatMap(back -> DepartureRules.leftAgain(context, each, left))
+                            .flatMap(back -> DepartureRules.leftAgain(context, each, command.user(), left))
                             .ifPresent(events::add);
                 case NO_SHOW -> {
                     if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {

@@ -6,11 +6,10 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /** Applies an exit through a gate to a checked-in reservation. {@link ArrivalRules} records the passage. */
@@ -42,31 +41,42 @@ final class DepartureRules {
                 ? Optional.empty()
                 : returnTime(context, there, PartyPresence.emptySince(context, there, time));
         return back.map(deadline ->
-                        away(context, there, PartyPresence.with(context, there, member, false), time, deadline))
+                        away(context, there, PartyPresence.emptied(context, there, member, time), time, deadline))
                 .or(() -> PartyPresence.change(context, there, member, false));
     }
 
     /** Restarts a break that the user had ended before leaving again, unless that would not prolong it. */
-    static Optional<SeatEvent> leftAgain(RuleContext context, Reservation away, Instant time) {
+    static Optional<SeatEvent> leftAgain(RuleContext context, Reservation away, UserId member, Instant time) {
         return returnTime(context, away, time)
                 .filter(away.checkInDeadline().orElseThrow()::isBefore)
-                .map(deadline -> away(context, away, away.cameBack(), time, deadline));
+                .map(deadline -> away(
+                        context, away, PartyPresence.emptied(context, away.cameBack(), member, time), time, deadline));
     }
 
+    /** A member who looks in early neither uses up the party's break nor shortens its time for checking in. */
     private static Optional<Instant> returnTime(RuleContext context, Reservation there, Instant left) {
-        // A member who looks in early must not use up the party's break before the start.
-        Instant from = PartyPresence.isTracked(context, there)
-                ? Collections.max(List.of(left, there.slot().start()))
-                : left;
+        Optional<Instant> end = breakEnd(context, there, left);
+        Slot slot = there.slot();
+        if (!PartyPresence.isTracked(context, there) || !left.isBefore(slot.start())) {
+            return end;
+        }
+        Reservation awaited = there.confirmed()
+                .withCheckInDeadline(BookingRuleChecks.checkInDeadline(
+                        context.about(slot), context.seatOf(there), there.user(), slot));
+        Instant deadline = context.state().policy().releasedAt(awaited).orElseThrow();
+        return end.map(time -> time.isAfter(deadline) ? time : deadline);
+    }
+
+    private static Optional<Instant> breakEnd(RuleContext context, Reservation there, Instant left) {
         Optional<Duration> allowed = LocalDayRules.awayTime(context, there, left);
         if (allowed.isPresent()) {
-            return allowed.map(from::plus);
+            return allowed.map(left::plus);
         }
         if (neverCame(context, there, left)) {
             return Optional.of(left);
         }
         return context.rules(there).isOn(BookingRule.LEAVING_COUNTS)
-                ? Optional.of(from.plus(RETURN_TIME))
+                ? Optional.of(left.plus(RETURN_TIME))
                 : Optional.empty();
     }
 

@@ -19,6 +19,7 @@ import dlsms.core.seat.value.WaitlistId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,11 +149,24 @@ public final class DisplacedRequests {
                 .draws()
                 .entry(number)
                 .ifPresent(entry -> displace(entry, possible, open).forEach(apply)));
-        waitlistEntries.forEach((id, possible) -> context.state()
-                .waitlistEntry(id)
-                .flatMap(entry -> possible.flatMap(part -> shorten(entry, part)))
-                .ifPresent(apply));
+        waitlistEntries.forEach((id, possible) -> {
+            context.state()
+                    .waitlistEntry(id)
+                    .flatMap(entry -> possible.flatMap(part -> shorten(entry, part)))
+                    .ifPresent(apply);
+            context.state().waitlistEntry(id).flatMap(this::removeDuplicate).ifPresent(apply);
+        });
         return applied;
+    }
+
+    /** Of two entries that have become equal, the older one stays, because it has the better position. */
+    private Optional<SeatEvent> removeDuplicate(WaitlistEntry entry) {
+        return context.state().waitlistOf(entry.user()).stream()
+                .filter(other -> other.notified().isEmpty() && other.isLike(entry))
+                .sorted(Comparator.comparing(WaitlistEntry::id))
+                .skip(1)
+                .findFirst()
+                .map(younger -> SeatEvent.Changed.removed(Cause.WAITLIST_LEFT, younger));
     }
 
     private List<SeatEvent> displace(DrawEntry entry, Optional<Slot> possible, OpenTimes open) {
@@ -181,11 +195,6 @@ public final class DisplacedRequests {
             return Optional.of(SeatEvent.Changed.updated(Cause.WAIT_CHANGED, entry, entry));
         }
         WaitlistEntry shorter = entry.during(part);
-        if (entry.notified().isEmpty()
-                && context.state().waitlistOf(entry.user()).stream()
-                        .anyMatch(other -> other.notified().isEmpty() && other.isLike(shorter))) {
-            return Optional.of(SeatEvent.Changed.removed(Cause.WAITLIST_LEFT, entry)); // the other entry stands for it
-        }
         return entry.notified().isEmpty()
                         && WaitlistRules.spanRefused(context, shorter, part).isEmpty()
                 ? Optional.of(SeatEvent.Changed.updated(Cause.WAIT_CHANGED, entry, shorter))

@@ -89,7 +89,7 @@ final class Eligibility {
         boolean isExtension = asked.path() == BookingPath.EXTEND;
         return switch (requirement) {
             case VALID_TIME -> Availability.invalidTime(asked);
-            case APPROVAL -> PartyRules.extensionRefused(asked.context(), asked.old());
+            case APPROVAL -> PartyRules.extensionRefused(asked);
             case DRAW_OVER -> DailyDraw.underWay(asked);
             case FREE_SEAT -> Availability.seatRefused(asked);
             case STANDING -> UserRules.refused(asked.context(), asked.user(), asked.seat());

@@ -48,7 +48,7 @@ final class NoShowRules {
             return false;
         }
         boolean isUnusable = away.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
-        if (isUnusable || PartyPresence.guestLeftLast(context, away)) {
+        if (isUnusable || away.party().guestLeftLast()) {
             return false;
         }
         return context.rules(away).isOn(BookingRule.LATE_RETURN_COUNTS) || leftWithoutCheckingOut(context, away);

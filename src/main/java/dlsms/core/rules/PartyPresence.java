@@ -61,16 +61,15 @@ final class PartyPresence {
                 : exit;
     }
 
-    /** Returns whether a guest was the last to leave. Only the host can check out, so the host is not to blame. */
-    static boolean guestLeftLast(RuleContext context, Reservation room) {
+    /** Returns the reservation after the exit that begins a break. Only the host can check out, so it matters whose. */
+    static Reservation emptied(RuleContext context, Reservation room, UserId member, Instant exit) {
         if (!isTracked(context, room)) {
-            return false;
+            return room;
         }
-        Instant hostLeft = lastExit(context, room, List.of(room.user())).orElse(Instant.EPOCH);
-        return lastExit(context, room, room.party().confirmedGuests())
-                .filter(exit ->
-                        exit.isAfter(hostLeft) && room.checkedIn().stream().anyMatch(exit::isAfter))
-                .isPresent();
+        Instant last = emptySince(context, room, exit);
+        boolean isHosts = member.equals(room.user()) && last.equals(exit)
+                || lastExit(context, room, List.of(room.user())).equals(Optional.of(last));
+        return with(context, room, member, false).withGuestLeftLast(!isHosts);
     }
 
     private static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
@@ -132,7 +131,7 @@ final class PartyPresence {
                 .filter(next -> next.status() == Reservation.Status.CONFIRMED && !next.isPending())
                 .filter(next -> next.members().stream()
                         .filter(member -> used.members().contains(member) && !hasLeft(context, used, member))
-                        .anyMatch(member -> next.user().equals(used.user()) || isThere(context, used, member)))
+                        .anyMatch(member -> member.equals(used.user()) || isThere(context, used, member)))
                 .map(next -> {
                     Reservation there = next.checkedInAt(
                             context.notAfterNow(next.usableFrom()),

@@ -132,6 +132,11 @@ final class PartyRules {
         return made.with(made.details().with(party));
     }
 
+    /** Returns whether a rule that binds the actor is on for any day of the reservation. */
+    static boolean isOnAnyDay(RuleContext context, Reservation reservation, BookingRule rule) {
+        return rulesOfEachDay(context, reservation).stream().anyMatch(rules -> rules.isOn(rule));
+    }
+
     private static List<BookingRules> rulesOfEachDay(RuleContext context, Reservation made) {
         if (!context.has(Behaviour.RULES_OF_EACH_DAY) || context.actor().staff()) {
             return List.of(context.binding(made));
@@ -150,7 +155,7 @@ final class PartyRules {
         Party old = there.party();
         // Moving gives guests no more time to confirm. Only a deadline that is tied to the start moves with the start.
         Optional<Instant> confirmBy = old.confirmBy()
-                .filter(any -> context.rules(there).isOn(BookingRule.CONFIRMATIONS_MIN))
+                .filter(any -> isOnAnyDay(context, there, BookingRule.CONFIRMATIONS_MIN))
                 .filter(any -> !inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
         var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
         Reservation moved = withParty(context, there.with(there.details().with(guestsOnly)), old.wish());
@@ -198,13 +203,19 @@ final class PartyRules {
                 Cause.GUEST_DECLINED, room, room.with(room.details().with(party)));
     }
 
-    /** Refuses to extend a reservation that needs approval, unless the decision is still pending. */
-    static Optional<Outcome.Rejected> extensionRefused(RuleContext context, Reservation reservation) {
-        boolean isUndecided =
-                reservation.isPending() && reservation.party().approveBy().isPresent();
-        return context.binding(reservation).isOn(BookingRule.APPROVAL_HOURS) && !isUndecided
-                ? Optional.of(Refusal.APPROVAL_NEEDED.rejected())
-                : Optional.empty();
+    /**
+     * Refuses to extend a reservation that needs approval, unless the decision is still pending, or into a day that
+     * needs more people.
+     */
+    static Optional<Outcome.Rejected> extensionRefused(RuledRequest asked) {
+        Reservation old = asked.old();
+        boolean isUndecided = old.isPending() && old.party().approveBy().isPresent();
+        if (!isUndecided && isOnAnyDay(asked.context(), old.until(asked.slot().end()), BookingRule.APPROVAL_HOURS)) {
+            return Optional.of(Refusal.APPROVAL_NEEDED.rejected());
+        }
+        return asked.onEachDay(day -> day.slot().start().isBefore(old.slot().end())
+                ? Optional.empty()
+                : refused(day.context(), day.seat(), day.request(), old.party().wish()));
     }
 
     Decision decide(RuleContext context, PartyCommand command) {
@@ -222,11 +233,9 @@ final class PartyRules {
                     .map(named -> withKnownAnswer(context, found.party(), named))
                     .toList();
             var wish = new PartyWish(command.party().people(), guests);
-            return refused(
-                            context,
-                            context.seatOf(found),
-                            SeatRequest.insteadOf(BookingPath.MOVE, found, found.slot()),
-                            wish)
+            var request = SeatRequest.insteadOf(BookingPath.MOVE, found, found.slot());
+            return RuledRequest.of(context, context.seatOf(found), request)
+                    .onEachDay(day -> refused(day.context(), day.seat(), day.request(), wish))
                     .map(Decision::of)
                     .orElseGet(() -> changed(context, Cause.PARTY_CHANGED, found, wish));
         });

@@ -86,7 +86,7 @@ final class SeatChooser {
      */
     static Optional<Seat> replacement(RuleContext context, Reservation from, Predicate<Seat> isUsable) {
         Seat own = context.seatOf(from);
-        if (context.binding(from).isOn(BookingRule.APPROVAL_HOURS)) {
+        if (PartyRules.isOnAnyDay(context, from, BookingRule.APPROVAL_HOURS)) {
             return Optional.empty();
         }
         var alike = new SeatPreference(Optional.empty(), Scope.of(own), own.features(), Optional.of(own.id()));

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
  * @param present the members who have checked in and have not been seen to leave. Kept only while a room with confirmed
  *     guests is in use, from level 4 on
+ * @param guestLeftLast whether the current break began with a guest's exit. From level 4 on
  */
 public record Party(
         int people,
@@ -25,7 +26,8 @@ public record Party(
         Optional<Instant> confirmBy,
         Optional<Instant> approveBy,
         boolean approved,
-        List<UserId> present) {
+        List<UserId> present,
+        boolean guestLeftLast) {
 
     /** One person without guests or approval. Nearly all reservations share this instance. */
     public static final Party NONE = new Party(1, List.of(), 0, Optional.empty(), Optional.empty(), false);
@@ -43,7 +45,7 @@ public record Party(
             Optional<Instant> confirmBy,
             Optional<Instant> approveBy,
             boolean approved) {
-        this(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, List.of());
+        this(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, List.of(), false);
     }
 
     /** Returns the earlier of the confirmation and approval deadlines, or empty if nothing is pending. */
@@ -112,14 +114,14 @@ public record Party(
     public Party with(int otherPeople, List<Guest> others, Instant deadline) {
         boolean areEnough = others.stream().filter(Guest::hasConfirmed).count() >= confirmationsNeeded;
         Optional<Instant> by = areEnough ? Optional.empty() : confirmBy.or(() -> Optional.of(deadline));
-        return new Party(otherPeople, others, confirmationsNeeded, by, approveBy, approved, present);
+        return new Party(otherPeople, others, confirmationsNeeded, by, approveBy, approved, present, guestLeftLast);
     }
 
     /** Returns a copy without the guest. The pending deadlines are unchanged. */
     public Party without(UserId guest) {
         List<Guest> others =
                 guests.stream().filter(each -> !each.user().equals(guest)).toList();
-        return new Party(people, others, confirmationsNeeded, confirmBy, approveBy, approved, present)
+        return new Party(people, others, confirmationsNeeded, confirmBy, approveBy, approved, present, guestLeftLast)
                 .withPresence(guest, false);
     }
 
@@ -132,7 +134,11 @@ public record Party(
     }
 
     public Party withPresent(List<UserId> members) {
-        return new Party(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, members);
+        return new Party(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, members, guestLeftLast);
+    }
+
+    public Party withGuestLeftLast(boolean isSet) {
+        return new Party(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, present, isSet);
     }
 
     /** Returns a copy in which no pending deadline is before {@code earliest}. */
@@ -145,11 +151,13 @@ public record Party(
                 confirmBy.map(postponed),
                 approveBy.map(postponed),
                 approved,
-                present);
+                present,
+                guestLeftLast);
     }
 
     public Party withApproval() {
-        return new Party(people, guests, confirmationsNeeded, confirmBy, Optional.empty(), true, present);
+        return new Party(
+                people, guests, confirmationsNeeded, confirmBy, Optional.empty(), true, present, guestLeftLast);
     }
 
     void hashInto(StableHash hash) {
@@ -157,6 +165,9 @@ public record Party(
         hash.add(confirmBy.map(Micros::of).orElse(0L))
                 .add(approveBy.map(Micros::of).orElse(0L));
         present.forEach(member -> hash.add("present").add(member.value()));
+        if (guestLeftLast) {
+            hash.add("guest left last");
+        }
         for (Guest each : guests) {
             hash.add(each.user().value()).add(each.byMail()).add(hashedAnswer(each));
             if (each.revision() > 0) {

@@ -74,8 +74,9 @@ public record Reservation(
 
     /** Returns a copy with a different status. Who was present is not kept after the end. */
     public Reservation with(Status next) {
-        ReservationDetails kept =
-                next.isOpen() || party().present().isEmpty() ? details : details.with(party().withPresent(List.of()));
+        ReservationDetails kept = next.isOpen() || party().present().isEmpty() && !party().guestLeftLast()
+                ? details
+                : details.with(party().withPresent(List.of()).withGuestLeftLast(false));
         return new Reservation(id, user, seat, slot, next, created, checkedIn, checkInDeadline, kept);
     }
 
@@ -155,11 +156,15 @@ public record Reservation(
                         .isPresent();
     }
 
+    public Reservation withGuestLeftLast(boolean isSet) {
+        return party().guestLeftLast() == isSet ? this : with(details.with(party().withGuestLeftLast(isSet)));
+    }
+
     /** Returns a copy in which the user has returned from a break or a reported absence. */
     public Reservation cameBack() {
-        Reservation there = withCheckInDeadline(Optional.empty());
+        Reservation there = withCheckInDeadline(Optional.empty()).withGuestLeftLast(false);
         return details.report()
-                .map(report -> there.with(details.with(new ReservationDetails.EmptyReport(report.time(), false))))
+                .map(report -> there.with(there.details.with(new ReservationDetails.EmptyReport(report.time(), false))))
                 .orElse(there);
     }
 

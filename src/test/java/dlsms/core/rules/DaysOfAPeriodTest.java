@@ -6,9 +6,12 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Slot;
 import dlsms.feature.settings.TimeZones;
@@ -44,6 +47,20 @@ class DaysOfAPeriodTest {
         assertThat(accepted(ann.reservesFor(4, Campus.ROOM, campus.from("23:59", "04:00")))
                         .isPending())
                 .isTrue();
+    }
+
+    @Test
+    void changesFollowTheRoomRulesOfTheNextDay() {
+        campus.sets("{weekdays: ['TUESDAY'], branch: 'Main', area: 'Rooms', people_min: 4}");
+        Reservation alone = accepted(campus.ben.reserves(Campus.OTHER_ROOM, campus.from("23:00", "23:59")));
+        Reservation four = accepted(ann.reservesFor(4, Campus.ROOM, campus.from("23:00", "04:00")));
+        var extension = new SeatCommand.ChangeEnd(alone.id(), four.slot().end());
+
+        refused(Refusal.TOO_FEW_PEOPLE, campus.ben.does(extension));
+        refused(Refusal.TOO_FEW_PEOPLE, ann.does(new PartyCommand.ChangeParty(four.id(), PartyWish.ALONE)));
+
+        campus.sets("{weekdays: ['TUESDAY'], branch: 'Main', area: 'Rooms', approval_hours: 24}");
+        refused(Refusal.APPROVAL_NEEDED, campus.ben.does(extension));
     }
 
     @Test

@@ -21,6 +21,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.WaitlistId;
 import dlsms.feature.settings.TimeZones;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -162,14 +163,16 @@ class DisplacedRequestsTest {
     @Test
     void waitsThatAreCutToTheSamePeriodAreMerged() {
         accepted(ben.reserves(Campus.DOCTORAL_DESK, tuesday));
-        ann.reservesAny(campus.from("2026-03-03 09:00", "13:00"), anyIn("Doctoral"));
         ann.reservesAny(campus.from("2026-03-03 09:00", "14:00"), anyIn("Doctoral"));
+        WaitlistId older = library.waitlist().getFirst().id();
+        ann.reservesAny(campus.from("2026-03-03 09:00", "12:00"), anyIn("Doctoral"));
 
         opens("2026-03-03", OpenSpan.of(480, 720));
 
         assertThat(library.state.waitlistOf(ann.id()))
                 .extracting(entry -> entry.span().orElseThrow())
                 .containsExactly(campus.from("2026-03-03 09:00", "12:00"));
+        assertThat(library.state.waitlistEntry(older)).isPresent();
     }
 
     @Test

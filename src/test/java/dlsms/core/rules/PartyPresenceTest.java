@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.PartyCommand;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatSchedule;
@@ -143,7 +144,7 @@ class PartyPresenceTest {
 
     @Test
     void guestWhoLooksInEarlyDoesNotLoseTheRoom() {
-        campus.sets("{away_minutes: 15, check_in_early_minutes: 30}");
+        campus.sets("{away_minutes: 5, check_in_early_minutes: 30}");
         meeting("09:00", "12:00");
         campus.waitsUntil("08:40");
         campus.passes(ben, true, "08:35");
@@ -163,6 +164,7 @@ class PartyPresenceTest {
         campus.passes(ann, false, "10:00");
         campus.passes(ben, false, "11:00");
 
+        ben.does(new PartyCommand.AnswerInvitation(campus.open(ann).getFirst().id(), ben.id(), false));
         campus.waitsUntil("11:30");
 
         assertThat(campus.open(ann)).isEmpty();
@@ -186,6 +188,31 @@ class PartyPresenceTest {
     void absentGuestOfTwoMeetingsDoesNotCheckInTheSecond() {
         accepted(ann.checksIn(meeting("08:00", "10:00")));
         Reservation second = accepted(ben.confirms(accepted(cem.reserves(ROOM, campus.from("10:00", "12:00"), ben))));
+
+        campus.waitsUntil("10:00");
+
+        assertThat(campus.status(second)).isEqualTo(Reservation.Status.CONFIRMED);
+    }
+
+    @Test
+    void hostWhoStaysAwayIsPenalisedAlthoughAGuestLeftEarlier() {
+        campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
+        meetingInUse();
+        campus.waitsUntil("11:00");
+        campus.passes(ben, false, "09:30");
+        accepted(ann.stepsAway(campus.open(ann).getFirst()));
+
+        campus.waitsUntil("11:30");
+
+        assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
+    @Test
+    void roomThatItsHostHasLeftIsNotCheckedInAgain() {
+        accepted(ann.checksIn(meeting("08:00", "10:00")));
+        Reservation second = meeting("10:00", "12:00");
+        campus.waitsUntil("08:20");
+        campus.passes(ann, false, "08:20");
 
         campus.waitsUntil("10:00");
 
