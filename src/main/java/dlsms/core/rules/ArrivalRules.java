@@ -274,10 +274,18 @@ final class ArrivalRules {
     /** Withdraws the penalty for a late return, if the user arrived before the seat was released. */
     private static Optional<SeatEvent> returnedInTime(
             RuleContext context, Arrival arrival, Reservation over, DoneSoFar done) {
-        return (isOfParty(context, arrival, over) || over.checkedIn().stream().allMatch(arrival.time()::isAfter))
+        return (isOfParty(context, arrival, over)
+                                || seatedSince(context, over).stream().allMatch(arrival.time()::isAfter))
                         && arrival.time().isBefore(over.slot().end())
                 ? NoShowRules.forgiven(context, over, done)
                 : Optional.empty();
+    }
+
+    /** Returns the time of the check-in, or the start of the stay after a move, because a break continues across it. */
+    private static Optional<Instant> seatedSince(RuleContext context, Reservation reservation) {
+        Instant start = reservation.staySlot().start();
+        boolean isMoved = start.isBefore(reservation.slot().start()) && context.has(Behaviour.PARTY_PRESENCE);
+        return reservation.checkedIn().map(time -> isMoved ? start : time);
     }
 
     /** Returns whether a gate entry counts even if it was before the check-in, which another member may have made. */
@@ -317,7 +325,9 @@ final class ArrivalRules {
                 .map(ReservationDetails.EmptyReport::time)
                 .orElseGet(() -> isOfParty(context, arrival, away)
                         ? Instant.EPOCH
-                        : presentSince(context, arrival.proof(), away));
+                        : Collections.min(List.of(
+                                presentSince(context, arrival.proof(), away),
+                                seatedSince(context, away).orElseThrow())));
         return deadlines
                 .extended(context, away)
                 .checkInDeadline()

@@ -219,6 +219,22 @@ class PartyPresenceTest {
         assertThat(campus.status(second)).isEqualTo(Reservation.Status.CONFIRMED);
     }
 
+    @Test
+    void returnBeforeAMoveByStaffCountsWhenItIsReportedLate() {
+        campus.sets("{away_minutes: 30, late_return_counts: true, no_shows_max: 1}");
+        Reservation desk = accepted(ann.sitsDown(DESK, campus.at("12:00")));
+        campus.waitsUntil("09:00");
+        campus.passes(ann, false, "09:00");
+        campus.waitsUntil("09:10");
+        library.does(new SeatCommand.Move(desk.id(), OTHER_DESK));
+        campus.waitsUntil("09:40");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+
+        campus.passes(ann, true, "09:05");
+
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
     private void meetingInUse() {
         meeting("09:00", "12:00");
         campus.waitsUntil("09:00");
