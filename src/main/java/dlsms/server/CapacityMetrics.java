@@ -22,6 +22,7 @@ final class CapacityMetrics {
         gauge(registry, "dlsms.accounts.limit", upkeep, Capacity::usersMax);
         gauge(registry, "dlsms.seats", upkeep, Capacity::seats);
         gauge(registry, "dlsms.seats.limit", upkeep, Capacity::seatsMax);
+        gauge(registry, "dlsms.seats.reported", upkeep, Capacity::seatsReported);
         var loans = new LoanBacklog(gateway);
         Gauge.builder("dlsms.keys.overdue", loans::overdueKeys).register(registry);
         Gauge.builder("dlsms.allocations.awaiting.number", loans::awaitingNumber)

@@ -50,6 +50,10 @@ final class HistoryCodec {
         history.localPenalties().forEach(each -> record.addLocalPenalties(encode(each)));
         write(history.drawPriority(), record);
         history.problemReports().forEach(time -> record.addProblemReports(Micros.of(time)));
+        history.missedMeetings()
+                .forEach(each -> record.addMissedMeetingsBuilder()
+                        .setReservationId(each.id().value())
+                        .setEnd(Micros.of(each.end())));
         history.charges().forEach(each -> record.addCharges(encode(each)));
     }
 
@@ -59,7 +63,8 @@ final class HistoryCodec {
                 .forEach(each -> record.addSpentPrioritiesBuilder()
                         .setStayId(each.stay().value())
                         .setLosses(each.losses())
-                        .setAccessibleLosses(each.accessibleLosses()));
+                        .setAccessibleLosses(each.accessibleLosses())
+                        .setReturned(each.isReturned()));
     }
 
     private static LocalPenalties encode(Penalties penalties) {
@@ -153,7 +158,11 @@ final class HistoryCodec {
                         .toList(),
                 record.getChargesList().stream().map(HistoryCodec::decode).toList(),
                 drawPriority(record),
-                record.getProblemReportsList().stream().map(Micros::toInstant).toList());
+                record.getProblemReportsList().stream().map(Micros::toInstant).toList(),
+                record.getMissedMeetingsList().stream()
+                        .map(each -> new AccountHistory.MissedMeeting(
+                                new ReservationId(each.getReservationId()), Micros.toInstant(each.getEnd())))
+                        .toList());
     }
 
     private static DrawPriority drawPriority(Standing record) {
@@ -162,7 +171,10 @@ final class HistoryCodec {
                 record.getAccessibleDrawLosses(),
                 record.getSpentPrioritiesList().stream()
                         .map(each -> new DrawPriority.Spent(
-                                new ReservationId(each.getStayId()), each.getLosses(), each.getAccessibleLosses()))
+                                new ReservationId(each.getStayId()),
+                                each.getLosses(),
+                                each.getAccessibleLosses(),
+                                each.getReturned()))
                         .toList());
     }
 

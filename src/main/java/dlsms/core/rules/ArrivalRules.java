@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -58,9 +59,11 @@ final class ArrivalRules {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        List<Reservation> known = Stream.concat(
+        List<Reservation> known = Stream.of(
                         known(context, command.user(), command.place(), command.recent()).stream(),
-                        meetings(context, command))
+                        meetings(context, command),
+                        missedMeetings(context, command.user(), command.place(), command.time()))
+                .flatMap(Function.identity())
                 .sorted(Comparator.comparing(Reservation::id))
                 .toList();
         var arrival = new Arrival(command.user(), Proof.CODE, context.notAfterNow(command.time()), known);
@@ -205,11 +208,26 @@ final class ArrivalRules {
                 : Stream.empty();
     }
 
+    /** Returns the released meetings whose no-show a guest's arrival can withdraw. */
+    private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Scope place, Instant arrival) {
+        return context.state().user(guest).stream()
+                .filter(user -> !user.standing().blocked())
+                .flatMap(user -> user.standing().history().missedMeetingsAt(arrival))
+                .flatMap(id -> reservations.find(context, id).stream())
+                .filter(room -> room.status() == Status.NO_SHOW && place.has(context.seatOf(room)));
+    }
+
     private List<Reservation> known(RuleContext context, PresenceCommand.PassGate command) {
         var branch = new Scope(command.passage().branch(), "");
-        return Stream.concat(
+        return Stream.of(
                         known(context, command.user(), branch, command.recent()).stream(),
-                        gateMeetings(context, command.user()).filter(room -> branch.has(context.seatOf(room))))
+                        gateMeetings(context, command.user()).filter(room -> branch.has(context.seatOf(room))),
+                        missedMeetings(
+                                context,
+                                command.user(),
+                                branch,
+                                command.passage().time()))
+                .flatMap(Function.identity())
                 .sorted(Comparator.comparing(Reservation::id))
                 .toList();
     }
@@ -388,9 +406,11 @@ final class ArrivalRules {
                 && !hasAnother(context, arrival, missed, rest)
                 && Eligibility.refused(asker, context.seatOf(missed), request).isEmpty();
         return isPossible
-                ? Optional.of(
+                ? Optional.of(withMember(
+                        context,
+                        arrival,
                         Stays.continuing(context, missed, ReservationRules.reservation(context, missed.seat(), request))
-                                .checkedInAt(context.now(), Optional.of(arrival.proof())))
+                                .checkedInAt(context.now(), Optional.of(arrival.proof()))))
                 : Optional.empty();
     }
 

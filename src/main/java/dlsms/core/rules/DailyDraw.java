@@ -59,6 +59,7 @@ final class DailyDraw {
     private final List<SeatEvent> applied = new ArrayList<>();
     private final OpenTimes open;
     private DrawResult totals;
+    private Optional<DrawParties> parties = Optional.empty();
 
     /** @param happens applies an event to the state */
     DailyDraw(RuleContext context, AnySeatRules anySeat, Consumer<SeatEvent> happens) {
@@ -116,9 +117,11 @@ final class DailyDraw {
                 .result(due.getFirst().area().branch(), due.getFirst().day());
         totals = before;
         List<DrawEntry> left = new ArrayList<>(due);
-        ToIntFunction<DrawEntry> lot = context.has(Behaviour.ONE_CHANCE_PER_PARTY)
-                ? new DrawParties(due)::lotOf
-                : each -> each.user().value();
+        if (context.has(Behaviour.ONE_CHANCE_PER_PARTY)) {
+            parties = Optional.of(new DrawParties(due));
+        }
+        ToIntFunction<DrawEntry> lot =
+                parties.isPresent() ? parties.get()::lotOf : each -> each.user().value();
         if (context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)) {
             List<DrawEntry> asking = due.stream()
                     .filter(each -> each.isActive()
@@ -203,7 +206,7 @@ final class DailyDraw {
     }
 
     private Optional<Reservation> partyRoom(DrawEntry served) {
-        return context.has(Behaviour.ONE_CHANCE_PER_PARTY) ? DrawParties.room(state, served.wish()) : Optional.empty();
+        return parties.flatMap(each -> each.room(state, served.wish()));
     }
 
     private AnySeatRules.Choice choose(DrawEntry served, SeatWish wish) {

@@ -99,9 +99,14 @@ public final class DisplacedRequests {
     private void compare(DrawEntry entry, OpenTimes before, OpenTimes after) {
         Slot requested = entry.requestedSlot(before.calendar(entry.area()).zone());
         Optional<Slot> possible = after.longestPart(entry.wish(), requested);
+        Calendar old = before.calendar(entry.area());
+        Calendar next = after.calendar(entry.area());
+        Slot shown = context.rest(entry.wish().slot());
+        // An entry can be made while its seats are closed, so what is possible may stay the same when its hours change.
         boolean isChanged = !possible.equals(before.longestPart(entry.wish(), requested))
-                || Displacement.hasOtherLocalTimes(
-                        before.calendar(entry.area()), after.calendar(entry.area()), requested);
+                || !possible.equals(Optional.of(shown))
+                        && !OpeningRules.openParts(old, shown).equals(OpeningRules.openParts(next, shown))
+                || Displacement.hasOtherLocalTimes(old, next, requested);
         if (isChanged && entry.isActive()) {
             drawEntries.put(entry.number(), possible);
         }

@@ -7,6 +7,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,6 +62,8 @@ final class FollowUps {
                 after.party().guests().forEach(guest -> settleDrawPriority(changed.cause(), after, guest.user()));
                 if (changed.cause() == Cause.COMPLETED) {
                     PartyPresence.staysOn(context, before).ifPresent(this::apply);
+                } else if (changed.cause() == Cause.NO_SHOW && context.has(Behaviour.PARTY_PRESENCE)) {
+                    after.party().confirmedGuests().forEach(guest -> rememberMissed(after, guest));
                 }
             }
         } else if (changed.record() instanceof User user) {
@@ -70,6 +73,17 @@ final class FollowUps {
         } else if (changed.cause() == Cause.SEAT_REPORT_ENDED) {
             ClosingRules.offerFreeTime(context, (Seat) changed.record()).forEach(this::apply);
         }
+    }
+
+    private void rememberMissed(Reservation room, UserId guest) {
+        var missed = new AccountHistory.MissedMeeting(room.id(), room.slot().end());
+        context.state()
+                .user(guest)
+                .filter(user -> !user.isErased())
+                .ifPresent(user -> apply(SeatEvent.Changed.updated(
+                        Cause.USE_COUNTED,
+                        user,
+                        user.with(user.standing().history().with(missed)))));
     }
 
     /** Withdraws a blocked guest's confirmations. Rooms that are in use keep them. */
@@ -91,17 +105,13 @@ final class FollowUps {
                 || user.get().standing().history().drawPriority().spent().isEmpty()) {
             return;
         }
-        AccountHistory history = user.get().standing().history();
-        boolean isReturned = wasTakenAway(cause, over);
-        if (!isReturned
-                && over.checkedIn().isEmpty()
-                && over.details().stay().resumableUntil().isPresent()) {
-            return; // the user may undo the cancellation
+        DrawPriority priority = user.get().standing().history().drawPriority();
+        boolean mayResume = over.details().stay().resumableUntil().isPresent();
+        if (wasTakenAway(cause, over)) {
+            setPriority(user.get(), priority.returned(over.stayId(), mayResume));
+        } else if (!mayResume || over.checkedIn().isPresent()) {
+            setPriority(user.get(), priority.settled(over.stayId()));
         }
-        DrawPriority settled = history.drawPriority().settled(over.stayId(), isReturned);
-        boolean mayResume = settled.total() > history.drawPriority().total()
-                && over.details().stay().resumableUntil().isPresent();
-        setPriority(user.get(), mayResume ? settled.watching(over.stayId()) : settled);
     }
 
     private void spendAgain(Reservation resumed, UserId member) {

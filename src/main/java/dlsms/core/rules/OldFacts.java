@@ -80,6 +80,9 @@ public final class OldFacts {
                 history.drawPriority(),
                 history.problemReports().stream()
                         .filter(time -> !time.isBefore(before))
+                        .toList(),
+                history.missedMeetings().stream()
+                        .filter(meeting -> !meeting.end().isBefore(before))
                         .toList()));
         for (Penalties each : standing.penalties()) {
             left = left.with(new Penalties(

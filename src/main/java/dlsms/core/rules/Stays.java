@@ -63,12 +63,15 @@ final class Stays {
 
     /**
      * Records a cancellation or check-out. It can be undone only if the reservation's own user made it. Giving back a
-     * seat that the user has reported interrupts the stay.
+     * seat that the user has reported interrupts the stay, unless more than half of it is over.
      */
     static Reservation givenBack(RuleContext context, Reservation before, Reservation over) {
         Optional<Instant> until = Optional.of(before.slot().end())
                 .filter(any -> context.actor().user().equals(before.user()));
-        boolean isUnusable = before.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
+        Slot stay = before.staySlot();
+        boolean isUnusable = before.details().problem().isPresent()
+                && context.has(Behaviour.SEAT_REPORTS)
+                && 2 * context.rest(stay).micros() >= stay.micros();
         return with(
                 context,
                 isUnusable ? over.with(over.details().withInterrupted(true)) : over,

@@ -2,6 +2,7 @@ package dlsms.core.seat;
 
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.StableHash;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param localPenalties the penalties that apply only to a branch or area, ordered by place
  * @param charges the charges, oldest first
  * @param problemReports when the user last reported seats as occupied or broken, oldest first; needs level 4
+ * @param missedMeetings the latest meetings that were released although the user had confirmed them; needs level 4
  */
 public record AccountHistory(
         List<PeriodUse> uses,
@@ -32,7 +34,8 @@ public record AccountHistory(
         List<Penalties> localPenalties,
         List<Charge> charges,
         DrawPriority drawPriority,
-        List<Instant> problemReports) {
+        List<Instant> problemReports,
+        List<MissedMeeting> missedMeetings) {
 
     public static final AccountHistory NONE = new AccountHistory(
             List.of(),
@@ -43,6 +46,7 @@ public record AccountHistory(
             List.of(),
             List.of(),
             DrawPriority.NONE,
+            List.of(),
             List.of());
 
     /**
@@ -51,6 +55,11 @@ public record AccountHistory(
      */
     private static final int TERMS_MAX = 4;
 
+    private static final int MISSED_MEETINGS_MAX = 4;
+
+    /** A room that the user had confirmed as a guest. Past reservations can otherwise be found only by their host. */
+    public record MissedMeeting(ReservationId id, Instant end) {}
+
     public AccountHistory {
         uses = List.copyOf(uses);
         pauses = List.copyOf(pauses);
@@ -58,6 +67,7 @@ public record AccountHistory(
         localPenalties = List.copyOf(localPenalties);
         charges = List.copyOf(charges);
         problemReports = List.copyOf(problemReports);
+        missedMeetings = List.copyOf(missedMeetings);
     }
 
     /** Returns the usage in the period whose first day is {@code first}. */
@@ -89,12 +99,30 @@ public record AccountHistory(
                 .flatMap(period -> period == added.period() ? byFirst.values().stream() : uses(period))
                 .toList();
         return new AccountHistory(
-                all, pauses, pausedFor, passage, life, localPenalties, charges, drawPriority, problemReports);
+                all,
+                pauses,
+                pausedFor,
+                passage,
+                life,
+                localPenalties,
+                charges,
+                drawPriority,
+                problemReports,
+                missedMeetings);
     }
 
     public AccountHistory withPauses(List<Slot> remembered, List<Instant> causesOfLatest) {
         return new AccountHistory(
-                uses, remembered, causesOfLatest, passage, life, localPenalties, charges, drawPriority, problemReports);
+                uses,
+                remembered,
+                causesOfLatest,
+                passage,
+                life,
+                localPenalties,
+                charges,
+                drawPriority,
+                problemReports,
+                missedMeetings);
     }
 
     /** Replaces the penalties of a branch or area. */
@@ -104,21 +132,48 @@ public record AccountHistory(
                 .filter(each -> !each.equals(Penalties.none(each.place())))
                 .sorted(Comparator.comparing(Penalties::place))
                 .toList();
-        return new AccountHistory(uses, pauses, pausedFor, passage, life, all, charges, drawPriority, problemReports);
+        return new AccountHistory(
+                uses, pauses, pausedFor, passage, life, all, charges, drawPriority, problemReports, missedMeetings);
     }
 
     public AccountHistory withCharges(List<Charge> next) {
         return new AccountHistory(
-                uses, pauses, pausedFor, passage, life, localPenalties, next, drawPriority, problemReports);
+                uses,
+                pauses,
+                pausedFor,
+                passage,
+                life,
+                localPenalties,
+                next,
+                drawPriority,
+                problemReports,
+                missedMeetings);
     }
 
     public AccountHistory with(DrawPriority next) {
         return new AccountHistory(
-                uses, pauses, pausedFor, passage, life, localPenalties, charges, next, problemReports);
+                uses, pauses, pausedFor, passage, life, localPenalties, charges, next, problemReports, missedMeetings);
     }
 
     public AccountHistory withProblemReports(List<Instant> next) {
-        return new AccountHistory(uses, pauses, pausedFor, passage, life, localPenalties, charges, drawPriority, next);
+        return new AccountHistory(
+                uses, pauses, pausedFor, passage, life, localPenalties, charges, drawPriority, next, missedMeetings);
+    }
+
+    /** Adds a missed meeting, and forgets the oldest one if there are too many. */
+    public AccountHistory with(MissedMeeting missed) {
+        List<MissedMeeting> latest = Stream.concat(missedMeetings.stream(), Stream.of(missed))
+                .skip(Math.max(0, missedMeetings.size() + 1 - MISSED_MEETINGS_MAX))
+                .toList();
+        return new AccountHistory(
+                uses, pauses, pausedFor, passage, life, localPenalties, charges, drawPriority, problemReports, latest);
+    }
+
+    /** Returns the missed meetings that an arrival at this time may concern. */
+    public Stream<ReservationId> missedMeetingsAt(Instant arrival) {
+        return missedMeetings.stream()
+                .filter(each -> arrival.isBefore(each.end()))
+                .map(MissedMeeting::id);
     }
 
     /** Returns the number of daily draws lost since the last win. */
@@ -137,7 +192,8 @@ public record AccountHistory(
                 List.of(),
                 charges.stream().filter(Charge::asGuest).toList(),
                 drawPriority,
-                problemReports);
+                problemReports,
+                missedMeetings);
     }
 
     public AccountHistory with(Passage newest) {
@@ -150,18 +206,29 @@ public record AccountHistory(
                 localPenalties,
                 charges,
                 drawPriority,
-                problemReports);
+                problemReports,
+                missedMeetings);
     }
 
     AccountHistory with(AccountLife next) {
         return new AccountHistory(
-                uses, pauses, pausedFor, passage, next, localPenalties, charges, drawPriority, problemReports);
+                uses,
+                pauses,
+                pausedFor,
+                passage,
+                next,
+                localPenalties,
+                charges,
+                drawPriority,
+                problemReports,
+                missedMeetings);
     }
 
     /** Adds the history to the hash. Older releases count only weeks, and must compute the same hash. */
     public void hashInto(StableHash hash) {
         drawPriority.hashInto(hash);
         problemReports.forEach(time -> hash.add("problem").add(Micros.of(time)));
+        missedMeetings.forEach(each -> hash.add("missed").add(each.id().value()).add(Micros.of(each.end())));
         for (PeriodUse use : uses) {
             if (use.period() != LimitPeriod.WEEK) {
                 hash.add(use.period().name());

@@ -69,7 +69,7 @@ public enum Cause {
     SESSION_ENDED,
     /** Staff exported the user's personal data. The account is unchanged. */
     DATA_EXPORTED,
-    /** A reservation was counted towards the user's weekly, monthly or term limit. */
+    /** The account noted a use that later decisions need: towards a limit, a seat report or a missed meeting. */
     USE_COUNTED,
     /** Staff changed the details of a branch or an area. */
     PLACE_CHANGED,

@@ -3,6 +3,7 @@ package dlsms.core.seat;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.StableHash;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +21,12 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     /** The number of wins whose priority can be returned. */
     private static final int SPENT_MAX = 20;
 
-    /** The priority with which a stay was won. It is returned if the library takes the seat away. */
-    public record Spent(ReservationId stay, int losses, int accessibleLosses) {}
+    /**
+     * The priority with which a stay was won. It is returned if the library takes the seat away.
+     *
+     * @param isReturned whether it was returned, for a stay that its user can still resume
+     */
+    public record Spent(ReservationId stay, int losses, int accessibleLosses, boolean isReturned) {}
 
     public DrawPriority {
         spent = List.copyOf(spent);
@@ -46,44 +51,62 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
 
     /** Resets the priority, and remembers it for the stay that was won with it. */
     public DrawPriority spentOn(ReservationId stay) {
-        if (total() == 0) {
-            return this;
-        }
-        Stream<Spent> earlier = spent.stream().skip(Math.max(0, spent.size() + 1 - SPENT_MAX));
-        return new DrawPriority(
-                0,
-                0,
-                Stream.concat(earlier, Stream.of(new Spent(stay, losses, accessibleLosses)))
-                        .toList());
+        return total() == 0 ? this : reset().plus(new Spent(stay, losses, accessibleLosses, false));
     }
 
-    /**
-     * Forgets what was spent on a stay that has ended.
-     *
-     * @param isReturned true to add it to the current priority
-     */
-    public DrawPriority settled(ReservationId stay, boolean isReturned) {
-        List<Spent> others =
-                spent.stream().filter(each -> !each.stay().equals(stay)).toList();
-        return spent.stream()
-                .filter(each -> isReturned && each.stay().equals(stay))
-                .findFirst()
-                .map(back ->
-                        new DrawPriority(losses + back.losses(), accessibleLosses + back.accessibleLosses(), others))
-                .orElse(new DrawPriority(losses, accessibleLosses, others));
-    }
-
-    /** Remembers a stay whose priority was returned, but which its user can still resume. */
-    public DrawPriority watching(ReservationId stay) {
+    /** Forgets what was spent on a stay that has ended. */
+    public DrawPriority settled(ReservationId stay) {
         return new DrawPriority(
                 losses,
                 accessibleLosses,
-                Stream.concat(spent.stream(), Stream.of(new Spent(stay, 0, 0))).toList());
+                spent.stream().filter(each -> !each.stay().equals(stay)).toList());
     }
 
-    /** Spends the priority again, if it was returned for a stay that is now resumed. */
+    /**
+     * Gives back what was spent on a stay.
+     *
+     * @param mayResume whether to remember the amount, because the user can resume the stay
+     */
+    public DrawPriority returned(ReservationId stay, boolean mayResume) {
+        return find(stay, false)
+                .map(back -> {
+                    var more = new DrawPriority(
+                            losses + back.losses(), accessibleLosses + back.accessibleLosses(), settled(stay).spent);
+                    return mayResume ? more.plus(new Spent(stay, back.losses(), back.accessibleLosses(), true)) : more;
+                })
+                .orElse(this);
+    }
+
+    /** Spends again what was returned for a stay that is now resumed. Losses since then are kept. */
     public DrawPriority resumed(ReservationId stay) {
-        return spent.contains(new Spent(stay, 0, 0)) ? settled(stay, false).spentOn(stay) : this;
+        return find(stay, true)
+                .map(back -> {
+                    var again = new Spent(
+                            stay,
+                            Math.min(losses, back.losses()),
+                            Math.min(accessibleLosses, back.accessibleLosses()),
+                            false);
+                    return new DrawPriority(
+                                    losses - again.losses(),
+                                    accessibleLosses - again.accessibleLosses(),
+                                    settled(stay).spent)
+                            .plus(again);
+                })
+                .orElse(this);
+    }
+
+    private Optional<Spent> find(ReservationId stay, boolean isReturned) {
+        return spent.stream()
+                .filter(each -> each.stay().equals(stay) && each.isReturned() == isReturned)
+                .findFirst();
+    }
+
+    private DrawPriority plus(Spent newest) {
+        Stream<Spent> earlier = spent.stream().skip(Math.max(0, spent.size() + 1 - SPENT_MAX));
+        return new DrawPriority(
+                losses,
+                accessibleLosses,
+                Stream.concat(earlier, Stream.of(newest)).toList());
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -94,6 +117,9 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
         if (accessibleLosses > 0) {
             hash.add("accessible losses").add(accessibleLosses);
         }
-        spent.forEach(each -> hash.add(each.stay().value()).add(each.losses()).add(each.accessibleLosses()));
+        spent.forEach(each -> hash.add(each.stay().value())
+                .add(each.losses())
+                .add(each.accessibleLosses())
+                .add(each.isReturned()));
     }
 }

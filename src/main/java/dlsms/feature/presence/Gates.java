@@ -26,7 +26,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,7 +87,7 @@ public final class Gates {
         return gateway.read(
                         call,
                         state -> keys.read(key, DeviceKeys.Kind.GATE, state::user, gateway.now())
-                                .map(gate -> find(state, gate, report.card())))
+                                .map(gate -> find(state, gate, report)))
                 .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
                         .flatMap(found -> Inputs.check(
                                         Inputs.required(TextRule.CARD, report.card()), ahead(found, report))
@@ -98,8 +97,8 @@ public final class Gates {
                                 .orElseGet(() -> done(Effect.CARD_UNKNOWN))));
     }
 
-    private static Found find(SeatState state, DeviceKeys.Device gate, String card) {
-        Optional<User> user = state.userWith(ProfileField.CARD, card);
+    private static Found find(SeatState state, DeviceKeys.Device gate, Report report) {
+        Optional<User> user = state.userWith(ProfileField.CARD, report.card());
         boolean needsGate = state.rules().all().stream()
                 .filter(rules ->
                         rules.scope().holds(gate.place()) || gate.place().holds(rules.scope()))
@@ -110,13 +109,13 @@ public final class Gates {
                 user.map(each -> state.reservationsOf(each.id())).orElse(List.of()),
                 state.timetable(),
                 needsGate,
-                state.has(Behaviour.PARTY_PRESENCE)
-                        && user.stream()
-                                .flatMap(each -> Stream.concat(
-                                        state.parties().confirmedBy(each.id()),
-                                        state.parties().attendedBy(each.id())))
-                                .findAny()
-                                .isPresent());
+                state.has(Behaviour.PARTY_PRESENCE) && user.isPresent() && isGuest(state, user.get(), report.time()));
+    }
+
+    private static boolean isGuest(SeatState state, User user, Instant time) {
+        return state.parties().confirmedBy(user.id()).findAny().isPresent()
+                || state.parties().attendedBy(user.id()).findAny().isPresent()
+                || user.standing().history().missedMeetingsAt(time).findAny().isPresent();
     }
 
     private Optional<Failure> ahead(Found found, Report report) {

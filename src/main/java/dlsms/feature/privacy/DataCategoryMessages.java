@@ -213,6 +213,14 @@ final class DataCategoryMessages {
                     "the person",
                     "until later reports replace them" + orOld(""));
         }
+        if (held.anybody(user -> !user.standing().history().missedMeetings().isEmpty())) {
+            add(
+                    "missed_meetings",
+                    "the latest rooms that the person had confirmed as a guest, and that were released as no-shows",
+                    "to withdraw the no-show if a gate reports the person's entry late",
+                    "the system",
+                    "until later ones replace them" + orOld(""));
+        }
         if (held.anybody(user -> user.standing().history().passage().isPresent())) {
             add(
                     "passages",

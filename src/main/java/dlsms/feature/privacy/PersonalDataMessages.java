@@ -83,6 +83,10 @@ final class PersonalDataMessages {
         history.life().used().map(Convert::timestamp).ifPresent(data::setUseTime);
         addDrawPriority(data, history.drawPriority());
         history.problemReports().stream().map(Convert::timestamp).forEach(data::addProblemReportTimes);
+        history.missedMeetings()
+                .forEach(meeting -> data.addMissedMeetingsBuilder()
+                        .setReservationId(meeting.id().value())
+                        .setEndTime(Convert.timestamp(meeting.end())));
         data.setEndedByStaff(history.life().endedByStaff());
         Stream.concat(
                         history.pauses().stream(),
@@ -122,7 +126,8 @@ final class PersonalDataMessages {
                 .forEach(spent -> data.addSpentDrawLossesBuilder()
                         .setFirstId(spent.stay().value())
                         .setLosses(spent.losses() + spent.accessibleLosses())
-                        .setAccessibleLosses(spent.accessibleLosses()));
+                        .setAccessibleLosses(spent.accessibleLosses())
+                        .setReturned(spent.isReturned()));
     }
 
     private static CountedUse use(PeriodUse use, Scope area, PeriodUse.Amount amount) {

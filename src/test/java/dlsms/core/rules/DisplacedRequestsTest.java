@@ -20,6 +20,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.WaitlistId;
 import dlsms.feature.settings.TimeZones;
@@ -221,6 +222,29 @@ class DisplacedRequestsTest {
         accepted(ann.undoes(cancelled));
 
         assertThat(ann.standing().history().drawLosses()).isZero();
+    }
+
+    @Test
+    void undoKeepsLossesThatCameAfterThePriorityWasReturned() {
+        var stay = new ReservationId(1);
+        DrawPriority returned = new DrawPriority(3, 0, List.of()).spentOn(stay).returned(stay, true);
+
+        DrawPriority resumed = returned.plusLoss().resumed(stay);
+
+        assertThat(resumed.losses()).isOne();
+        assertThat(resumed.returned(stay, false)).isEqualTo(new DrawPriority(4, 0, List.of()));
+    }
+
+    @Test
+    void entryForAClosedSeatEndsWhenItsDayCloses() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        campus.changes(Campus.DOCTORAL_DESK, SeatChanges.closed(tuesday, "Repairs"));
+        ann.enters(tuesday, anyIn("Doctoral"));
+        assertThat(entry().isActive()).isTrue();
+
+        opens("2026-03-03");
+
+        assertThat(campus.causes()).contains(Cause.DRAW_SKIPPED);
     }
 
     @Test

@@ -73,6 +73,32 @@ class PartyPresenceTest {
     }
 
     @Test
+    void guestsLateEntryWithdrawsTheNoShowAndRestoresTheRoom() {
+        campus.sets("{no_shows_max: 1}");
+        Reservation room = meeting("09:00", "12:00");
+        campus.waitsUntil("09:30");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+
+        campus.passes(ben, true, "08:55");
+
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+        assertThat(campus.open(ann))
+                .singleElement()
+                .matches(again -> again.stayId().equals(room.id()) && again.status() == Reservation.Status.CHECKED_IN);
+    }
+
+    @Test
+    void guestWhoCameTooLateWithdrawsNothing() {
+        campus.sets("{no_shows_max: 1}");
+        meeting("09:00", "12:00");
+        campus.waitsUntil("09:30");
+
+        campus.passes(ben, true, "09:25");
+
+        assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
+    @Test
     void entryCountsAlthoughItIsReportedAfterTheExit() {
         campus.sets("{no_shows_max: 1}");
         Reservation desk = accepted(ann.reserves(DESK, campus.from("08:00", "12:00")));

@@ -130,6 +130,30 @@ class SeatChooserTest {
     }
 
     @Test
+    void friendsWhoNameEachOtherInACircleWinOneRoom() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        entersWith(ann, List.of(ben));
+        entersWith(ben, List.of(cem));
+        entersWith(cem, List.of(ann));
+
+        campus.draws();
+
+        assertThat(library.reservations()).hasSize(1);
+        assertThat(campus.causes()).filteredOn(Cause.DRAW_PARTY_WON::equals).hasSize(2);
+    }
+
+    @Test
+    void beingNamedByAStrangerDoesNotEndAnEntry() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        entersWith(ann, List.of(ben));
+        entersWith(ben, List.of(cem));
+
+        campus.draws();
+
+        assertThat(library.reservations()).hasSize(2);
+    }
+
+    @Test
     void friendsShareOneLot() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         List<Student> friends = List.of(ann, ben, cem);

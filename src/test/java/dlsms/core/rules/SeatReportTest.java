@@ -62,6 +62,17 @@ class SeatReportTest {
     }
 
     @Test
+    void stayThatIsGivenBackInItsSecondHalfStillCounts() {
+        campus.sets("{day_reservations_max: 1}");
+        Reservation own = reportsBroken(ann, Campus.DOCTORAL_DESK);
+        campus.waitsUntil("10:01");
+
+        accepted(ann.checksOut(own));
+
+        Campus.refused(Refusal.DAY_HAS_ENOUGH, ann.reserves(TABLE, campus.from("12:00", "16:00")));
+    }
+
+    @Test
     void sittingDownByHandEndsTheReport() {
         reportsBroken(ann, TABLE);
 

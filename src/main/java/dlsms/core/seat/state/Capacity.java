@@ -12,8 +12,9 @@ import java.util.Collection;
  * The account and seat counts, and their limits.
  *
  * @param usersExpected the number of new accounts expected within {@link #AHEAD}
+ * @param seatsReported the number of seats with an open report
  */
-public record Capacity(int users, int usersExpected, int usersMax, int seats, int seatsMax) {
+public record Capacity(int users, int usersExpected, int usersMax, int seats, int seatsMax, int seatsReported) {
 
     private static final Duration AHEAD = Duration.ofDays(60);
     private static final Duration YEAR = Duration.ofDays(365);
@@ -26,7 +27,12 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
     /** Computes the capacity figures by scanning all accounts and seats. */
     public static Capacity of(SeatState state, Policy policy, Instant now) {
         return new Capacity(
-                users(state), expected(state.users(), now), policy.usersMax(), seats(state), policy.seatsMax());
+                users(state),
+                expected(state.users(), now),
+                policy.usersMax(),
+                seats(state),
+                policy.seatsMax(),
+                state.seatIndex().reported().size());
     }
 
     /** Counts the accounts for {@link Policy#usersMax}. Below level 2 erased ones count, too. */

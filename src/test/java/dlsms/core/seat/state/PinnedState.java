@@ -158,6 +158,7 @@ public final class PinnedState {
                 List.of(),
                 List.of(),
                 DrawPriority.NONE,
+                List.of(),
                 List.of());
         var standing = new AccountStanding(
                 new Profile(List.of("PhD", "c1", "ann@uni.example", "de", "offers:mail"), some(7)),
