@@ -97,7 +97,23 @@ final class Attendance {
     }
 
     private boolean isKnown(Reservation stay) {
-        return notBefore.getOrDefault(stay.stayId(), Instant.EPOCH).isBefore(service.now());
+        return notBefore.getOrDefault(stay.stayId(), Instant.EPOCH).isBefore(service.now()) && !letsGuestsBegin(stay);
+    }
+
+    /** Hosts come late to every third meeting, if a guest has passed the gate in time. */
+    private boolean letsGuestsBegin(Reservation room) {
+        Instant start = room.slot().start();
+        if (person.kind() != Person.Kind.HOST
+                || room.stayId().value() % 3 != 0
+                || attended.isPresent()
+                || service.now().isAfter(start.plus(WORTH_STAYING))) {
+            return false;
+        }
+        String branch = pages.seat(room.seat()).branch();
+        return service.now().isBefore(start.minus(SimulatedTerm.STEP))
+                || room.party().confirmedGuests().stream()
+                        .anyMatch(guest -> building.isInside(guest, branch)
+                                && building.enteredByGate(guest).isPresent());
     }
 
     private boolean hasStarted(Reservation reservation) {
@@ -236,8 +252,12 @@ final class Attendance {
         } else if (withProof(proof -> new SeatCommand.ReportProblem(there.id(), problem.get(), proof))
                         instanceof Outcome.Changed(Reservation next)
                 && next.id().equals(there.id())) {
-            send(new SeatCommand.End(there.id()));
-            requests.comeToday(dice);
+            if (dice.percent(20)) {
+                walkAway(there, dice);
+            } else {
+                send(new SeatCommand.End(there.id()));
+                requests.comeToday(dice);
+            }
         } else if (pages.current(there).isPresent()) {
             send(new SeatCommand.End(there.id()));
         }
@@ -248,7 +268,11 @@ final class Attendance {
         if (!isHost(there)) {
             if (dice.percent(2) && building.seatOf(there.user()).isPresent()) {
                 stepOut(there, dice.minutes(5, 60), dice);
+            } else if (dice.percent(4) && building.branchOf(there.user()).isEmpty()) {
+                walkAway(there, dice);
             }
+        } else if (others > 0 && building.enteredByGate(person.id()).isPresent() && dice.percent(1.5)) {
+            walkAway(there, dice);
         } else if (dice.percent(others > 0 ? 5 : 1.5)) {
             takeBreak(there, others > 0, dice);
         } else if (dice.percent(0.7)) {
@@ -289,6 +313,12 @@ final class Attendance {
     private void stepOut(Reservation there, Duration time, Dice dice) {
         outUntil =
                 Collections.min(List.of(service.now().plus(time), there.slot().end()));
+        building.leave(person.id(), dice);
+    }
+
+    /** Leaves for good without checking out, which a host with guests or at an unusable seat need not do. */
+    private void walkAway(Reservation there, Dice dice) {
+        notBefore.put(there.stayId(), Instant.MAX);
         building.leave(person.id(), dice);
     }
 

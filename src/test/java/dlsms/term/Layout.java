@@ -35,6 +35,7 @@ final class Layout {
     static final String MAIN = "Main";
     static final String ANNEX = "Annex";
     static final String ROOMS = "Rooms";
+    static final String SEMINAR = "Seminar";
     static final List<String> BRANCHES = List.of(MAIN, ANNEX);
     static final List<String> ZONES = List.of("Europe/Berlin", "America/New_York", "Australia/Sydney", "Asia/Tokyo");
 
@@ -100,6 +101,7 @@ final class Layout {
         IntStream.of(4, 30, dice.oneOf(4, 8))
                 .limit(dice.between(2, 3))
                 .forEach(size -> addSeat(MAIN, ROOMS, false, List.of(SeatFeature.GROUP_ROOM), size));
+        addSeat(MAIN, SEMINAR, false, List.of(SeatFeature.GROUP_ROOM), 8);
         addSeat(ANNEX, "Hall", true, List.of(SeatFeature.ACCESSIBLE), 1);
         addSeat(ANNEX, "Hall", false, List.of(), 1);
         addSeat(ANNEX, ROOMS, false, List.of(SeatFeature.GROUP_ROOM), 6);

@@ -1,5 +1,6 @@
 package dlsms.term;
 
+import dlsms.core.seat.Guest;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -13,6 +14,7 @@ import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -65,9 +67,9 @@ final class Opportunist implements Participant {
                 getSeat(dice);
             }
             // Whatever works once is tried again.
-            int trick = dice.between(0, 7);
+            int trick = dice.between(0, 8);
             for (int tries = dice.between(1, 6); tries > 0; tries--) {
-                int next = dice.percent(60) ? trick : dice.between(0, 7);
+                int next = dice.percent(60) ? trick : dice.between(0, 8);
                 List<Reservation> own = pages.own();
                 (dice.percent(70) ? own.reversed().stream().findFirst() : dice.anyOf(own))
                         .ifPresent(one -> exploit(next, one, dice));
@@ -87,7 +89,7 @@ final class Opportunist implements Participant {
                             person.id(),
                             pages.period(Layout.ROOMS, day, 600, 120),
                             List.of(pages.anyIn("", List.of(SeatFeature.GROUP_ROOM.field()))),
-                            person.party())
+                            dice.percent(50) ? person.party() : nextFriend())
                     : new SeatWish(
                             person.id(),
                             period(dice),
@@ -98,6 +100,15 @@ final class Opportunist implements Participant {
                             PartyWish.ALONE);
             send(new DrawCommand.EnterDraw(wish, List.of()));
         });
+    }
+
+    /** Returns a party of two, so that friends name each other only in a circle. */
+    private PartyWish nextFriend() {
+        UserId next = person.friends().stream()
+                .filter(friend -> friend.value() > person.id().value())
+                .findFirst()
+                .orElse(person.friends().getFirst());
+        return new PartyWish(1, List.of(Guest.invited(next, false)));
     }
 
     private void getSeat(Dice dice) {
@@ -146,8 +157,13 @@ final class Opportunist implements Participant {
             case 2 ->
                 send(new SeatCommand.Move(
                         own.id(), dice.percent(50) ? own.seat() : other, proof(), Optional.of(period(dice))));
-            case 3 ->
+            case 3 -> {
                 send(new SeatCommand.ReportProblem(own.id(), dice.oneOf(List.of(SeatProblem.Kind.values())), proof()));
+                if (dice.percent(30)) {
+                    send(new SeatCommand.End(own.id()));
+                    getSeat(dice);
+                }
+            }
             case 4 -> {
                 send(dice.percent(50) ? new SeatCommand.Cancel(own.id()) : new SeatCommand.End(own.id()));
                 givenBack.ifPresent(earlier -> send(new SeatCommand.Undo(earlier, proof())));
@@ -155,6 +171,7 @@ final class Opportunist implements Participant {
             }
             case 5 -> send(new SeatCommand.StepAway(own.id()));
             case 6 -> send(new SeatCommand.ChangeEnd(own.id(), own.slot().end().minus(length(dice))));
+            case 7 -> send(new PartyCommand.ChangeParty(own.id(), new PartyWish(dice.between(1, 4), List.of())));
             default -> send(new SeatCommand.CheckIn(own.id(), proof()));
         }
     }

@@ -133,6 +133,7 @@ final class RuleMix {
         set(rooms, 40, BookingRule.CONFIRMATIONS_MIN, 1, 2);
         set(rooms, 25, BookingRule.APPROVAL_HOURS, 24);
         set(rooms, 15, BookingRule.PAUSE_ONLY_HERE, 1);
+        set(new Scope(Layout.MAIN, Layout.SEMINAR), 70, BookingRule.PEOPLE_MIN, 6);
         set(new Scope(Layout.ANNEX, Layout.ROOMS), 50, BookingRule.PEOPLE_MIN, 3, 5);
         var carrels = new Scope(Layout.MAIN, "Doctoral");
         set(carrels, 50, BookingRule.RESERVATION_NEEDED, 1);
@@ -152,6 +153,12 @@ final class RuleMix {
                     new Scope(Layout.MAIN, ""),
                     rules,
                     new RuleTerms(Map.of(BookingRule.GROUPS_ONLY, "student, doctoral"), days, "")));
+        }
+        if (dice.percent(25)) {
+            var rules = new TreeMap<>(
+                    dice.percent(50) ? Map.of(BookingRule.PEOPLE_MIN, 3) : Map.of(BookingRule.APPROVAL_HOURS, 24));
+            var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.TUESDAY, DayOfWeek.FRIDAY), "");
+            forSomeDays.add(new SeatCommand.SetBookingRules(new Scope(Layout.MAIN, Layout.ROOMS), rules, terms));
         }
         if (dice.percent(20)) {
             var terms = new RuleTerms(

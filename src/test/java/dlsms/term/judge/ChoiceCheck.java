@@ -129,13 +129,16 @@ final class ChoiceCheck {
         }
     }
 
-    /** Staff may have put a party at a seat that is too small. Its replacement need not be larger. */
+    /** A replacement holds the party, or else as many as the old seat, which staff may have chosen too small. */
     private int people(Step step, Reservation given) {
+        int stated = given.party().people();
         return step.changes(Reservation.class).stream()
                 .map(Step.Change::record)
                 .filter(old -> old.stayId().equals(given.stayId()) && !old.id().equals(given.id()))
                 .map(old -> seen.seat(old.seat()).details().people())
-                .reduce(given.party().people(), Math::min);
+                .findFirst()
+                .map(capacity -> stated > 1 ? Math.min(stated, capacity) : capacity)
+                .orElse(stated);
     }
 
     private void checkSeat(String how, UserId user, Seat seat, Slot slot, SeatNeeds needs, boolean couldSpare) {

@@ -16,6 +16,7 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -73,7 +74,10 @@ final class LimitCheck {
             return;
         }
         BookingRules settings = seen.settings(got.user(), got.seat(), got.slot().start());
-        if (change.before().isEmpty() && settings.isOn(BookingRule.APPROVAL_HOURS) && !got.awaitsApproval()) {
+        boolean needsApproval = Stream.of(got.slot().start(), got.slot().end().minusMillis(1))
+                .anyMatch(
+                        moment -> seen.settings(got.user(), got.seat(), moment).isOn(BookingRule.APPROVAL_HOURS));
+        if (change.before().isEmpty() && needsApproval && !got.awaitsApproval()) {
             found("a room without its approval", got);
         }
         if (!isReplacement) {
@@ -84,6 +88,9 @@ final class LimitCheck {
             checkSeatsAtATime(got, added, settings);
             if (exempt.isBefore(got.slot().end())) {
                 checkQuotas(got, added, settings);
+                if (change.before().isEmpty() && got.id().equals(got.stayId())) {
+                    checkCount(got, settings);
+                }
             }
         }
     }
@@ -122,6 +129,31 @@ final class LimitCheck {
                     .isPresent()) {
                 found("a seat before its day is released", got);
             }
+            if (got.party().people() < settings.value(BookingRule.PEOPLE_MIN).orElse(1) && isAskedFor(step)) {
+                found("a room for too few people", got);
+            }
+        }
+    }
+
+    /** A stay that is extended or moved may have been made by staff, or under other rules. */
+    private static boolean isAskedFor(Step step) {
+        return !(step.command() instanceof SeatCommand.ChangeEnd || step.command() instanceof SeatCommand.Move);
+    }
+
+    /** Counts the day's stays, except those that the library or a fault has cost at least half of their time. */
+    private void checkCount(Reservation got, BookingRules settings) {
+        Calendar calendar = seen.calendar(got.seat());
+        LocalDate day = calendar.day(got.slot().start());
+        long stays = sharingLimit(
+                        got, BookingRule.DAY_RESERVATIONS_MAX, got.slot().start())
+                .filter(each -> each.id().equals(each.stayId())
+                        && !each.isContinued()
+                        && calendar.day(each.slot().start()).equals(day))
+                .filter(each -> counted(each).equals(each.slot()) && each.slot().micros() > 0)
+                .filter(each -> !each.details().interrupted() || seen.wasGivenBackLate(each))
+                .count();
+        if (stays > settings.limit(BookingRule.DAY_RESERVATIONS_MAX)) {
+            found("more reservations than a day allows", got);
         }
     }
 

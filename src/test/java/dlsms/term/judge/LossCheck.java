@@ -1,6 +1,7 @@
 package dlsms.term.judge;
 
 import dlsms.core.hours.Calendar;
+import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
@@ -24,6 +25,7 @@ final class LossCheck {
     private final Set<ReservationId> lostStays = new TreeSet<>();
     private final Map<ReservationId, Integer> priorityOfWin = new TreeMap<>();
     private final Map<UserId, Integer> priorities = new TreeMap<>();
+    private final Map<ReservationId, Integer> returnedPriority = new TreeMap<>();
 
     LossCheck(Observations seen) {
         this.seen = seen;
@@ -42,6 +44,7 @@ final class LossCheck {
                 lostStays.add(reservation.stayId());
                 checkPriority(reservation);
             }
+            checkUndo(step, change);
         }
         step.changes(User.class)
                 .forEach(change -> priorities.put(
@@ -55,13 +58,33 @@ final class LossCheck {
         }
     }
 
-    private static boolean isTakenAway(Step step, Step.Change<Reservation> change) {
+    private boolean isTakenAway(Step step, Step.Change<Reservation> change) {
         Reservation over = change.record();
         boolean isByClosure = step.command() instanceof SeatCommand.ChangeSeat
                 || step.command() instanceof SeatCommand.SetOpeningHours;
         boolean isGivenBackUnusable = over.details().problem().isPresent()
-                && over.details().stay().givenBack().isPresent();
+                && over.details().stay().givenBack().isPresent()
+                && !seen.wasGivenBackLate(over);
         return !over.status().isOpen() && !over.isContinued() && (isByClosure || isGivenBackUnusable);
+    }
+
+    /** An undo spends the priority that giving the seat back has returned, and no other. */
+    private void checkUndo(Step step, Step.Change<Reservation> change) {
+        Reservation stay = change.record();
+        int before = priorities.getOrDefault(stay.user(), 0);
+        int gained = seen.standing(stay.user()).history().drawLosses() - before;
+        if (step.command() instanceof SeatCommand.Cancel || step.command() instanceof SeatCommand.End) {
+            returnedPriority.put(stay.stayId(), gained);
+        } else if (change.cause() == Cause.UNDONE && change.before().isEmpty()) {
+            int returned = returnedPriority.getOrDefault(stay.stayId(), 0);
+            if (-gained > returned || gained == 0 && returned > 0 && before >= returned) {
+                seen.found(
+                        Promise.LOSSES_COST_NOTHING,
+                        "an undo doesn't restore the priority",
+                        stay.user(),
+                        "reservation " + stay.id());
+            }
+        }
     }
 
     private void checkPriority(Reservation lost) {

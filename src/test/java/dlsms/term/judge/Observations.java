@@ -21,8 +21,10 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What the checks share: the library's settings and pages, the reservations so far, and the findings. */
 final class Observations {
@@ -33,6 +35,7 @@ final class Observations {
 
     private final Map<UserId, SortedMap<ReservationId, Reservation>> reservations = new TreeMap<>();
     private final Map<SeatId, Slot> reported = new TreeMap<>();
+    private final Set<ReservationId> givenBackLate = new TreeSet<>();
     private Instant now = Instant.EPOCH;
     private Instant settingsSince = Instant.EPOCH;
 
@@ -50,6 +53,12 @@ final class Observations {
                     .forEach(member -> reservations
                             .computeIfAbsent(member, any -> new TreeMap<>())
                             .put(reservation.id(), reservation));
+            change.before()
+                    .filter(before ->
+                            change.cause() == Cause.ENDED && !before.details().interrupted())
+                    .map(Reservation::staySlot)
+                    .filter(stay -> now.isAfter(stay.start().plus(stay.length().dividedBy(2))))
+                    .ifPresent(stay -> givenBackLate.add(reservation.id()));
             if (change.cause() == Cause.PROBLEM_REPORTED) {
                 reported.put(reservation.seat(), new Slot(now, endOfReport(reservation)));
             } else if (reservation.status() == Reservation.Status.CHECKED_IN && isSeatedByHand(step)) {
@@ -92,6 +101,11 @@ final class Observations {
     /** Returns the latest version of each reservation that the user has hosted or confirmed. */
     Collection<Reservation> reservationsOf(UserId user) {
         return reservations.getOrDefault(user, Collections.emptySortedMap()).values();
+    }
+
+    /** Returns whether the user checked out in the second half of a stay that the library had left alone. */
+    boolean wasGivenBackLate(Reservation reservation) {
+        return givenBackLate.contains(reservation.id());
     }
 
     /** Returns whether somebody has told the system that the seat can't be used then. */

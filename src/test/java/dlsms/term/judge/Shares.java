@@ -131,10 +131,7 @@ public final class Shares {
                 .filter(room -> !room.party().guests().isEmpty())
                 .toList();
         for (Reservation one : rooms) {
-            if (rooms.stream()
-                    .anyMatch(other -> other.slot().overlaps(one.slot())
-                            && one.party().guest(other.user()).isPresent()
-                            && other.party().guest(one.user()).isPresent())) {
+            if (leadsTo(one.user(), one, rooms, rooms.size())) {
                 seen.found(
                         Promise.EQUAL_CHANCES,
                         "one party wins two rooms for the same time",
@@ -142,6 +139,16 @@ public final class Shares {
                         "reservation " + one.id());
             }
         }
+    }
+
+    /** Returns whether the room's guests include the user, or have rooms at that time whose guests do. */
+    private static boolean leadsTo(UserId user, Reservation room, List<Reservation> rooms, int stepsMax) {
+        return room.party().guest(user).isPresent()
+                || stepsMax > 0
+                        && rooms.stream()
+                                .filter(next -> next.slot().overlaps(room.slot())
+                                        && room.party().guest(next.user()).isPresent())
+                                .anyMatch(next -> leadsTo(user, next, rooms, stepsMax - 1));
     }
 
     void conclude() {
