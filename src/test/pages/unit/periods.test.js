@@ -119,3 +119,9 @@ test('a partly free seat offers durations up to its next reservation, and at lea
     ['60 13:00', '120 14:00', '0 14:30']);
   assert.deepEqual(['04T12:14', '04T12:15'].map((time) => canHave({ now: freeUntil(time) }, wanted())), [false, true]);
 });
+
+test('starts after midnight follow the rules and the release of the day that opened', () => {
+  const rules = (day) => ({ ahead_days_max: 0, start_step_minutes: day === '2026-03-04' ? 60 : 15 });
+  assert.deepEqual(offered([period('04T22:00', '05T03:00'), period('05T22:00', '06T03:00')], rules, '04T12:00'),
+    ['04 22:00 23:00', '05 00:00 01:00']);
+});

@@ -207,8 +207,18 @@ export function seatAndArea(id = 0) {
  */
 export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party?.approval_deadline);
 
+/**
+ * Returns the day whose rules and draw apply to a start. After midnight, that is the day before until the area closes.
+ * @param {Date} start
+ */
+export function openingDay(start) {
+  const open = page.open?.find((each) => time(each.start_time) <= start && start < time(each.end_time));
+  return date(open ? time(open.start_time) : start);
+}
+
 /** Returns the user's entry in the daily draw for a date. @param {string} day */
-export const drawEntryOn = (day) => page.overview?.draw_entries?.find((each) => date(time(each.start_time)) === day);
+export const drawEntryOn = (day) =>
+  page.overview?.draw_entries?.find((each) => openingDay(time(each.start_time)) === day);
 
 /** Returns the value of the drop-down list that has changed. @param {Event} event */
 export const value = (event) => /** @type {HTMLSelectElement} */ (event.target).value;

@@ -93,6 +93,23 @@ class StaffDeskTest {
         browser.await(".todo .problem", "Broken");
         browser.picture(Librarian.PICTURES.resolve("staff-problem.png"));
         Librarian.ask(node, post(node.byStaff("/v1/reservations/" + moved.get("id") + ":cancel"), "{}"));
+
+        browser.press(".todo .report .row button:first-child");
+        browser.await(".said", "The report has ended.");
+        assertThat(WebNode.json(node.send(node.byStaff("/v1/seats/17"))).has("report"))
+                .isFalse();
+    }
+
+    @Test
+    void staffCloseAReportedSeatForTheDay() {
+        String path = "/v1/reservations/" + reserve(7, 19) + ":reportProblem";
+        JsonObject moved = WebNode.json(Librarian.ask(node, post(node.byStaff(path), "{\"kind\":\"BROKEN\"}")));
+        Librarian.ask(node, post(node.byStaff("/v1/reservations/" + moved.get("id") + ":cancel"), "{}"));
+
+        browser.press(".todo .report .row button:last-child");
+
+        browser.await(".said", "Closed for the rest of the day.");
+        assertThat(node.send(node.byStaff("/v1/seats/19")).body()).contains("closing");
     }
 
     @Test

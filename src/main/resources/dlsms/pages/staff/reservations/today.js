@@ -233,8 +233,23 @@ function due() {
 function problems() {
   const at = (/** @type {Seat} */ seat) => +time(seat.report?.create_time);
   const those = seats().filter((seat) => isReported(seat, libraryNow())).sort((one, other) => at(other) - at(one));
-  return those.length ? list('staff.problems', 'staff.reported-at', 'staff.none-due', those.map(report)) : nothing;
+  const rows = [...those.map(report), ...unresolved(those)];
+  return rows.length ? list('staff.problems', 'staff.reported-at', 'staff.none-due', rows) : nothing;
 }
+
+/**
+ * Returns the rows for users who still hold a seat that they reported, although the seat has no open report. Below
+ * level 4 no seat has one.
+ * @param {Seat[]} reported
+ */
+const unresolved = (reported) => state.reservations
+  .filter((each) => each.seat_problem && each.status === 'CHECKED_IN')
+  .filter((each) => !reported.some(({ id }) => id === each.seat_id))
+  .map((each) => html`<li>
+    <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
+    <small>${seatOf(each.seat_id)} <time>${clock(time(each.seat_problem?.create_time))}</time></small>
+    <span class="problem">${say(`staff.problem-${/** @type {'BROKEN'} */ (each.seat_problem?.kind)}`)},
+      ${say('staff.problem-open')}</span></li>`);
 
 /** @param {Seat} seat */
 function report({ id, report: open }) {

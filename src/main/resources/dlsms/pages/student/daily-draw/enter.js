@@ -6,7 +6,7 @@ import { clock, date, day, deadline, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { act } from '../act.js';
 import { pathOf } from '../overview.js';
-import { drawEntryOn, page, show } from '../page.js';
+import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../reservations/slots.js';
 import { rulesThen } from '../reservations/wish.js';
@@ -33,7 +33,7 @@ let draft = {};
 
 /** Returns the draw of the requested day, or undefined until it has loaded. @param {Wish} wish */
 function drawOf({ from }) {
-  const path = `${pathOf(page.branch)}/draws/${date(from)}?area=${encodeURIComponent(page.area)}`;
+  const path = `${pathOf(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`;
   if (path !== loaded.path || page.overview !== loaded.overview) {
     const next = { path, overview: page.overview, draw: path === loaded.path ? loaded.draw : undefined };
     loaded = next;
@@ -76,7 +76,7 @@ const enter = (body) => act(async () => {
  */
 export function drawPage(wish, area, drawTime) {
   const draw = drawOf(wish);
-  const entry = drawEntryOn(date(wish.from));
+  const entry = drawEntryOn(openingDay(wish.from));
   const key = [page.user?.id, page.branch, page.visit, entry?.id].join();
   draft = draft.key === key ? draft : { key };
   const preferences = draft.preferences ?? (entry?.branch === page.branch ? entry.preferences

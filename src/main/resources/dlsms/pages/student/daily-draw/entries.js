@@ -2,11 +2,11 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, dueAt, libraryNow, period, time, weekday } from '../../times.js';
+import { dueAt, libraryNow, period, time, weekday } from '../../times.js';
 import { say } from '../../words.js';
 import { act } from '../act.js';
 import { refreshMine, watchSeat } from '../data.js';
-import { drawEntryOn, go, page, show, whereIs } from '../page.js';
+import { drawEntryOn, go, openingDay, page, show, whereIs } from '../page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */
 
@@ -69,6 +69,6 @@ export const cards = () => all().map(card);
 
 /** @param {Date} start */
 export function cardFor(start) {
-  const entry = drawEntryOn(date(start));
+  const entry = drawEntryOn(openingDay(start));
   return entry ? card(entry) : nothing;
 }

@@ -49,6 +49,17 @@ function slotStarts(day, rules, openings) {
 }
 
 /**
+ * Returns whether the rules allow starts on a date now.
+ * @param {string} opened the day on which the place opens, whose release applies
+ * @param {string} day
+ * @param {BookingRules} rules
+ * @param {Date} now
+ */
+const isReservable = (opened, day, rules, now) => !rules.only_for_now
+  && opened <= daysAfter(date(now), rules.ahead_days_max ?? 366)
+  && day >= daysAfter(date(now), rules.reserve_before_days ?? 0);
+
+/**
  * Returns the start times that the rules allow on a day.
  * @param {string} day
  * @param {BookingRules} rules
@@ -56,10 +67,6 @@ function slotStarts(day, rules, openings) {
  * @param {Date[]} openings the times at which the place opens; a slot that has begun by then starts at that time
  */
 function allowed(day, rules, now, openings) {
-  if (rules.only_for_now || day > daysAfter(date(now), rules.ahead_days_max ?? 366)
-    || day < daysAfter(date(now), rules.reserve_before_days ?? 0)) {
-    return [];
-  }
   const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
   const all = rules.slots ? slotStarts(day, rules, openings) : ofDay(day, stepOf(rules.start_step_minutes));
   return all.filter((start, at) => start.getTime() > earliest && start.getTime() !== all[at - 1]?.getTime());
@@ -79,8 +86,9 @@ export function starts(open, rules, now) {
   for (const period of open) {
     const [opens, closes] = [time(period.start_time), time(period.end_time)];
     const openings = open.some((each) => each.end_time === period.start_time) ? [] : [opens];
-    for (const day of new Set([date(opens), date(new Date(closes.getTime() - 1))])) {
-      const then = typeof rules === 'function' ? rules(day) : rules;
+    const then = typeof rules === 'function' ? rules(date(opens)) : rules; // also for the hours after midnight
+    const dates = new Set([date(opens), date(new Date(closes.getTime() - 1))]);
+    for (const day of [...dates].filter((each) => isReservable(date(opens), each, then, now))) {
       const last = closes.getTime() - Math.min(stepOf(then.start_step_minutes), enoughMinutes) * minute;
       const fits = allowed(day, then, now, openings).filter((start) => start >= opens && start.getTime() < last);
       if (fits.length) {

@@ -3,7 +3,7 @@
 import { closes } from '../../standing.js';
 import { date, ending, libraryNow, moment, span, time } from '../../times.js';
 import { say } from '../../words.js';
-import { drawEntryOn, page, show } from '../page.js';
+import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { daysAfter, isSittingOnly, possibleEnds } from './slots.js';
 import { daysMax, ofDay, starts, stepOf } from './starts.js';
 
@@ -34,14 +34,8 @@ export function rulesOn(day) {
   return since ? page.laterRules[since] : page.rules;
 }
 
-/**
- * Returns the booking rules for a start. After midnight, those of the day before apply until the area closes.
- * @param {Date} start
- */
-export function rulesFrom(start) {
-  const open = page.open?.find((each) => time(each.start_time) <= start && start < time(each.end_time));
-  return rulesOn(date(open ? time(open.start_time) : start));
-}
+/** Returns the booking rules for a start. @param {Date} start */
+export const rulesFrom = (start) => rulesOn(openingDay(start));
 
 /** Returns the booking rules for the requested start. */
 export const rulesThen = () => (page.start ? rulesFrom(page.start) : page.rules);
@@ -60,7 +54,7 @@ function openDraw(day) {
 }
 
 /** Returns the time of the requested day's draw, if the user can enter now. */
-export const drawThen = () => page.start && openDraw(date(page.start));
+export const drawThen = () => page.start && openDraw(openingDay(page.start));
 
 const least = (rules = rulesThen()) => Math.max(rules.minutes_min ?? 0, leastMinutes) * minute;
 
@@ -190,7 +184,7 @@ export function fromNow(start) {
  */
 function reservableUntil(from) {
   const ahead = rulesThen().ahead_days_max;
-  const last = drawThen() ? date(from) : daysAfter(date(libraryNow()), ahead ?? 0);
+  const last = drawThen() ? openingDay(from) : daysAfter(date(libraryNow()), ahead ?? 0);
   const midnight = moment(daysAfter(last, 1), '00:00').getTime();
   if (ahead === undefined || midnight - from.getTime() > dayMinutes * minute) {
     return Infinity;

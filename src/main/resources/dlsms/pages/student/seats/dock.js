@@ -2,9 +2,9 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../standing.js';
-import { date, period, time } from '../../times.js';
+import { period, time } from '../../times.js';
 import { say } from '../../words.js';
-import { called, drawEntryOn, go, lazily, page, show } from '../page.js';
+import { called, drawEntryOn, go, lazily, openingDay, page, show } from '../page.js';
 import { card, closeOptions, isDue } from '../reservations/card.js';
 import { seatsWanted } from '../reservations/several.js';
 import { isPlanningAhead } from '../reservations/wish.js';
@@ -74,7 +74,7 @@ function ownCard(wish, area) {
   if (stay) {
     return card(stay);
   }
-  if (page.start && drawEntryOn(date(wish.from))) {
+  if (page.start && drawEntryOn(openingDay(wish.from))) {
     return drawEntries()?.cardFor(wish.from);
   }
   return entry && (waiting()?.waits([entry]) ?? nothing);

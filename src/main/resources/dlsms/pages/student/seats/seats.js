@@ -3,14 +3,14 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { arrange, room } from '../../room.js';
 import { isReported, isRoom, nameOf, opensNext, overlaps, standing } from '../../standing.js';
-import { clock, date, day } from '../../times.js';
+import { clock, day } from '../../times.js';
 import { count, say } from '../../words.js';
 import { asOf } from '../reservations/card.js';
 import { best, favourites, nearestTo, together } from './choice.js';
 import { dock, drawEntries } from './dock.js';
 import { header } from './header.js';
 import { Moves } from './moves.js';
-import { drawEntryOn, lazily, page, show } from '../page.js';
+import { drawEntryOn, lazily, openingDay, page, show } from '../page.js';
 import { sizeWanted } from './rooms.js';
 import { asksForPeople } from '../reservations/party.js';
 import { seatsWanted, weeksWanted } from '../reservations/several.js';
@@ -94,7 +94,7 @@ const isTaking = (wish) => kept().some((each) => overlaps(each, wish.from, wish.
 
 /** @param {Wish} wish */
 const hasOne = (wish) => isTaking(wish) || page.waiting.some((each) => each.held)
-  || Boolean(page.start && drawEntryOn(date(wish.from)));
+  || Boolean(page.start && drawEntryOn(openingDay(wish.from)));
 
 /**
  * Returns seats that reserving any seat could give. Empty if there are none, or if the user must pick a seat.
