@@ -60,6 +60,8 @@ public final class ReservationCodec {
         details.stay().start().map(Micros::of).ifPresent(record::setStayStart);
         details.stay().givenBack().map(Micros::of).ifPresent(record::setGivenBack);
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
+        details.stay().lastArrival().map(Micros::of).ifPresent(record::setLastArrival);
+        details.stay().releasedUntil().map(Micros::of).ifPresent(record::setReleasedUntil);
         record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
         record.setExtensions(details.extensions()).setNoCheckIn(details.noCheckIn());
         record.setRoomAnswer(details.roomAnswer());
@@ -107,7 +109,9 @@ public final class ReservationCodec {
                         ValueCodec.optional(record.hasStayStart(), record.getStayStart()),
                         ValueCodec.optional(record.hasGivenBack(), record.getGivenBack()),
                         ValueCodec.optional(record.hasResumableUntil(), record.getResumableUntil()),
-                        record.getContinued()),
+                        record.getContinued(),
+                        ValueCodec.optional(record.hasLastArrival(), record.getLastArrival()),
+                        ValueCodec.optional(record.hasReleasedUntil(), record.getReleasedUntil())),
                 record.getSeriesId() == 0 ? Optional.empty() : Optional.of(new ReservationId(record.getSeriesId())),
                 record.getInterrupted(),
                 record.getExtensions(),

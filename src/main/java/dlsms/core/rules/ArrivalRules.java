@@ -11,6 +11,7 @@ import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.state.Parties;
@@ -245,8 +246,9 @@ final class ArrivalRules {
     private static List<Reservation> changed(List<SeatEvent> events) {
         return events.stream()
                 .flatMap(event -> event.changed().stream())
-                .filter(changed ->
-                        changed.cause() != Cause.NO_SHOW_WITHDRAWN && changed.cause() != Cause.PARTY_PRESENCE_CHANGED)
+                .filter(changed -> changed.cause() != Cause.NO_SHOW_WITHDRAWN
+                        && changed.cause() != Cause.UNDONE
+                        && changed.cause() != Cause.PARTY_PRESENCE_CHANGED)
                 .map(SeatEvent.Changed::record)
                 .filter(Reservation.class::isInstance)
                 .map(Reservation.class::cast)
@@ -265,7 +267,7 @@ final class ArrivalRules {
                 case CHECKED_IN ->
                     (each.isAway() || arrival.proof() == Proof.GATE
                                     ? cameBack(context, arrival, each)
-                                    : PartyPresence.change(context, each, arrival.user(), true))
+                                    : PartyPresence.joined(context, each, arrival.user()))
                             .ifPresent(events::add);
                 case NO_SHOW -> {
                     if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {
@@ -281,7 +283,10 @@ final class ArrivalRules {
                         NoShowRules.forgiven(context, each, done).ifPresent(events::add);
                     }
                 }
-                case COMPLETED -> returnedInTime(context, arrival, each, done).ifPresent(events::add);
+                case COMPLETED -> {
+                    returnedInTime(context, arrival, each, done).ifPresent(events::add);
+                    resumed(context, arrival, each, givenAgain).ifPresent(events::add);
+                }
                 case CANCELLED -> {}
             }
         }
@@ -292,11 +297,46 @@ final class ArrivalRules {
     /** Withdraws the penalty for a late return, if the user arrived before the seat was released. */
     private static Optional<SeatEvent> returnedInTime(
             RuleContext context, Arrival arrival, Reservation over, DoneSoFar done) {
+        return isReturn(context, arrival, over) ? NoShowRules.forgiven(context, over, done) : Optional.empty();
+    }
+
+    private static boolean isReturn(RuleContext context, Arrival arrival, Reservation over) {
         return (isOfParty(context, arrival, over)
-                                || seatedSince(context, over).stream().allMatch(arrival.time()::isAfter))
-                        && arrival.time().isBefore(over.slot().end())
-                ? NoShowRules.forgiven(context, over, done)
-                : Optional.empty();
+                        || over.details().stay().lastArrival().or(() -> seatedSince(context, over)).stream()
+                                .allMatch(arrival.time()::isAfter))
+                && arrival.time().isBefore(over.slot().end());
+    }
+
+    /**
+     * Restores a seat that was released although its user had returned, or else marks the stay as interrupted.
+     *
+     * @param givenAgain the reservations that the same command restores; this method adds to the list
+     */
+    private Optional<SeatEvent> resumed(
+            RuleContext context, Arrival arrival, Reservation over, List<Reservation> givenAgain) {
+        Stay stay = over.details().stay();
+        boolean isReportedSince = over.details()
+                .report()
+                .filter(report -> report.isOpen() && report.time().isAfter(arrival.time()))
+                .isPresent();
+        if (stay.releasedUntil().filter(context.now()::isBefore).isEmpty()
+                || isReportedSince
+                || !isReturn(context, arrival, over)
+                || !UndoRules.canFollow(context, over)) {
+            return Optional.empty();
+        }
+        var request = SeatRequest.insteadOf(
+                BookingPath.RESTORE,
+                over,
+                new Slot(context.now(), stay.releasedUntil().get()));
+        Optional<Reservation> again = restored(context, arrival, over, request.after(givenAgain));
+        again.ifPresent(givenAgain::add);
+        Reservation after = again.isPresent()
+                ? Stays.continued(context, over)
+                : over.with(over.details()
+                        .with(stay.withReleasedUntil(Optional.empty()))
+                        .withInterrupted(true));
+        return Optional.of(SeatEvent.Changed.updated(Cause.UNDONE, over, after));
     }
 
     /** Returns the time of the check-in, or the start of the stay after a move, because a break continues across it. */
@@ -352,7 +392,9 @@ final class ArrivalRules {
                 .filter(deadline -> new Slot(left, deadline).contains(arrival.time()))
                 .filter(any -> context.now().isBefore(away.slot().end()))
                 .map(any -> SeatEvent.Changed.updated(
-                        Cause.CAME_BACK, away, withMember(context, arrival, away.cameBack())));
+                        Cause.CAME_BACK,
+                        away,
+                        withMember(context, arrival, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
     }
 
     /**
@@ -384,27 +426,30 @@ final class ArrivalRules {
      */
     private Optional<Reservation> givenAgain(
             RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
-        Slot rest = context.rest(missed.slot());
-        var request = new SeatRequest(BookingPath.RESTORE, missed.user(), rest)
+        var request = new SeatRequest(BookingPath.RESTORE, missed.user(), context.rest(missed.slot()))
                 .with(missed.party().wish())
                 .after(made);
         boolean isDue = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
                 ? context.now().isBefore(missed.slot().end())
                 : isInTime(context, arrival, missed);
+        return isDue ? restored(context, arrival, missed, request) : Optional.empty();
+    }
+
+    private static Optional<Reservation> restored(
+            RuleContext context, Arrival arrival, Reservation missed, SeatRequest request) {
+        Slot rest = request.slot();
         // Below level 3 the rules for users did not apply.
         RuleContext asker = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
                 ? context.by(missed.user())
                 : new RuleContext(context.state(), Actor.SYSTEM, context.now());
-        boolean isPossible = isDue
-                && !context.state()
-                        .accounts()
-                        .orErased(missed.user())
-                        .standing()
-                        .blocked()
-                && context.state().offersOf(missed.seat()).stream()
-                        .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(rest))
-                && !hasAnother(context, arrival, missed, rest)
-                && Eligibility.refused(asker, context.seatOf(missed), request).isEmpty();
+        boolean isPossible =
+                !context.state().accounts().orErased(missed.user()).standing().blocked()
+                        && context.state().offersOf(missed.seat()).stream()
+                                .noneMatch(entry ->
+                                        entry.offer().orElseThrow().slot().overlaps(rest))
+                        && !hasAnother(context, arrival, missed, rest)
+                        && Eligibility.refused(asker, context.seatOf(missed), request)
+                                .isEmpty();
         return isPossible
                 ? Optional.of(withMember(
                         context,

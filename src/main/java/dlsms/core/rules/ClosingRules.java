@@ -125,20 +125,19 @@ final class ClosingRules {
     private static List<SeatEvent> opened(RuleContext context, Seat before, Seat after) {
         Instant now = context.now();
         var moment = new Slot(now, now.plus(1, ChronoUnit.MICROS));
-        return before.isClosed(moment) && !after.isClosed(moment) ? offerFreeTime(context, after) : List.of();
+        return before.isClosed(moment) && !after.isClosed(moment) ? offerFreeTime(context, after, now) : List.of();
     }
 
-    /** Offers a free seat to the waitlist, from now until its next reservation or closure. */
-    static List<SeatEvent> offerFreeTime(RuleContext context, Seat after) {
-        Instant now = context.now();
+    /** Offers a free seat to the waitlist, from a moment until its next reservation or closure. */
+    static List<SeatEvent> offerFreeTime(RuleContext context, Seat seat, Instant from) {
         Stream<Slot> next = Stream.concat(
-                context.state().schedule(after.id()).stream()
-                        .flatMap(schedule -> schedule.after(now, 1).stream())
+                context.state().schedule(seat.id()).stream()
+                        .flatMap(schedule -> schedule.after(from, 1).stream())
                         .map(Reservation::slot),
-                after.details().blocked().filter(closed -> closed.start().isAfter(now)));
+                seat.details().blocked().filter(closed -> closed.start().isAfter(from)));
         Instant end = next.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
-        Instant longest = now.plus(context.state().policy().reservationMax());
-        return OfferRules.opened(context, after, new Slot(now, end.isBefore(longest) ? end : longest));
+        Instant longest = from.plus(context.state().policy().reservationMax());
+        return OfferRules.opened(context, seat, new Slot(from, end.isBefore(longest) ? end : longest));
     }
 
     /** Withdraws the offers of a seat that has been closed. Their users keep their positions on the waitlist. */

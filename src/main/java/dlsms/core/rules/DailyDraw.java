@@ -179,7 +179,9 @@ final class DailyDraw {
         Optional<Reservation> room = partyRoom(served);
         if (room.isPresent()) {
             end(Cause.DRAW_PARTY_WON, entry);
-            setPriority(entry, priority(entry).spentOn(room.get().stayId()));
+            if (room.get().party().guest(entry.user()).isPresent()) {
+                setPriority(entry, priority(entry).spentOn(room.get().stayId()));
+            }
             repeat(entry, served);
             return;
         }

@@ -37,12 +37,23 @@ final class DepartureRules {
                 || !context.now().isBefore(there.slot().end())) {
             return Optional.empty();
         }
-        Optional<Instant> back = PartyPresence.staysInUse(context, there, member)
+        boolean staysInUse = PartyPresence.staysInUse(context, there, member);
+        if (!staysInUse
+                && there.details().stay().lastArrival().filter(time::isBefore).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Instant> back = staysInUse
                 ? Optional.empty()
                 : returnTime(context, there, PartyPresence.emptySince(context, there, time));
         return back.map(deadline ->
                         away(context, there, PartyPresence.emptied(context, there, member, time), time, deadline))
                 .or(() -> PartyPresence.change(context, there, member, false));
+    }
+
+    /** Starts a break, without a penalty for the host, when the last guest who was there is no longer a member. */
+    static Optional<SeatEvent> abandoned(RuleContext context, Reservation room) {
+        return returnTime(context, room, context.now())
+                .map(deadline -> away(context, room, room.withGuestLeftLast(true), context.now(), deadline));
     }
 
     /** Restarts a break that the user had ended before leaving again, unless that would not prolong it. */

@@ -17,6 +17,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.WaitlistId;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -181,7 +182,14 @@ public final class DisplacedRequests {
         LocalPeriod times =
                 isRezoned ? LocalPeriod.of(requested, calendar.zone()) : entry.requestedTimes(calendar.zone());
         DrawEntry changed = entry.during(possible.orElse(entry.wish().slot()), times, calendar.zone());
-        if (isRezoned) {
+        LocalDate day = DailyDraw.dayOf(calendar, possible.orElse(requested));
+        if (context.state()
+                .draws()
+                .drawTime(entry.area(), day)
+                .filter(context.now()::isBefore)
+                .isPresent()) {
+            changed = changed.in(changed.wish(), changed.area(), day);
+        } else if (isRezoned) {
             changed = changed.in(changed.wish(), changed.area(), DailyDraw.dayOf(calendar, requested));
         }
         if (possible.isPresent()) {

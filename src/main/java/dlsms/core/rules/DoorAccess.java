@@ -70,8 +70,7 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
         }
         boolean isPresent = due.status() == Reservation.Status.CHECKED_IN
                 && !due.isAway()
-                && PartyPresence.change(context, due, context.actor().user(), true)
-                        .isEmpty();
+                && PartyPresence.joined(context, due, context.actor().user()).isEmpty();
         return new DoorAccess(Reason.RESERVED, isPresent ? Optional.empty() : Optional.of(due.id()));
     }
 

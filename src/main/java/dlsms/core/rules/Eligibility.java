@@ -97,7 +97,9 @@ final class Eligibility {
             case NOTICE -> DeadlineRules.wrongNotice(asked);
             case SLOTS -> SlotRules.refused(asked.asRequested());
             case LENGTH ->
-                isExtension ? ExtensionRules.tooLong(asked) : BookingRuleChecks.wrongTime(asked.asRequested());
+                isExtension
+                        ? ExtensionRules.tooLong(asked.asRequested())
+                        : BookingRuleChecks.wrongTime(asked.asRequested());
             case HOURS_AHEAD ->
                 asked.onEachDay(day ->
                         DeadlineRules.tooEarlyToAsk(day.rules(), asked.slot().start(), asked.now()));
@@ -108,11 +110,8 @@ final class Eligibility {
             case GAP -> BookingRuleChecks.tooClose(asked);
             case OPENING_HOURS -> LocalDayRules.closed(asked);
             case DAYS_AHEAD -> asked.onEachDay(LocalDayRules::tooEarlyToAsk);
-            case DAILY_QUOTA ->
-                LocalDayRules.tooMuchOfADay(asked)
-                        .or(() -> asked.onEachDay(
-                                day -> day == asked ? Optional.empty() : LocalDayRules.tooMuchOfADay(day)));
-            case PERIOD_QUOTA -> PeriodRules.refused(asked);
+            case DAILY_QUOTA -> Exemptions.checkQuota(asked, Eligibility::tooMuchOfAnyDay);
+            case PERIOD_QUOTA -> Exemptions.checkQuota(asked, PeriodRules::refused);
             case PEOPLE ->
                 asked.onEachDay(day -> PartyRules.refused(
                         day.context(),
@@ -121,5 +120,10 @@ final class Eligibility {
                         asked.request().party()));
             case CAPACITY -> Availability.full(asked);
         };
+    }
+
+    private static Optional<Outcome.Rejected> tooMuchOfAnyDay(RuledRequest asked) {
+        return LocalDayRules.tooMuchOfADay(asked)
+                .or(() -> asked.onEachDay(day -> day == asked ? Optional.empty() : LocalDayRules.tooMuchOfADay(day)));
     }
 }

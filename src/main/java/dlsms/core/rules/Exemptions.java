@@ -2,14 +2,19 @@ package dlsms.core.rules;
 
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Seat;
+import dlsms.core.seat.state.LiveReservation;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Decides which time the daily, weekly, monthly and term quotas ignore. Imported reservations are exempt, and so is
@@ -32,6 +37,7 @@ final class Exemptions {
             return rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);
         }
         return request.path() == BookingPath.UNDO
+                || request.path() == BookingPath.RESTORE
                 || request.path() != BookingPath.GUEST
                         && couldSitDown(context, seat, request.instead().get(), request.slot());
     }
@@ -49,7 +55,10 @@ final class Exemptions {
 
     /** Returns the part of a request that counts towards quotas, unless it is {@linkplain #covers covered}. */
     static Slot countedSlot(RuledRequest asked) {
-        boolean staysAtSeat = asked.path() == BookingPath.EXTEND || asked.path() == BookingPath.UNDO;
+        boolean staysAtSeat = asked.path() == BookingPath.EXTEND
+                || asked.path() == BookingPath.UNDO
+                || asked.path() == BookingPath.RESTORE
+                        && asked.request().instead().isPresent();
         return staysAtSeat && asked.context().has(Behaviour.CONTINUATION_CHECKS)
                 ? exemptUntil(asked.old()).map(asked.slot()::from).orElse(asked.slot())
                 : asked.slot();
@@ -59,6 +68,30 @@ final class Exemptions {
         return old.details().uncounted()
                 ? Optional.of(old.slot().end())
                 : old.details().countedFrom();
+    }
+
+    /**
+     * Checks a quota. An undo passes it if the reservation alone exceeds it, so that staff must have allowed that, and
+     * its user has reserved nothing since giving it back.
+     */
+    static Optional<Outcome.Rejected> checkQuota(
+            RuledRequest asked, Function<RuledRequest, Optional<Outcome.Rejected>> check) {
+        Optional<Outcome.Rejected> refused = check.apply(asked);
+        if (refused.isEmpty()
+                || asked.path() != BookingPath.UNDO
+                || !asked.context().has(Behaviour.CONTINUATION_CHECKS)) {
+            return refused;
+        }
+        Instant givenBack = asked.old().details().stay().givenBack().orElseThrow();
+        List<Reservation> others = asked.others().stream()
+                .map(LiveReservation::reservation)
+                .filter(each -> !asked.request().isSameStay(each))
+                .toList();
+        boolean isGranted = others.stream().allMatch(each -> each.created().isBefore(givenBack))
+                && check.apply(asked.without(new TreeSet<>(
+                                others.stream().map(Reservation::id).toList())))
+                        .isPresent();
+        return isGranted ? Optional.empty() : refused;
     }
 
     /** Returns the details of a reservation after its extension to {@code slot}. */

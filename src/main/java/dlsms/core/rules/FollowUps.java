@@ -10,16 +10,21 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.UserId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The changes that follow from a decision's events and need the state that these leave, from level 4 on. */
 final class FollowUps {
 
     /** A stay that was interrupted sooner than this after its start returns its draw priority. */
     private static final Duration HARDLY_USED = Duration.ofMinutes(30);
+
+    /** More reservations than a seat has in a day. */
+    private static final int GAPS_MAX = 100;
 
     private final RuleContext context;
     private final Consumer<SeatEvent> happens;
@@ -55,24 +60,57 @@ final class FollowUps {
                     spendAgain(after, after.user());
                     after.party().guests().forEach(guest -> spendAgain(after, guest.user()));
                 }
-            } else if (changed.before().get() instanceof Reservation before
-                    && before.status().isOpen()
-                    && !after.status().isOpen()) {
-                settleDrawPriority(changed.cause(), after, after.user());
-                after.party().guests().forEach(guest -> settleDrawPriority(changed.cause(), after, guest.user()));
-                if (changed.cause() == Cause.COMPLETED) {
-                    PartyPresence.staysOn(context, before).ifPresent(this::apply);
-                } else if (changed.cause() == Cause.NO_SHOW && context.has(Behaviour.PARTY_PRESENCE)) {
-                    after.party().confirmedGuests().forEach(guest -> rememberMissed(after, guest));
-                }
+            } else {
+                follow(changed.cause(), (Reservation) changed.before().get(), after);
             }
         } else if (changed.record() instanceof User user) {
             if (user.standing().blocked()) {
                 withdrawIfBlocked(user.id());
             }
         } else if (changed.cause() == Cause.SEAT_REPORT_ENDED) {
-            ClosingRules.offerFreeTime(context, (Seat) changed.record()).forEach(this::apply);
+            offerReportedTime((Seat) changed.before().orElseThrow());
         }
+    }
+
+    private void follow(Cause cause, Reservation before, Reservation after) {
+        if (before.status().isOpen() != after.status().isOpen() || cause == Cause.NO_SHOW_WITHDRAWN) {
+            settleDrawPriority(cause, after, after.user());
+            after.party().guests().forEach(guest -> settleDrawPriority(cause, after, guest.user()));
+        }
+        if (!before.status().isOpen() || !context.has(Behaviour.PARTY_PRESENCE)) {
+            return;
+        }
+        if (cause == Cause.COMPLETED) {
+            PartyPresence.staysOn(context, before).ifPresent(this::apply);
+        } else if (cause == Cause.NO_SHOW) {
+            after.party().confirmedGuests().forEach(guest -> rememberMissed(after, guest));
+        } else if (cause == Cause.REPORTED_EMPTY && !before.isAway()) {
+            inUse(after)
+                    .flatMap(room -> PartyPresence.reportedEmpty(context, room))
+                    .ifPresent(this::apply);
+        } else if (!before.party().confirmedGuests().equals(after.party().confirmedGuests())) {
+            inUse(after)
+                    .flatMap(room -> PartyPresence.membersChanged(context, before, room))
+                    .ifPresent(this::apply);
+        }
+    }
+
+    /** Returns the reservation as it is after all events, if it is checked in. */
+    private Optional<Reservation> inUse(Reservation changed) {
+        return context.state().reservation(changed.id()).filter(room -> room.status() == Reservation.Status.CHECKED_IN);
+    }
+
+    /** Offers the seat from now, and after each of its reservations that ends within the ended report's period. */
+    private void offerReportedTime(Seat reported) {
+        Seat seat = context.state().seat(reported.id()).orElseThrow();
+        Instant end = reported.details().report().orElseThrow().period().end();
+        Stream<Instant> later =
+                context.state().schedule(seat.id()).orElseThrow().after(context.now(), GAPS_MAX).stream()
+                        .map(each -> each.slot().end())
+                        .filter(end::isAfter);
+        Stream.concat(Stream.of(context.now()), later)
+                .toList()
+                .forEach(from -> ClosingRules.offerFreeTime(context, seat, from).forEach(this::apply));
     }
 
     private void rememberMissed(Reservation room, UserId guest) {
@@ -109,7 +147,8 @@ final class FollowUps {
         boolean mayResume = over.details().stay().resumableUntil().isPresent();
         if (wasTakenAway(cause, over)) {
             setPriority(user.get(), priority.returned(over.stayId(), mayResume));
-        } else if (!mayResume || over.checkedIn().isPresent()) {
+        } else if (cause != Cause.NO_SHOW
+                && (!mayResume || over.checkedIn().isPresent())) { // otherwise it may be undone or withdrawn
             setPriority(user.get(), priority.settled(over.stayId()));
         }
     }
@@ -129,17 +168,16 @@ final class FollowUps {
     }
 
     /** Returns whether the library or a fault ended the stay before it was of use. */
-    private static boolean wasTakenAway(Cause cause, Reservation over) {
-        if (over.details().interrupted()) {
-            return !over.status().blocks() || over.staySlot().length().compareTo(HARDLY_USED) < 0;
-        }
-        boolean isByStaff = cause == Cause.CANCELLED
-                && over.details().stay().resumableUntil().isEmpty();
-        return over.checkedIn().isEmpty()
-                && (isByStaff
-                        || cause == Cause.APPROVAL_REFUSED
-                        || cause == Cause.NOT_APPROVED
-                        || cause == Cause.CHECK_IN_IMPOSSIBLE);
+    private boolean wasTakenAway(Cause cause, Reservation over) {
+        boolean isByLibrary = switch (cause) {
+            case CANCELLED -> over.details().stay().resumableUntil().isEmpty();
+            case APPROVAL_REFUSED, NOT_APPROVED, CHECK_IN_IMPOSSIBLE -> true;
+            case NO_SHOW_WITHDRAWN -> context.now().isBefore(over.slot().end());
+            default -> false;
+        };
+        Reservation used = over.asUsed();
+        return (isByLibrary || over.details().interrupted())
+                && (!used.status().blocks() || used.staySlot().length().compareTo(HARDLY_USED) < 0);
     }
 
     private void apply(SeatEvent event) {

@@ -27,7 +27,10 @@ final class LocalDayRules {
 
     /** Returns whether the user is checked in under a quota, so that cancelling doesn't refund the elapsed time. */
     static boolean countsUse(RuleContext context, Reservation reservation) {
-        return reservation.status() == Reservation.Status.CHECKED_IN && limitsUse(context.rules(reservation));
+        Reservation rest = reservation.in(context.rest(reservation.slot()));
+        return reservation.status() == Reservation.Status.CHECKED_IN
+                && (limitsUse(context.rules(reservation))
+                        || context.has(Behaviour.RULES_OF_EACH_DAY) && limitsUse(context.rules(rest)));
     }
 
     /** Returns whether a rule takes past use into account. */

@@ -38,7 +38,9 @@ final class NoShowRules {
                 ? isLateReturn(context, reservation)
                 : cause == Cause.NO_SHOW
                         && !wasMadeTooLate(context, reservation)
-                        && !Stays.isExcused(context, reservation);
+                        && !Stays.isExcused(context, reservation)
+                        && !context.seatOf(reservation)
+                                .isReported(new Slot(reservation.slot().start(), context.now()));
         return isMissed && !ProofRules.wereScreensOff(context, reservation);
     }
 

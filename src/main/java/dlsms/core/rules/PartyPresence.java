@@ -41,10 +41,58 @@ final class PartyPresence {
 
     /** Returns the event for a member who joins or leaves a room that stays in use, unless it tells nothing new. */
     static Optional<SeatEvent> change(RuleContext context, Reservation room, UserId member, boolean isThere) {
-        Reservation after = with(context, room, member, isThere);
+        return changed(room, with(context, room, member, isThere));
+    }
+
+    private static Optional<SeatEvent> changed(Reservation room, Reservation after) {
         return after.equals(room)
                 ? Optional.empty()
                 : Optional.of(SeatEvent.Changed.updated(Cause.PARTY_PRESENCE_CHANGED, room, after));
+    }
+
+    /** Returns the event for a check-in at a room that is already in use, unless it tells nothing new. */
+    static Optional<SeatEvent> joined(RuleContext context, Reservation room, UserId member) {
+        Reservation seen = isUnattended(room) && context.seatOf(room).isShared()
+                ? Stays.arrivedAt(context, room, context.now())
+                : room;
+        return changed(room, with(context, seen, member, true));
+    }
+
+    /** Returns whether the room was checked in automatically, and nobody is known to have come. */
+    private static boolean isUnattended(Reservation room) {
+        return room.details().noCheckIn() && room.details().stay().lastArrival().isEmpty();
+    }
+
+    /**
+     * Returns the event that follows when a room in use gains or loses a confirmed guest: its host is listed, a break
+     * ends because the guest is there, or one begins because nobody else is.
+     */
+    static Optional<SeatEvent> membersChanged(RuleContext context, Reservation before, Reservation room) {
+        List<UserId> earlier = before.members();
+        if (room.isAway()) {
+            boolean hasJoined = !room.isReportedEmpty()
+                    && room.members().stream()
+                            .anyMatch(member -> !earlier.contains(member) && isThere(context, room, member));
+            return hasJoined
+                    ? Optional.of(SeatEvent.Changed.updated(Cause.CAME_BACK, room, room.cameBack()))
+                    : Optional.empty();
+        }
+        if (!hasLeft(context, room, room.user())) {
+            return isTracked(context, before) || isUnattended(room)
+                    ? Optional.empty()
+                    : change(context, room, room.user(), true);
+        }
+        return room.members().containsAll(earlier)
+                        || room.members().stream().anyMatch(member -> isThere(context, room, member))
+                ? Optional.empty()
+                : DepartureRules.abandoned(context, room);
+    }
+
+    /** Returns the event for a room that is reported empty after its host has left it to the guests. */
+    static Optional<SeatEvent> reportedEmpty(RuleContext context, Reservation room) {
+        return isTracked(context, room) && hasLeft(context, room, room.user())
+                ? changed(room, room.withGuestLeftLast(true))
+                : Optional.empty();
     }
 
     /** Returns whether a checked-in room stays in use when one member leaves. */
@@ -121,7 +169,7 @@ final class PartyPresence {
     static Optional<SeatEvent> staysOn(RuleContext context, Reservation used) {
         if (!context.has(Behaviour.PARTY_PRESENCE)
                 || used.isAway()
-                || used.details().noCheckIn()
+                || isUnattended(used)
                 || !context.seatOf(used).isShared()) {
             return Optional.empty();
         }

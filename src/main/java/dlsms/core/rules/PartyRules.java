@@ -192,6 +192,13 @@ final class PartyRules {
                 && !GuestChecks.isBlocked(context, context.actor().user());
     }
 
+    /** Returns the room as pending, if too few of its guests have confirmed. */
+    static Reservation recounted(RuleContext context, Reservation room) {
+        Party party = room.party();
+        return room.with(
+                room.details().with(party.with(party.people(), party.guests(), confirmDeadline(context, room))));
+    }
+
     /** Returns the event by which a guest declines without being asked. */
     static SeatEvent declined(RuleContext context, Reservation room, UserId guest) {
         Party party = room.party()
@@ -215,7 +222,14 @@ final class PartyRules {
         }
         return asked.onEachDay(day -> day.slot().start().isBefore(old.slot().end())
                 ? Optional.empty()
-                : refused(day.context(), day.seat(), day.request(), old.party().wish()));
+                : refused(day.context(), day.seat(), day.request(), old.party().wish())
+                        .or(() -> day.rules()
+                                .value(BookingRule.CONFIRMATIONS_MIN)
+                                .filter(min -> min
+                                        > Math.max(
+                                                old.party().confirmationsNeeded(),
+                                                old.party().confirmedGuests().size()))
+                                .map(Refusal.NOT_CONFIRMED_YET::rejected)));
     }
 
     Decision decide(RuleContext context, PartyCommand command) {

@@ -186,7 +186,7 @@ final class PeriodRules {
                     users.put(user.id(), user);
                 }
                 completed(changed)
-                        .ifPresent(over -> uses(context.about(over.slot()), over, changed.cause(), decision)
+                        .ifPresent(over -> uses(context.about(over.slot()), over, changed, decision)
                                 .forEach(use -> uses.computeIfAbsent(over.user(), user -> new ArrayList<>())
                                         .add(use)));
             }
@@ -232,14 +232,18 @@ final class PeriodRules {
     }
 
     /** Returns the usage that a completed reservation adds to each period that has a quota. */
-    private static Stream<PeriodUse> uses(RuleContext context, Reservation over, Cause cause, Decision decision) {
+    private static Stream<PeriodUse> uses(
+            RuleContext context, Reservation over, SeatEvent.Changed changed, Decision decision) {
+        Cause cause = changed.cause();
+        boolean wasInterrupted =
+                ((Reservation) changed.before().orElseThrow()).details().interrupted();
         BookingRules rules = context.rules(over);
         return LimitPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).flatMap(kind -> {
             Seat seat = context.seatOf(over);
             LocalDate first = kind.around(context.calendar(seat).day(over.slot().start()), rules)
                     .first();
             if (cause == Cause.UNDONE) {
-                return takenBack(context, over, kind, first).stream();
+                return wasInterrupted ? Stream.empty() : takenBack(context, over, kind, first).stream();
             }
             PeriodUse.Amount amount = amount(over.countedSlot());
             boolean goesOn = cause == Cause.MOVED && goesOn(context, kind.reservationsMax(), over, decision);
@@ -261,7 +265,6 @@ final class PeriodRules {
         return context.state()
                 .user(over.user())
                 .flatMap(user -> user.standing().history().use(kind, first))
-                .filter(any -> !over.details().interrupted())
                 .filter(use ->
                         use.areas().getOrDefault(area, PeriodUse.Amount.NONE).reservations() > 0)
                 .map(any -> PeriodUse.at(area, kind, first, new PeriodUse.Amount(0, -1)));

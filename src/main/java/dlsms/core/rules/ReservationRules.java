@@ -160,7 +160,7 @@ final class ReservationRules {
             }
             if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
                 List<SeatEvent> joined =
-                        PartyPresence.change(context, found, PartyPresence.checkingIn(context, found), true).stream()
+                        PartyPresence.joined(context, found, PartyPresence.checkingIn(context, found)).stream()
                                 .toList();
                 return new Decision(new Outcome.CheckedIn(found), joined);
             }
@@ -190,7 +190,10 @@ final class ReservationRules {
 
     private static Decision comeBack(RuleContext context, Reservation reservation, Optional<Proof> shown) {
         Reservation there = PartyPresence.with(
-                context, reservation.cameBack(), PartyPresence.checkingIn(context, reservation), true);
+                context,
+                Stays.arrivedAt(context, reservation.cameBack(), context.now()),
+                PartyPresence.checkingIn(context, reservation),
+                true);
         return ProofRules.returnRefused(context, reservation, shown)
                 .map(Decision::of)
                 .orElseGet(() -> Decision.of(

@@ -85,11 +85,19 @@ record RuledRequest(
         return Optional.empty();
     }
 
-    /** Returns the request with the period that the user asked for; see {@link SeatRequest#requested}. */
+    /**
+     * Returns the request as the rules for slots and lengths see it: with the period that the user asked for (see
+     * {@link SeatRequest#requested}), and with the rules of the day on which its stay began.
+     */
     RuledRequest asRequested() {
-        return request.requested().isEmpty()
-                ? this
-                : of(context, seat, request.in(request.requested().get()));
+        if (request.requested().isPresent()) {
+            return of(context, seat, request.in(request.requested().get()));
+        }
+        if (request.startedStay(context).isEmpty() || !context.has(Behaviour.RULES_OF_EACH_DAY)) {
+            return this;
+        }
+        RuleContext first = context.about(old().staySlot());
+        return new RuledRequest(first, seat, request, first.binding(seat, user()), calendar, others);
     }
 
     /** Returns whether the daily, weekly, monthly and term quotas ignore the request. */

@@ -43,6 +43,7 @@ final class Stays {
     static boolean staysInterrupted(RuleContext context, Reservation old, Slot slot) {
         Instant start = old.slot().start();
         return old.details().interrupted()
+                && !wasGivenBackUnusable(context, old)
                 && !slot.start().isBefore(start)
                 && !slot.start().isAfter(context.fromNow(start));
     }
@@ -76,6 +77,38 @@ final class Stays {
                 context,
                 isUnusable ? over.with(over.details().withInterrupted(true)) : over,
                 new Stay(before.details().stay().start(), Optional.of(context.now()), until, false));
+    }
+
+    /** Notes when somebody was last known to arrive, so that older gate reports can be told from newer ones. */
+    static Reservation arrivedAt(RuleContext context, Reservation there, Instant time) {
+        return context.has(Behaviour.UNORDERED_PASSAGES)
+                ? with(context, there, there.details().stay().withLastArrival(time))
+                : there;
+    }
+
+    /** Keeps the planned end of a seat that is released after a break, because a gate may yet report the return. */
+    static Reservation released(RuleContext context, Reservation away, Reservation over) {
+        return context.has(Behaviour.UNORDERED_PASSAGES)
+                ? with(
+                        context,
+                        over,
+                        over.details()
+                                .stay()
+                                .withReleasedUntil(Optional.of(away.slot().end())))
+                : over;
+    }
+
+    /** Returns a reservation after an undo. Its user's own report no longer interrupts it. */
+    static Reservation undone(RuleContext context, Reservation old) {
+        return continued(
+                context,
+                wasGivenBackUnusable(context, old) ? old.with(old.details().withInterrupted(false)) : old);
+    }
+
+    private static boolean wasGivenBackUnusable(RuleContext context, Reservation old) {
+        return old.details().problem().isPresent()
+                && old.details().stay().givenBack().isPresent()
+                && context.has(Behaviour.SEAT_REPORTS);
     }
 
     private static Reservation with(RuleContext context, Reservation reservation, Stay stay) {

@@ -85,6 +85,9 @@ final class TickRules {
         Cause cause = causeOfEnd(context, current);
         Reservation over =
                 cause == Cause.CHECK_IN_IMPOSSIBLE ? current.with(Status.CANCELLED) : current.overAt(context.now());
+        if (cause == Cause.STAYED_AWAY) {
+            over = Stays.released(context, current, over);
+        }
         events.add(SeatEvent.Changed.updated(cause, current, over));
         if (NoShowRules.isUsersFault(context, current, cause)) {
             NoShowRules.missed(context, current, done).ifPresent(events::add);

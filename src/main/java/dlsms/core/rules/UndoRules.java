@@ -9,6 +9,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Proof;
 import dlsms.core.seat.value.Slot;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class UndoRules {
      * which it is removed early on a 25-hour day. It also must not end in the future, which can happen after the time
      * was set back.
      */
-    private static boolean canFollow(RuleContext context, Reservation old) {
+    static boolean canFollow(RuleContext context, Reservation old) {
         return !old.status().blocks()
                 || context.state().reservation(old.id()).isPresent()
                         && !old.slot().end().isAfter(context.now());
@@ -60,9 +61,13 @@ final class UndoRules {
         var request = SeatRequest.insteadOf(BookingPath.UNDO, old, rest);
         Reservation made = Stays.continuing(context, old, ReservationRules.reservation(context, old.seat(), request));
         made = made.with(made.details().with(withoutErasedGuests(context, old.party())));
+        if (context.has(Behaviour.CONTINUATION_CHECKS) && old.checkedIn().isEmpty()) {
+            made = PartyRules.recounted(context, made);
+        }
         Optional<Proof> proof = ProofRules.proof(context, made, shown);
         Reservation resumed = old.checkedIn().isPresent()
-                ? made.checkedInAt(context.now(), proof.or(old.details()::proof))
+                ? PartyPresence.with(
+                        context, made.checkedInAt(context.now(), proof.or(old.details()::proof)), old.user(), true)
                 : made.withCheckInDeadline(policy.releasedAt(old.confirmed()));
         if (!policy.dueAt(resumed).orElseThrow().isAfter(context.now())) {
             return Decision.of(Refusal.CANNOT_UNDO.rejected());
@@ -87,7 +92,7 @@ final class UndoRules {
 
     private static Decision resumed(RuleContext context, Reservation old, Reservation resumed) {
         List<SeatEvent> events = new ArrayList<>();
-        events.add(SeatEvent.Changed.updated(Cause.UNDONE, old, Stays.continued(context, old)));
+        events.add(SeatEvent.Changed.updated(Cause.UNDONE, old, Stays.undone(context, old)));
         events.addAll(ReservationRules.added(context, Cause.UNDONE, List.of(resumed), new DoneSoFar()));
         NoShowRules.cancellationUndone(context, old).ifPresent(events::add);
         return new Decision(new Outcome.Changed(resumed), List.copyOf(events));

@@ -7,6 +7,7 @@ import dlsms.core.seat.Offer;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.SeatId;
@@ -74,6 +75,8 @@ final class WaitlistReview {
             }
         } else if (changed.record() instanceof Seat seat) {
             noteOffersOf(seat.id());
+        } else if (changed.cause() == Cause.USER_CHANGED && context.has(Behaviour.DISPLACED_REQUESTS)) {
+            users.add(((User) changed.record()).id());
         }
     }
 
@@ -114,17 +117,22 @@ final class WaitlistReview {
         Seat seat = context.state().seat(offer.seat()).orElseThrow();
         Slot rest = context.rest(offer.slot());
         return offer.slot().end().isAfter(context.now())
-                && (isTaken(entry, seat, rest) || !OfferChecks.canTake(context, seat, entry, rest, new DoneSoFar()));
+                && (isLost(entry, seat, rest) || !OfferChecks.canTake(context, seat, entry, rest, new DoneSoFar()));
     }
 
-    /** Returns whether somebody else has got the offered seat, such as through staff or an import. */
-    private boolean isTaken(WaitlistEntry entry, Seat seat, Slot rest) {
+    /** Returns whether the offered seat no longer suits, or somebody else has got it, such as through staff. */
+    private boolean isLost(WaitlistEntry entry, Seat seat, Slot rest) {
         return context.has(Behaviour.DISPLACED_REQUESTS)
-                && context.state()
-                        .overlapping(
-                                seat.id(),
-                                OfferChecks.wanted(context, seat, entry, rest).within(rest))
-                        .isPresent();
+                && (!entry.accepts(seat)
+                        || BookingRuleChecks.wrongGroup(
+                                        context.by(entry.user()).about(rest).binding(seat, entry.user()))
+                                .isPresent()
+                        || context.state()
+                                .overlapping(
+                                        seat.id(),
+                                        OfferChecks.wanted(context, seat, entry, rest)
+                                                .within(rest))
+                                .isPresent());
     }
 
     private void end(WaitlistEntry entry, SeatEvent event) {

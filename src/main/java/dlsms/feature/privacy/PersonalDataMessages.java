@@ -160,6 +160,10 @@ final class PersonalDataMessages {
                 .map(Reservations.Detail::reservation)
                 .filter(room -> room.party().present().contains(found.user().id()))
                 .forEach(room -> data.addPresentReservationIds(room.number()));
+        found.reservations().details().stream()
+                .flatMap(detail -> detail.reservation().details().stay().lastArrival().stream())
+                .map(Convert::timestamp)
+                .forEach(data::addLastArrivalTimes);
         found.waitlist().stream().map(WaitlistApi::entry).forEach(data::addWaitlistEntries);
         found.drawEntries().stream().map(DailyDrawApi::entry).forEach(data::addDrawEntries);
         if (!found.reservations().isComplete()) {

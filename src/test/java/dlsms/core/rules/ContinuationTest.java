@@ -77,4 +77,16 @@ class ContinuationTest {
 
         refused(Refusal.LONGER_THAN_ALLOWED, ann.moves(byStaff, OTHER_DESK));
     }
+
+    @Test
+    void undoKeepsWhatStaffAllowedBeyondAQuotaUnlessTheUserHasReservedSince() {
+        campus.sets("{day_minutes_max: 60}");
+        Reservation granted = campus.library.reserved(1, 1, campus.from("09:00", "15:00"));
+        Reservation resumed = accepted(ann.undoes(accepted(ann.cancels(granted))));
+
+        accepted(ann.cancels(resumed));
+        accepted(ann.reserves(Campus.TABLE, campus.from("16:00", "17:00")));
+
+        refused(Refusal.DAY_TOO_LONG, ann.undoes(resumed));
+    }
 }

@@ -17,6 +17,7 @@ import dlsms.core.seat.Offer;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -245,6 +246,45 @@ class DisplacedRequestsTest {
         opens("2026-03-03");
 
         assertThat(campus.causes()).contains(Cause.DRAW_SKIPPED);
+    }
+
+    @Test
+    void entryThatIsCutAtMidnightIsDrawnWithItsFirstDay() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        ann.enters(campus.from("2026-03-03 22:00", "02:00"), anyIn(""));
+
+        opens("2026-03-04");
+
+        assertThat(library.state.draws().nextDue()).contains(campus.at("18:00"));
+    }
+
+    @Test
+    void offerPassesOnIfItsUserMayNoLongerHaveTheSeat() {
+        campus.sets("{hold_minutes: 30, groups_excluded: 'guest'}");
+        Slot morning = campus.from("09:00", "12:00");
+        Reservation taken = accepted(ben.reserves(Campus.DOCTORAL_DESK, morning));
+        Stream.of(ann, cem).forEach(each -> each.reservesAny(morning, anyIn("Doctoral")));
+        accepted(ben.cancels(taken));
+
+        ann.joins("guest");
+
+        accepted(cem.reserves(Campus.DOCTORAL_DESK, morning));
+    }
+
+    @Test
+    void offerEndsIfItsRoomBecomesTooSmall() {
+        campus.sets("{hold_minutes: 30}");
+        Slot morning = campus.from("09:00", "12:00");
+        Reservation taken = accepted(ben.reserves(Campus.ROOM, morning));
+        accepted(cem.reserves(Campus.OTHER_ROOM, morning));
+        ann.does(new SeatCommand.ReserveAny(
+                ann.wish(morning, anyIn("Rooms")).with(new PartyWish(6, List.of())), 1, true));
+        accepted(ben.cancels(taken));
+        assertThat(library.state.offersOf(Campus.ROOM)).hasSize(1);
+
+        campus.changes(Campus.ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 4));
+
+        assertThat(library.state.offersOf(Campus.ROOM)).isEmpty();
     }
 
     @Test

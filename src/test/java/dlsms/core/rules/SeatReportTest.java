@@ -73,6 +73,45 @@ class SeatReportTest {
     }
 
     @Test
+    void stayThatIsResumedAfterAReportCountsAgain() {
+        campus.sets("{day_reservations_max: 1}");
+        Reservation own = reportsBroken(ann, Campus.DOCTORAL_DESK);
+        campus.waitsUntil("08:01");
+        accepted(ann.checksOut(own));
+
+        accepted(ann.undoes(own));
+
+        Campus.refused(Refusal.DAY_HAS_ENOUGH, ann.reserves(TABLE, campus.from("12:00", "16:00")));
+    }
+
+    @Test
+    void reportedSeatCanBeMissedWithoutPenalty() {
+        campus.sets("{no_shows_max: 1}");
+        Reservation next = accepted(ben.reserves(TABLE, campus.from("12:00", "14:00")));
+        reportsBroken(ann, TABLE);
+
+        campus.waitsUntil("12:30");
+
+        assertThat(campus.status(next)).isEqualTo(Reservation.Status.NO_SHOW);
+        assertThat(ben.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void endOfAReportOffersTheTimeAfterTheNextReservation() {
+        Reservation afternoon = accepted(ben.reserves(TABLE, campus.from("15:00", "17:00")));
+        cem.does(new SeatCommand.JoinWaitlist(
+                cem.id(), Optional.of(TABLE), "", Optional.of(campus.at("15:00")), Optional.empty()));
+        accepted(campus.dana.reserves(TABLE, campus.from("12:00", "13:00")));
+        reportsBroken(ann, TABLE);
+        accepted(ben.cancels(afternoon));
+        assertThat(library.told()).isEmpty();
+
+        library.does(new SeatCommand.EndSeatReport(TABLE, false));
+
+        assertThat(library.told()).hasSize(1);
+    }
+
+    @Test
     void sittingDownByHandEndsTheReport() {
         reportsBroken(ann, TABLE);
 

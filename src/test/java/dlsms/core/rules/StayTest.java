@@ -12,6 +12,7 @@ import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
@@ -95,7 +96,8 @@ class StayTest {
         Reservation there = sitDown(1, 1);
         stepAway(there);
         later(29);
-        assertThat(library.checkIn(there)).isEqualTo(new Outcome.CheckedIn(there));
+        Reservation back = there.with(there.details().with(Stay.WHOLE.withLastArrival(library.now())));
+        assertThat(library.checkIn(there)).isEqualTo(new Outcome.CheckedIn(back));
         later(60);
         assertThat(library.status(there)).contains(Status.CHECKED_IN);
     }

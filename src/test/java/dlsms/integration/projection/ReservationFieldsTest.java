@@ -46,7 +46,9 @@ class ReservationFieldsTest {
                             Optional.of(NOW),
                             Optional.of(NOW.plusSeconds(1)),
                             Optional.of(NOW.plusSeconds(60)),
-                            true))),
+                            true,
+                            Optional.of(NOW.plusSeconds(2)),
+                            Optional.of(NOW.plusSeconds(90))))),
             Map.entry("series_id", ReservationDetails.USUAL.withSeries(Optional.of(new ReservationId(1)))),
             Map.entry("interrupted", ReservationDetails.USUAL.withInterrupted(true)),
             Map.entry(

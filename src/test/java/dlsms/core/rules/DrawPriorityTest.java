@@ -1,0 +1,105 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.anyIn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.DrawPriority;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Slot;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a win returns its priority exactly if the library or a fault ends it before it was of use. */
+class DrawPriorityTest {
+
+    private static final int LOSSES = 3;
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Student ann = campus.ann;
+    private final Slot tuesday = campus.from("2026-03-03 10:00", "18:00");
+
+    @BeforeEach
+    void seatsAreDrawn() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', check_in_early_minutes: 30}");
+    }
+
+    @Test
+    void cancellationByStaffAfterAnEarlyCheckInReturnsIt() {
+        Reservation won = annWins();
+        campus.waitsUntil("2026-03-03 09:35");
+        accepted(ann.checksIn(won));
+
+        library.cancel(won);
+
+        assertThat(losses(ann)).isEqualTo(LOSSES);
+    }
+
+    @Test
+    void withdrawnNoShowReturnsItIfTheSeatIsGone() {
+        Reservation won = annWins();
+        campus.waitsUntil("2026-03-03 10:20");
+        accepted(campus.ben.sitsDown(won.seat(), tuesday.end()));
+        assertThat(losses(ann)).isZero();
+
+        campus.passes(ann, true, "10:05");
+
+        assertThat(losses(ann)).isEqualTo(LOSSES);
+    }
+
+    @Test
+    void shortenedWinThatWasUsedDoesNotReturnIt() {
+        Reservation won = annWins();
+        library.does(new SeatCommand.ChangeSeat(
+                won.seat(),
+                SeatChanges.closed(campus.from("2026-03-03 17:00", "20:00"), "Repairs"),
+                SeatCommand.WhenReserved.CANCEL));
+        campus.waitsUntil(tuesday.start());
+        accepted(ann.checksIn(won));
+        campus.waitsUntil("16:55");
+
+        accepted(ann.cancels(won));
+
+        assertThat(losses(ann)).isZero();
+    }
+
+    @Test
+    void cancelledRoomOfACircleCostsNobodyTheirPriority() {
+        List<Student> friends = List.of(ann, campus.ben, campus.cem);
+        for (int at = 0; at < friends.size(); at++) {
+            Student host = friends.get(at);
+            Guest next = Guest.invited(friends.get((at + 1) % friends.size()).id(), false);
+            hasLost(host);
+            host.does(new DrawCommand.EnterDraw(
+                    host.wish(tuesday, anyIn("")).with(new PartyWish(1, List.of(next))), List.of()));
+        }
+        campus.draws();
+
+        library.cancel(library.reservations().getFirst());
+
+        assertThat(friends).allMatch(friend -> losses(friend) == LOSSES);
+    }
+
+    private Reservation annWins() {
+        hasLost(ann);
+        ann.enters(tuesday, anyIn(""));
+        campus.draws();
+        return campus.open(ann).getFirst();
+    }
+
+    private void hasLost(Student student) {
+        User user = library.state.user(student.id()).orElseThrow();
+        library.state.restore(user.with(user.standing().history().with(new DrawPriority(LOSSES, 0, List.of()))));
+    }
+
+    private static int losses(Student student) {
+        return student.standing().history().drawLosses();
+    }
+}

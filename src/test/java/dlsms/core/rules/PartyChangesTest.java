@@ -1,0 +1,128 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Campus.ROOM;
+import static dlsms.core.rules.Campus.accepted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Proof;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks who counts as present while a room's guests come, confirm and decline. */
+class PartyChangesTest {
+
+    private final Campus campus = new Campus();
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private Reservation room;
+
+    @BeforeEach
+    void annInvitesBen() {
+        campus.sets("{away_minutes: 30, late_return_counts: true, no_shows_max: 1}");
+        room = accepted(ann.reserves(ROOM, campus.from("08:00", "13:00"), ben));
+    }
+
+    @Test
+    void hostWhoCheckedInBeforeTheFirstConfirmationStaysPresent() {
+        accepted(ann.checksIn(room));
+        accepted(ben.confirms(room));
+        accepted(ben.checksIn(room));
+
+        passes(ben, false, "10:00");
+
+        assertThat(current().isAway()).isFalse();
+    }
+
+    @Test
+    void hostWhoUndoesACheckOutIsPresent() {
+        accepted(ben.confirms(room));
+        accepted(ann.checksIn(room));
+        campus.waitsUntil("08:10");
+        accepted(ann.undoes(accepted(ann.checksOut(room))));
+        accepted(ben.checksIn(current()));
+
+        passes(ben, false, "10:00");
+
+        assertThat(current().isAway()).isFalse();
+    }
+
+    @Test
+    void guestWhoConfirmsFromInsideEndsTheBreak() {
+        hostLeavesGuestInside();
+        assertThat(current().isAway()).isTrue();
+
+        accepted(ben.confirms(room));
+
+        assertThat(current().isAway()).isFalse();
+    }
+
+    @Test
+    void roomIsReleasedWithoutPenaltyAfterItsLastGuestDeclines() {
+        accepted(ben.confirms(room));
+        hostLeavesGuestInside();
+
+        accepted(ben.declines(room));
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @Test
+    void hostWhoLeftTheRoomToGuestsIsNotPenalisedIfItIsReportedEmpty() {
+        accepted(ben.confirms(room));
+        hostLeavesGuestInside();
+
+        campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
+        campus.waitsUntil("10:20");
+        accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @Test
+    void groupThatCameForAnImportedReservationStaysOn() {
+        Reservation imported = campus.imports(campus.cem, Campus.OTHER_ROOM, campus.from("09:00", "11:00"));
+        Reservation next = accepted(campus.cem.reserves(Campus.OTHER_ROOM, campus.from("11:00", "13:00")));
+        campus.waitsUntil("09:00");
+        accepted(campus.cem.checksIn(imported));
+
+        campus.waitsUntil("11:00");
+
+        assertThat(campus.status(next)).isEqualTo(Reservation.Status.CHECKED_IN);
+    }
+
+    @Test
+    void undoneRoomAwaitsConfirmationsIfItsGuestWasErased() {
+        campus.sets("{confirmations_min: 1}");
+        Reservation later = accepted(ann.reserves(ROOM, campus.from("14:00", "16:00"), campus.cem));
+        accepted(campus.cem.confirms(later));
+        accepted(ann.cancels(later));
+        campus.library.does(new SeatCommand.EraseUser(campus.cem.id()));
+
+        assertThat(accepted(ann.undoes(later)).isPending()).isTrue();
+    }
+
+    private void hostLeavesGuestInside() {
+        passes(ann, true, "08:00");
+        passes(ben, true, "08:01");
+        passes(ann, false, "10:00");
+    }
+
+    private void assertReleasedWithoutPenalty() {
+        campus.waitsUntil("11:00");
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    private Reservation current() {
+        return campus.open(ann).getFirst();
+    }
+
+    private void passes(Student student, boolean enters, String time) {
+        campus.waitsUntil(time);
+        campus.passes(student, enters, time);
+    }
+}
