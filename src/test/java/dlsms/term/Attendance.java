@@ -305,7 +305,8 @@ final class Attendance {
         if (hasCompany && hasGates) {
             stepOut(there, dice.minutes(20, 60), dice);
         } else if (pages.rules(there).has(BookingRule.AWAY_MINUTES)) {
-            announcedBreak = !hasGates && send(new SeatCommand.StepAway(there.id())) instanceof Outcome.Changed;
+            announcedBreak = (!hasGates || dice.percent(30))
+                    && send(new SeatCommand.StepAway(there.id())) instanceof Outcome.Changed;
             stepOut(there, Duration.ofMinutes(4), dice);
         }
     }

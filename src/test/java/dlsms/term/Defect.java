@@ -11,6 +11,7 @@ import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.SeatNeeds;
 import dlsms.core.seat.SeatPreference;
 import dlsms.core.seat.SeatWish;
+import dlsms.core.seat.Stay;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.DrawCommand;
@@ -61,9 +62,7 @@ public enum Defect {
                                             && changed.before().isPresent()
                                             && changed.after().isPresent()
                                     ? SeatEvent.Changed.updated(
-                                            changed.cause(),
-                                            changed.before().get(),
-                                            one.with(one.details().withInterrupted(false)))
+                                            changed.cause(), changed.before().get(), asGivenBack(one))
                                     : changed);
                 case UNCHECKED_EXTENSIONS ->
                     command instanceof SeatCommand.ChangeEnd ? rules.decide(state, Library.STAFF, now, command) : right;
@@ -98,6 +97,21 @@ public enum Defect {
                                     : changed);
             };
         };
+    }
+
+    private static Reservation asGivenBack(Reservation one) {
+        Stay stay = one.details().stay();
+        boolean isTakenAway = one.details().interrupted() && one.status() == Reservation.Status.CANCELLED;
+        return one.with(one.details()
+                .withInterrupted(false)
+                .with(
+                        isTakenAway
+                                ? new Stay(
+                                        stay.start(),
+                                        Optional.of(one.created()),
+                                        Optional.of(one.slot().end()),
+                                        stay.continued())
+                                : stay));
     }
 
     private static Decision changing(Decision decision, UnaryOperator<SeatEvent.Changed> change) {

@@ -155,6 +155,12 @@ final class RuleMix {
                     new RuleTerms(Map.of(BookingRule.GROUPS_ONLY, "student, doctoral"), days, "")));
         }
         if (dice.percent(25)) {
+            var rules = new TreeMap<>(Map.of(
+                    dice.percent(50) ? BookingRule.MINUTES_MAX : BookingRule.DAY_MINUTES_MAX, dice.oneOf(120, 720)));
+            var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.MONDAY, DayOfWeek.THURSDAY), "");
+            forSomeDays.add(new SeatCommand.SetBookingRules(Scope.ALL, rules, terms));
+        }
+        if (dice.percent(25)) {
             var rules = new TreeMap<>(
                     dice.percent(50) ? Map.of(BookingRule.PEOPLE_MIN, 3) : Map.of(BookingRule.APPROVAL_HOURS, 24));
             var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.TUESDAY, DayOfWeek.FRIDAY), "");

@@ -94,6 +94,15 @@ final class Staff {
                                 .ifPresent(one -> service.send(new SeatCommand.Cancel(one.id())))),
                 new Occurrence("loans", 0.5, this::lend),
                 new Occurrence(
+                        "changes of group",
+                        0.5,
+                        dice -> service.send(new SeatCommand.ChangeUser(
+                                anyPerson(dice),
+                                UserChange.described(
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.of(dice.oneOf(List.of("student", "student", "doctoral", "guest"))))))),
+                new Occurrence(
                         "blocks",
                         1,
                         dice -> service.send(new SeatCommand.ChangeUser(

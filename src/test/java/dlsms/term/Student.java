@@ -1,6 +1,7 @@
 package dlsms.term;
 
 import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.Reservation;
 import dlsms.core.seat.command.PartyCommand;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -46,6 +47,9 @@ final class Student implements Participant {
                         || unread.element().time().isBefore(service.now().minus(Duration.ofMinutes(15))))) {
             read(unread.remove(), dice);
         }
+        if (person.kind() == Person.Kind.GUEST && dice.percent(5)) {
+            reconsider(dice);
+        }
         attendance.act(dice);
         requests.act(dice);
     }
@@ -54,11 +58,19 @@ final class Student implements Participant {
         if (notice.kind() == PersonalNotice.Kind.SEAT_FREE
                 && dice.percent(person.kind() == Person.Kind.FORGETFUL ? 30 : 75)) {
             requests.takeOffer(notice);
-        } else if (notice.kind() == PersonalNotice.Kind.INVITED) {
-            service.send(
-                    person.actor(),
-                    new PartyCommand.AnswerInvitation(
-                            notice.reservation().orElseThrow().id(), person.id(), dice.percent(92), true));
+        } else if (notice.kind() == PersonalNotice.Kind.INVITED && dice.percent(85)) {
+            answer(notice.reservation().orElseThrow(), dice.percent(92));
         }
+    }
+
+    /** Answers the invitations that were put off, or takes back an answer, sometimes during the meeting. */
+    private void reconsider(Dice dice) {
+        dice.anyOf(service.state().parties().invitationsOf(person.id()))
+                .filter(room -> room.slot().contains(service.now()))
+                .ifPresent(room -> answer(room, !room.party().isConfirmedBy(person.id()) || dice.percent(90)));
+    }
+
+    private void answer(Reservation room, boolean accepts) {
+        service.send(person.actor(), new PartyCommand.AnswerInvitation(room.id(), person.id(), accepts, true));
     }
 }

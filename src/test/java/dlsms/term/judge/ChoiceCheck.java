@@ -40,6 +40,7 @@ final class ChoiceCheck {
             Refusal.SEAT_IN_MAINTENANCE,
             Refusal.SEAT_CLOSED_THEN,
             Refusal.SEAT_LENT,
+            Refusal.NOT_FOR_GROUP,
             Refusal.CLOSED);
 
     /** The refusals of a new offer that its user can overcome: by naming guests, waiting seconds, or a proof. */
@@ -112,10 +113,14 @@ final class ChoiceCheck {
                 ? "a move gives"
                 : step.command() instanceof SeatCommand.ReserveAny ? "any seat gives" : "the draw gives";
         // Some seats may be refused for a start in the past, and others not, if they were in use until recently.
+        // A seat whose report ends before the start looks free, but is no replacement for itself.
         Slot wanted = step.command() instanceof SeatCommand.ReserveAny any
                 ? any.wish().slot()
                 : given.slot();
-        boolean couldSpare = wanted.start().isAfter(step.time().minusSeconds(60));
+        boolean couldSpare = wanted.start().isAfter(step.time().minusSeconds(60))
+                && step.changes(Seat.class).stream()
+                        .noneMatch(reported -> reported.cause() == Cause.SEAT_REPORTED
+                                && !reported.record().isReported(wanted));
         checkSeat(
                 how,
                 given.user(),

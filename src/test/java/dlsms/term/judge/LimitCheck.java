@@ -84,7 +84,8 @@ final class LimitCheck {
             Slot added = step.rest(got.slot())
                     .from(change.before().map(before -> before.slot().end()).orElse(Instant.EPOCH));
             checkDays(step, got, added);
-            checkLength(got, settings);
+            checkLength(
+                    got, seen.settings(got.user(), got.seat(), got.staySlot().start()));
             checkSeatsAtATime(got, added, settings);
             if (exempt.isBefore(got.slot().end())) {
                 checkQuotas(got, added, settings);
@@ -110,10 +111,7 @@ final class LimitCheck {
         if (!isChosen || isWalkIn) {
             return got.slot().end();
         }
-        return change.before()
-                .map(old ->
-                        before.isBefore(old.slot().end()) ? before : old.slot().end())
-                .orElse(Instant.EPOCH);
+        return change.before().isPresent() ? before : Instant.EPOCH;
     }
 
     private void checkDays(Step step, Reservation got, Slot added) {
@@ -146,11 +144,13 @@ final class LimitCheck {
         LocalDate day = calendar.day(got.slot().start());
         long stays = sharingLimit(
                         got, BookingRule.DAY_RESERVATIONS_MAX, got.slot().start())
-                .filter(each -> each.id().equals(each.stayId())
-                        && !each.isContinued()
-                        && calendar.day(each.slot().start()).equals(day))
+                .filter(each -> !each.isContinued()
+                        && calendar.day(each.slot().start()).equals(day)
+                        && !seen.wasInterruptedByLibrary(each))
                 .filter(each -> counted(each).equals(each.slot()) && each.slot().micros() > 0)
-                .filter(each -> !each.details().interrupted() || seen.wasGivenBackLate(each))
+                .filter(each -> !each.details().interrupted()
+                        || each.details().stay().givenBack().isEmpty()
+                        || seen.wasGivenBackLate(each))
                 .count();
         if (stays > settings.limit(BookingRule.DAY_RESERVATIONS_MAX)) {
             found("more reservations than a day allows", got);

@@ -12,6 +12,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,10 @@ final class LossCheck {
                                 .orElse(0));
             } else if (isTakenAway(step, change)) {
                 lostStays.add(reservation.stayId());
+                checkPriority(reservation);
+            } else if (step.command() instanceof SeatCommand.Cancel
+                    && !step.isBy(reservation.user())
+                    && change.cause() == Cause.CANCELLED) {
                 checkPriority(reservation);
             }
             checkUndo(step, change);
@@ -75,6 +80,11 @@ final class LossCheck {
         int gained = seen.standing(stay.user()).history().drawLosses() - before;
         if (step.command() instanceof SeatCommand.Cancel || step.command() instanceof SeatCommand.End) {
             returnedPriority.put(stay.stayId(), gained);
+            if (gained > 0
+                    && stay.checkedIn().isPresent()
+                    && step.time().isAfter(stay.staySlot().start().plus(Duration.ofHours(1)))) {
+                seen.found(Promise.EQUAL_CHANCES, "a win that was used returns its priority", stay.user(), stay.id());
+            }
         } else if (change.cause() == Cause.UNDONE && change.before().isEmpty()) {
             int returned = returnedPriority.getOrDefault(stay.stayId(), 0);
             if (-gained > returned || gained == 0 && returned > 0 && before >= returned) {

@@ -36,6 +36,7 @@ final class Observations {
     private final Map<UserId, SortedMap<ReservationId, Reservation>> reservations = new TreeMap<>();
     private final Map<SeatId, Slot> reported = new TreeMap<>();
     private final Set<ReservationId> givenBackLate = new TreeSet<>();
+    private final Set<ReservationId> interruptedByLibrary = new TreeSet<>();
     private Instant now = Instant.EPOCH;
     private Instant settingsSince = Instant.EPOCH;
 
@@ -59,6 +60,9 @@ final class Observations {
                     .map(Reservation::staySlot)
                     .filter(stay -> now.isAfter(stay.start().plus(stay.length().dividedBy(2))))
                     .ifPresent(stay -> givenBackLate.add(reservation.id()));
+            if (reservation.details().interrupted() && !step.isBy(reservation.user())) {
+                interruptedByLibrary.add(reservation.stayId());
+            }
             if (change.cause() == Cause.PROBLEM_REPORTED) {
                 reported.put(reservation.seat(), new Slot(now, endOfReport(reservation)));
             } else if (reservation.status() == Reservation.Status.CHECKED_IN && isSeatedByHand(step)) {
@@ -69,9 +73,14 @@ final class Observations {
             reported.remove(end.seat());
         }
         if (!step.changes(BookingRules.class).isEmpty()
-                || !step.changes(OpeningHours.class).isEmpty()) {
+                || !step.changes(OpeningHours.class).isEmpty()
+                || step.changes(User.class).stream().anyMatch(Observations::changesGroup)) {
             settingsSince = now;
         }
+    }
+
+    private static boolean changesGroup(Step.Change<User> change) {
+        return !User.groupOf(change.before()).equals(User.groupOf(change.after()));
     }
 
     private static boolean isSeatedByHand(Step step) {
@@ -93,7 +102,7 @@ final class Observations {
         findings.putIfAbsent(finding.kind(), finding);
     }
 
-    /** Returns when staff last changed rules or opening hours. */
+    /** Returns when staff last changed rules, opening hours or somebody's group. */
     Instant settingsSince() {
         return settingsSince;
     }
@@ -106,6 +115,11 @@ final class Observations {
     /** Returns whether the user checked out in the second half of a stay that the library had left alone. */
     boolean wasGivenBackLate(Reservation reservation) {
         return givenBackLate.contains(reservation.id());
+    }
+
+    /** Returns whether the page has shown the stay as interrupted after something that its user didn't do. */
+    boolean wasInterruptedByLibrary(Reservation reservation) {
+        return interruptedByLibrary.contains(reservation.stayId());
     }
 
     /** Returns whether somebody has told the system that the seat can't be used then. */
