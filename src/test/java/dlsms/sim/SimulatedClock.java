@@ -7,7 +7,8 @@ import dlsms.engine.node.Clock;
  * a fault is injected.
  */
 final class SimulatedClock implements Clock {
-    private static final long START_WALL_MICROS = 1_767_225_600_000_000L; // 2026-01-01
+    /** Noon on 1 January 2026. At midnight, no reservation could start shortly before now. */
+    private static final long START_WALL_MICROS = 1_767_268_800_000_000L;
 
     private final Timeline timeline;
     private final double rate;
