@@ -100,6 +100,7 @@ final class OfferChecks {
                         seat,
                         SeatRequest.insteadOf(
                                 changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE, own, offer.slot()))
+                && PartyRules.refused(context, seat, offer, offer.party()).isEmpty()
                 && (!changesTime || DeadlineRules.tooLateToCancel(context, own).isEmpty());
     }
 

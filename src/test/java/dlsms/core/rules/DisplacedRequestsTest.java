@@ -288,6 +288,19 @@ class DisplacedRequestsTest {
     }
 
     @Test
+    void deskIsNotOfferedToAUserWhoWouldHaveToMoveAPartyThere() {
+        campus.sets("{hold_minutes: 30, seats_at_a_time_max: 1}");
+        Slot morning = campus.from("09:00", "12:00");
+        Reservation taken = accepted(ben.reserves(Campus.DOCTORAL_DESK, morning));
+        ann.reservesAny(morning, anyIn("Doctoral"));
+        accepted(ann.reservesFor(3, Campus.ROOM, morning));
+
+        accepted(ben.cancels(taken));
+
+        assertThat(library.state.offersOf(Campus.DOCTORAL_DESK)).isEmpty();
+    }
+
+    @Test
     void resumedEntrySkipsADayThatClosedWhileItWasStopped() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         accepted(ann.reserves(Campus.DESK, campus.from("09:00", "12:00")));
