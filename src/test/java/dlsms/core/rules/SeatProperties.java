@@ -156,7 +156,7 @@ class SeatProperties {
                 .limit(RARE_SAMPLES_MAX)
                 .takeWhile(next -> !seen.containsAll(wanted) || causes.size() < Cause.values().length)
                 .forEach(steps -> {
-                    Library library = SeatChecks.library();
+                    Library library = SeatChecks.libraryAt(Level.ZERO); // the steps raise the level
                     steps.forEach(step -> seen.add(name(SeatChecks.run(library, step))));
                     library.events.forEach(event -> seen.add(name(event)));
                     library.events.forEach(event -> event.changed().ifPresent(changed -> causes.add(changed.cause())));
