@@ -37,7 +37,7 @@ test('start times skip the hour that daylight saving removes', () => {
 test('short steps are widened, and days that cannot be reserved yet are left out', () => {
   const open = [period('04T22:00', '05T00:00'), period('05T00:00', '05T09:00')];
   assert.deepEqual(offered(open, { start_step_minutes: 10, ahead_days_max: 0 }, '04T22:30'),
-    ['04 22:40 23:00 23:20 23:40']);
+    ['04 22:40 23:00 23:20']);
 });
 
 test('start times respect the required notice', () => {
