@@ -186,7 +186,8 @@ final class ChangeRules {
         if (!context.has(Behaviour.MOVES_CONTINUE_STAYS)) {
             return there;
         }
-        Reservation next = Exemptions.moved(context, from, Stays.continuing(context, from, there));
+        Reservation next = Stays.movedAfterReport(
+                context, from, Exemptions.moved(context, from, Stays.continuing(context, from, there)));
         boolean isStillAway = from.isAway()
                 && context.has(Behaviour.PARTY_PRESENCE)
                 && !context.actor().user().equals(from.user());

@@ -38,15 +38,13 @@ final class NoShowRules {
                 ? isLateReturn(context, reservation)
                 : cause == Cause.NO_SHOW
                         && !wasMadeTooLate(context, reservation)
-                        && !Stays.isExcused(context, reservation)
                         && !context.seatOf(reservation)
                                 .isReported(new Slot(reservation.slot().start(), context.now()));
-        return isMissed && !ProofRules.wereScreensOff(context, reservation);
+        return isMissed && !Stays.isExcused(context, reservation) && !ProofRules.wereScreensOff(context, reservation);
     }
 
     private static boolean isLateReturn(RuleContext context, Reservation away) {
-        boolean wasAutomatic = away.details().noCheckIn() || away.isCheckedInByGate() && Stays.isExcused(context, away);
-        if (wasAutomatic && context.has(Behaviour.LATE_RETURN_NEEDS_CHECK_IN)) {
+        if (away.details().noCheckIn() && context.has(Behaviour.LATE_RETURN_NEEDS_CHECK_IN)) {
             return false;
         }
         boolean isUnusable = away.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);

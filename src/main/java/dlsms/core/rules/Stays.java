@@ -57,7 +57,7 @@ final class Stays {
         return old.isPresent() && staysInterrupted(asked.context(), old.get(), asked.slot());
     }
 
-    /** Returns whether the stay was interrupted, so that missing or cancelling it has no penalty. */
+    /** Returns whether the stay was interrupted, so that missing, leaving or cancelling it has no penalty. */
     static boolean isExcused(RuleContext context, Reservation reservation) {
         return reservation.details().interrupted() && context.has(Behaviour.INTERRUPTED_STAYS_EXCUSED);
     }
@@ -77,6 +77,17 @@ final class Stays {
                 context,
                 isUnusable ? over.with(over.details().withInterrupted(true)) : over,
                 new Stay(before.details().stay().start(), Optional.of(context.now()), until, false));
+    }
+
+    /** Interrupts a stay that staff move from a seat that its user reported earlier, because the user may have left. */
+    static Reservation movedAfterReport(RuleContext context, Reservation from, Reservation there) {
+        boolean isInterrupted = context.has(Behaviour.SEAT_REPORTS)
+                && !context.actor().user().equals(from.user())
+                && from.details()
+                        .problem()
+                        .filter(problem -> problem.time().isBefore(context.now()))
+                        .isPresent();
+        return isInterrupted ? there.with(there.details().withInterrupted(true)) : there;
     }
 
     /** Notes when somebody was last known to arrive, so that older gate reports can be told from newer ones. */

@@ -181,6 +181,20 @@ class SeatReportTest {
     }
 
     @Test
+    void moveByStaffAfterLeavingABrokenSeatBringsNoPenalty() {
+        campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
+        Reservation own = reportsBroken(ann, DOCTORAL_DESK);
+        campus.waitsUntil("08:05");
+        campus.passes(ann, false, "08:05");
+        accepted(library.does(new SeatCommand.Move(own.id(), TABLE)));
+
+        campus.waitsUntil("08:30");
+
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
     void replacementIsNoSmallerIfThePartySizeIsUnknown() {
         campus.changes(Campus.OTHER_ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 2));
 
