@@ -55,6 +55,15 @@ final class Attendance {
         notBefore.put(stay.stayId(), moment);
     }
 
+    /** Gets up from the old seat of a stay that staff have moved. */
+    void leaveSeatOf(Reservation moved) {
+        if (building.seatOf(person.id())
+                .filter(old -> old.stayId().equals(moved.stayId()))
+                .isPresent()) {
+            building.standUp(person.id());
+        }
+    }
+
     void act(Dice dice) {
         List<Reservation> agenda = pages.agenda();
         if (agenda.isEmpty()

@@ -33,6 +33,9 @@ final class Student implements Participant {
     @Override
     public void receive(PersonalNotice notice) {
         unread.add(notice);
+        if (notice.kind() == PersonalNotice.Kind.MOVED) {
+            attendance.leaveSeatOf(notice.reservation().orElseThrow());
+        }
         if (notice.kind() == PersonalNotice.Kind.DRAW_WON || notice.kind() == PersonalNotice.Kind.RESERVED) {
             attendance.cannotComeBefore(
                     notice.reservation().orElseThrow(), notice.time().plus(Duration.ofMinutes(40)));

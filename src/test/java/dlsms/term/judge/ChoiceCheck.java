@@ -66,7 +66,8 @@ final class ChoiceCheck {
         }
         for (SeatEvent event : step.events()) {
             if (event instanceof SeatEvent.WaiterNotified told
-                    && told.entry().span().isPresent()) {
+                    && told.entry().span().isPresent()
+                    && !isWithdrawn(told)) {
                 checkNewOffer(step, told);
             }
         }
@@ -170,10 +171,22 @@ final class ChoiceCheck {
         }
     }
 
+    /** A draw can make an offer and then withdraw it, because a later entry of the same user has won. */
+    private boolean isWithdrawn(SeatEvent.WaiterNotified told) {
+        return seen.state
+                .waitlistEntry(told.entry().id())
+                .filter(entry -> entry.notified().isEmpty())
+                .isPresent();
+    }
+
     private void checkNewOffer(Step step, SeatEvent.WaiterNotified told) {
         WaitlistEntry entry = told.entry();
         Slot slot = step.rest(entry.span().orElseThrow());
-        boolean couldSpare = entry.seat().isEmpty() && entry.offer().isPresent();
+        // A user who has a seat then may have to move, and the other desk must be free for that whole stay.
+        boolean couldSpare = entry.seat().isEmpty()
+                && entry.offer().isPresent()
+                && seen.state.reservationsOf(entry.user()).stream()
+                        .noneMatch(own -> own.status().isOpen() && own.slot().overlaps(slot));
         checkSeat(
                 "an offer gives",
                 entry.user(),

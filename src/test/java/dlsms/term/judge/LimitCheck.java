@@ -250,7 +250,7 @@ final class LimitCheck {
         }
     }
 
-    /** After a report that the seat is empty, only somebody who is there can keep it. */
+    /** After a report that the seat is empty, only somebody who is in one of the buildings can keep it. */
     private void checkProof(Step.Change<Reservation> change) {
         Reservation after = change.record();
         if (change.cause() == Cause.REPORTED_EMPTY) {
@@ -264,8 +264,8 @@ final class LimitCheck {
             boolean mayBeThere = after.members().stream()
                     .anyMatch(member -> seen.facts.isExempt(member)
                             || seen.facts.hasUnreportedPassage(member)
-                            || seen.facts.isInside(
-                                    member, seen.seat(after.seat()).branch()));
+                            || seen.state.seats().stream()
+                                    .anyMatch(seat -> seen.facts.isInside(member, seat.branch())));
             if (needsProof && !mayBeThere) {
                 found("an empty seat is kept from home", after);
             }
