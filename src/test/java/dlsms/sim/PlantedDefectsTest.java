@@ -94,7 +94,7 @@ class PlantedDefectsTest {
         return switch (invariant) {
             case RELEASED_IN_TIME -> 9;
             case REFUSED_IN_TIME -> 7;
-
+            case NOBODY_WAITS_IN_VAIN -> 50;
             default -> 1;
         };
     }
