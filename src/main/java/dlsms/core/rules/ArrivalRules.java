@@ -1,7 +1,6 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.AccountStanding;
-import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
@@ -11,7 +10,6 @@ import dlsms.core.seat.Reservation.Status;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatEvent;
-import dlsms.core.seat.Stay;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PresenceCommand;
 import dlsms.core.seat.state.Parties;
@@ -29,12 +27,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Applies screen scans and gate passages as of the time at which they happened, even if the command arrives much later.
- * A seat that was released meanwhile is restored only if it is neither reserved nor offered to another user.
+ * {@link RestoreRules} gives back a seat that was released meanwhile.
  */
 final class ArrivalRules {
 
@@ -48,25 +45,18 @@ final class ArrivalRules {
         this.deadlines = deadlines;
     }
 
-    /**
-     * The proof that a user was at a place at a given time.
-     *
-     * @param known the user's reservations and meetings at that place, ordered by ID: the live ones, and recent ones
-     *     that have left the state
-     */
-    private record Arrival(UserId user, Proof proof, Instant time, List<Reservation> known) {}
-
     Decision arrive(RuleContext context, PresenceCommand.Arrive command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        List<Reservation> known = Stream.of(
-                        known(context, command.user(), command.place(), command.recent()).stream(),
-                        meetings(context, command),
-                        missedMeetings(context, command.user(), command.place(), command.time()))
-                .flatMap(Function.identity())
-                .sorted(Comparator.comparing(Reservation::id))
-                .toList();
+        List<Reservation> known = known(
+                context,
+                command.user(),
+                command.place(),
+                command.recent(),
+                Stream.concat(
+                        scanMeetings(context, command.user()),
+                        missedMeetings(context, command.user(), command.time())));
         var arrival = new Arrival(command.user(), Proof.CODE, context.notAfterNow(command.time()), known);
         List<SeatEvent> events = arrived(context, arrival, new DoneSoFar());
         var there = new TreeMap<ReservationId, Reservation>();
@@ -79,14 +69,10 @@ final class ArrivalRules {
                 : new Decision(new Outcome.ReservedSeveral(List.copyOf(there.values())), events);
     }
 
-    /** Returns the room reservations in the scanned area that the user may check in to as a guest. */
-    private static Stream<Reservation> meetings(RuleContext context, PresenceCommand.Arrive scan) {
-        return context.has(Behaviour.GUEST_CHECK_IN)
-                ? context.state()
-                        .parties()
-                        .confirmedBy(scan.user())
-                        .filter(room ->
-                                scan.place().has(context.seatOf(room)) && !GuestChecks.isBlocked(context, scan.user()))
+    /** Returns the room reservations that the user may check in to as a guest. */
+    private static Stream<Reservation> scanMeetings(RuleContext context, UserId guest) {
+        return context.has(Behaviour.GUEST_CHECK_IN) && !GuestChecks.isBlocked(context, guest)
+                ? context.state().parties().confirmedBy(guest)
                 : Stream.empty();
     }
 
@@ -194,7 +180,11 @@ final class ArrivalRules {
                         NoShowRules.forgiven(context, each, done).ifPresent(events::add);
                     }
                 }
-                case COMPLETED -> returnedInTime(context, arrival, each, done).ifPresent(events::add);
+                case COMPLETED -> {
+                    if (isReturn(context, arrival, each)) {
+                        NoShowRules.forgiven(context, each, done).ifPresent(events::add);
+                    }
+                }
                 case CANCELLED -> {}
             }
         }
@@ -210,35 +200,36 @@ final class ArrivalRules {
     }
 
     /** Returns the released meetings whose no-show a guest's arrival can withdraw. */
-    private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Scope place, Instant arrival) {
+    private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Instant arrival) {
         return context.state().user(guest).stream()
                 .filter(user -> !user.standing().blocked())
                 .flatMap(user -> user.standing().history().missedMeetingsAt(arrival))
                 .flatMap(id -> reservations.find(context, id).stream())
-                .filter(room -> room.status() == Status.NO_SHOW && place.has(context.seatOf(room)));
+                .filter(room -> room.status() == Status.NO_SHOW);
     }
 
     private List<Reservation> known(RuleContext context, PresenceCommand.PassGate command) {
-        var branch = new Scope(command.passage().branch(), "");
-        return Stream.of(
-                        known(context, command.user(), branch, command.recent()).stream(),
-                        gateMeetings(context, command.user()).filter(room -> branch.has(context.seatOf(room))),
-                        missedMeetings(
-                                context,
-                                command.user(),
-                                branch,
-                                command.passage().time()))
-                .flatMap(Function.identity())
-                .sorted(Comparator.comparing(Reservation::id))
-                .toList();
+        Passage passage = command.passage();
+        return known(
+                context,
+                command.user(),
+                new Scope(passage.branch(), ""),
+                command.recent(),
+                Stream.concat(
+                        gateMeetings(context, command.user()),
+                        missedMeetings(context, command.user(), passage.time())));
     }
 
-    private List<Reservation> known(RuleContext context, UserId user, Scope place, List<ReservationId> recent) {
-        var known = new TreeMap<ReservationId, Reservation>();
-        Stream.concat(
+    /** Returns those of the user's own reservations and of the given meetings that are at the place, ordered by ID. */
+    private List<Reservation> known(
+            RuleContext context, UserId user, Scope place, List<ReservationId> recent, Stream<Reservation> meetings) {
+        Stream<Reservation> own = Stream.concat(
                         context.state().reservationsOf(user).stream(),
                         recent.stream().flatMap(id -> reservations.find(context, id).stream()))
-                .filter(each -> each.user().equals(user) && place.has(context.seatOf(each)))
+                .filter(each -> each.user().equals(user));
+        var known = new TreeMap<ReservationId, Reservation>();
+        Stream.concat(own, meetings)
+                .filter(each -> place.has(context.seatOf(each)))
                 .forEach(each -> known.put(each.id(), each));
         return List.copyOf(known.values());
     }
@@ -271,7 +262,11 @@ final class ArrivalRules {
                             .ifPresent(events::add);
                 case NO_SHOW -> {
                     if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {
-                        Optional<Reservation> again = givenAgain(context, arrival, each, givenAgain);
+                        boolean isDue = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
+                                ? context.now().isBefore(each.slot().end())
+                                : isInTime(context, arrival, each);
+                        Optional<Reservation> again =
+                                isDue ? RestoreRules.afterNoShow(context, arrival, each, givenAgain) : Optional.empty();
                         again.ifPresent(givenAgain::add);
                         if (context.has(Behaviour.NO_SHOW_WITHDRAWAL)) {
                             Reservation excused = each.with(Status.CANCELLED);
@@ -284,8 +279,11 @@ final class ArrivalRules {
                     }
                 }
                 case COMPLETED -> {
-                    returnedInTime(context, arrival, each, done).ifPresent(events::add);
-                    resumed(context, arrival, each, givenAgain).ifPresent(events::add);
+                    if (isReturn(context, arrival, each)) {
+                        NoShowRules.forgiven(context, each, done).ifPresent(events::add);
+                        RestoreRules.afterBreak(context, arrival, each, givenAgain)
+                                .ifPresent(events::add);
+                    }
                 }
                 case CANCELLED -> {}
             }
@@ -294,72 +292,23 @@ final class ArrivalRules {
         return List.copyOf(events);
     }
 
-    /** Withdraws the penalty for a late return, if the user arrived before the seat was released. */
-    private static Optional<SeatEvent> returnedInTime(
-            RuleContext context, Arrival arrival, Reservation over, DoneSoFar done) {
-        return isReturn(context, arrival, over) ? NoShowRules.forgiven(context, over, done) : Optional.empty();
-    }
-
+    /** Returns whether the user came back from a break before the seat was released. */
     private static boolean isReturn(RuleContext context, Arrival arrival, Reservation over) {
-        return (isOfParty(context, arrival, over)
-                        || over.details().stay().lastArrival().or(() -> seatedSince(context, over)).stream()
+        return (arrival.isOfParty(context, over)
+                        || over.details().stay().lastArrival().or(() -> checkInOfStay(context, over)).stream()
                                 .allMatch(arrival.time()::isAfter))
                 && arrival.time().isBefore(over.slot().end());
     }
 
-    /**
-     * Restores a seat that was released although its user had returned, or else marks the stay as interrupted.
-     *
-     * @param givenAgain the reservations that the same command restores; this method adds to the list
-     */
-    private Optional<SeatEvent> resumed(
-            RuleContext context, Arrival arrival, Reservation over, List<Reservation> givenAgain) {
-        Stay stay = over.details().stay();
-        boolean isReportedSince = over.details()
-                .report()
-                .filter(report -> report.isOpen() && report.time().isAfter(arrival.time()))
-                .isPresent();
-        if (stay.releasedUntil().filter(context.now()::isBefore).isEmpty()
-                || isReportedSince
-                || !isReturn(context, arrival, over)
-                || !UndoRules.canFollow(context, over)) {
-            return Optional.empty();
-        }
-        var request = SeatRequest.insteadOf(
-                BookingPath.RESTORE,
-                over,
-                new Slot(context.now(), stay.releasedUntil().get()));
-        Optional<Reservation> again = restored(context, arrival, over, request.after(givenAgain));
-        again.ifPresent(givenAgain::add);
-        Reservation after = again.isPresent()
-                ? Stays.continued(context, over)
-                : over.with(over.details()
-                        .with(stay.withReleasedUntil(Optional.empty()))
-                        .withInterrupted(true));
-        return Optional.of(SeatEvent.Changed.updated(Cause.UNDONE, over, after));
-    }
-
     /** Returns the time of the check-in, or the start of the stay after a move, because a break continues across it. */
-    private static Optional<Instant> seatedSince(RuleContext context, Reservation reservation) {
+    private static Optional<Instant> checkInOfStay(RuleContext context, Reservation reservation) {
         Instant start = reservation.staySlot().start();
         boolean isMoved = start.isBefore(reservation.slot().start()) && context.has(Behaviour.PARTY_PRESENCE);
         return reservation.checkedIn().map(time -> isMoved ? start : time);
     }
 
-    /** Returns whether a gate entry counts even if it was before the check-in, which another member may have made. */
-    private static boolean isOfParty(RuleContext context, Arrival arrival, Reservation room) {
-        return arrival.proof() == Proof.GATE
-                && PartyPresence.isTracked(context, room)
-                && arrival.time().plus(Passage.STAY_MAX).isAfter(room.slot().start());
-    }
-
-    /** Lists a member who has scanned a code as present. The account records a passage through a gate. */
-    private static Reservation withMember(RuleContext context, Arrival arrival, Reservation there) {
-        return arrival.proof() == Proof.GATE ? there : PartyPresence.with(context, there, arrival.user(), true);
-    }
-
     private Optional<SeatEvent> checkedIn(RuleContext context, Arrival arrival, Reservation due) {
-        Reservation there = withMember(context, arrival, due.checkedInAt(arrival.time(), Optional.of(arrival.proof())));
+        Reservation there = arrival.withMember(context, due.checkedInAt(arrival.time(), Optional.of(arrival.proof())));
         return !due.isPending() && isInTime(context, arrival, due)
                 ? Optional.of(SeatEvent.Changed.updated(Cause.CHECKED_IN, due, there))
                 : Optional.empty();
@@ -381,11 +330,11 @@ final class ArrivalRules {
                 .report()
                 .filter(ReservationDetails.EmptyReport::isOpen)
                 .map(ReservationDetails.EmptyReport::time)
-                .orElseGet(() -> isOfParty(context, arrival, away)
+                .orElseGet(() -> arrival.isOfParty(context, away)
                         ? Instant.EPOCH
                         : Collections.min(List.of(
                                 presentSince(context, arrival.proof(), away),
-                                seatedSince(context, away).orElseThrow())));
+                                checkInOfStay(context, away).orElseThrow())));
         return deadlines
                 .extended(context, away)
                 .checkInDeadline()
@@ -394,7 +343,7 @@ final class ArrivalRules {
                 .map(any -> SeatEvent.Changed.updated(
                         Cause.CAME_BACK,
                         away,
-                        withMember(context, arrival, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
+                        arrival.withMember(context, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
     }
 
     /**
@@ -417,57 +366,5 @@ final class ArrivalRules {
         Duration stay = arrival.proof() == Proof.GATE ? Passage.STAY_MAX : Duration.ZERO;
         return arrival.time().isBefore(released)
                 && !arrival.time().plus(stay).isBefore(missed.slot().start());
-    }
-
-    /**
-     * Returns the reservation that restores a released seat, if that is possible.
-     *
-     * @param made the reservations that the same command has already restored
-     */
-    private Optional<Reservation> givenAgain(
-            RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
-        var request = new SeatRequest(BookingPath.RESTORE, missed.user(), context.rest(missed.slot()))
-                .with(missed.party().wish())
-                .after(made);
-        boolean isDue = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
-                ? context.now().isBefore(missed.slot().end())
-                : isInTime(context, arrival, missed);
-        return isDue ? restored(context, arrival, missed, request) : Optional.empty();
-    }
-
-    private static Optional<Reservation> restored(
-            RuleContext context, Arrival arrival, Reservation missed, SeatRequest request) {
-        Slot rest = request.slot();
-        // Below level 3 the rules for users did not apply.
-        RuleContext asker = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
-                ? context.by(missed.user())
-                : new RuleContext(context.state(), Actor.SYSTEM, context.now());
-        boolean isPossible =
-                !context.state().accounts().orErased(missed.user()).standing().blocked()
-                        && context.state().offersOf(missed.seat()).stream()
-                                .noneMatch(entry ->
-                                        entry.offer().orElseThrow().slot().overlaps(rest))
-                        && !hasAnother(context, arrival, missed, rest)
-                        && Eligibility.refused(asker, context.seatOf(missed), request)
-                                .isEmpty();
-        return isPossible
-                ? Optional.of(withMember(
-                        context,
-                        arrival,
-                        Stays.continuing(context, missed, ReservationRules.reservation(context, missed.seat(), request))
-                                .checkedInAt(context.now(), Optional.of(arrival.proof()))))
-                : Optional.empty();
-    }
-
-    /** Returns whether the seat was already restored, or the user has since reserved another seat for that time. */
-    private static boolean hasAnother(RuleContext context, Arrival arrival, Reservation missed, Slot rest) {
-        ReservationDetails.Origin origin = ReservationDetails.Origin.of(missed);
-        return arrival.known().stream()
-                        .anyMatch(each -> each.number() > missed.number()
-                                && ReservationDetails.Origin.of(each).equals(origin))
-                || context.state().reservationsOf(missed.user()).stream()
-                        .anyMatch(each -> each.status().isOpen()
-                                && each.slot().overlaps(rest)
-                                && each.created().isAfter(arrival.time()));
     }
 }

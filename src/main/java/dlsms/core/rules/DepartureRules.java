@@ -46,12 +46,12 @@ final class DepartureRules {
                 ? Optional.empty()
                 : returnTime(context, there, PartyPresence.emptySince(context, there, time));
         return back.map(deadline ->
-                        away(context, there, PartyPresence.emptied(context, there, member, time), time, deadline))
+                        away(context, there, PartyPresence.afterLastExit(context, there, member, time), time, deadline))
                 .or(() -> PartyPresence.change(context, there, member, false));
     }
 
     /** Starts a break, without a penalty for the host, when the last guest who was there is no longer a member. */
-    static Optional<SeatEvent> abandoned(RuleContext context, Reservation room) {
+    static Optional<SeatEvent> lastGuestRemoved(RuleContext context, Reservation room) {
         return returnTime(context, room, context.now())
                 .map(deadline -> away(context, room, room.withGuestLeftLast(true), context.now(), deadline));
     }
@@ -61,7 +61,11 @@ final class DepartureRules {
         return returnTime(context, away, time)
                 .filter(away.checkInDeadline().orElseThrow()::isBefore)
                 .map(deadline -> away(
-                        context, away, PartyPresence.emptied(context, away.cameBack(), member, time), time, deadline));
+                        context,
+                        away,
+                        PartyPresence.afterLastExit(context, away.cameBack(), member, time),
+                        time,
+                        deadline));
     }
 
     /** A member who looks in early neither uses up the party's break nor shortens its time for checking in. */

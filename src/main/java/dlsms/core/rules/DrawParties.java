@@ -68,6 +68,9 @@ final class DrawParties {
      * directly or through others.
      */
     Optional<Reservation> room(SeatState state, SeatWish wish) {
+        if (wish.party().guests().isEmpty()) {
+            return Optional.empty();
+        }
         return named(users(wish.party().guests()), wish.slot()).stream()
                 .filter(host -> !host.equals(wish.user()))
                 .flatMap(host -> state.reservationsOf(host).stream())

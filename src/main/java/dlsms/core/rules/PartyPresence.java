@@ -85,7 +85,7 @@ final class PartyPresence {
         return room.members().containsAll(earlier)
                         || room.members().stream().anyMatch(member -> isThere(context, room, member))
                 ? Optional.empty()
-                : DepartureRules.abandoned(context, room);
+                : DepartureRules.lastGuestRemoved(context, room);
     }
 
     /** Returns the event for a room that is reported empty after its host has left it to the guests. */
@@ -110,7 +110,7 @@ final class PartyPresence {
     }
 
     /** Returns the reservation after the exit that begins a break. Only the host can check out, so it matters whose. */
-    static Reservation emptied(RuleContext context, Reservation room, UserId member, Instant exit) {
+    static Reservation afterLastExit(RuleContext context, Reservation room, UserId member, Instant exit) {
         if (!isTracked(context, room)) {
             return room;
         }

@@ -194,20 +194,20 @@ final class PartyRules {
 
     /** Returns the room as pending, if too few of its guests have confirmed. */
     static Reservation recounted(RuleContext context, Reservation room) {
-        Party party = room.party();
-        return room.with(
-                room.details().with(party.with(party.people(), party.guests(), confirmDeadline(context, room))));
+        return withGuests(context, room, room.party().guests());
     }
 
     /** Returns the event by which a guest declines without being asked. */
     static SeatEvent declined(RuleContext context, Reservation room, UserId guest) {
-        Party party = room.party()
-                .with(
-                        room.party().people(),
-                        room.party().guestsWithAnswer(guest, false),
-                        confirmDeadline(context, room));
         return SeatEvent.Changed.updated(
-                Cause.GUEST_DECLINED, room, room.with(room.details().with(party)));
+                Cause.GUEST_DECLINED,
+                room,
+                withGuests(context, room, room.party().guestsWithAnswer(guest, false)));
+    }
+
+    private static Reservation withGuests(RuleContext context, Reservation room, List<Guest> guests) {
+        Party party = room.party();
+        return room.with(room.details().with(party.with(party.people(), guests, confirmDeadline(context, room))));
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -98,31 +99,14 @@ public record AccountHistory(
         List<PeriodUse> all = LimitPeriod.ALL.stream()
                 .flatMap(period -> period == added.period() ? byFirst.values().stream() : uses(period))
                 .toList();
-        return new AccountHistory(
-                all,
-                pauses,
-                pausedFor,
-                passage,
-                life,
-                localPenalties,
-                charges,
-                drawPriority,
-                problemReports,
-                missedMeetings);
+        return changed(copy -> copy.uses = all);
     }
 
     public AccountHistory withPauses(List<Slot> remembered, List<Instant> causesOfLatest) {
-        return new AccountHistory(
-                uses,
-                remembered,
-                causesOfLatest,
-                passage,
-                life,
-                localPenalties,
-                charges,
-                drawPriority,
-                problemReports,
-                missedMeetings);
+        return changed(copy -> {
+            copy.pauses = remembered;
+            copy.pausedFor = causesOfLatest;
+        });
     }
 
     /** Replaces the penalties of a branch or area. */
@@ -132,32 +116,19 @@ public record AccountHistory(
                 .filter(each -> !each.equals(Penalties.none(each.place())))
                 .sorted(Comparator.comparing(Penalties::place))
                 .toList();
-        return new AccountHistory(
-                uses, pauses, pausedFor, passage, life, all, charges, drawPriority, problemReports, missedMeetings);
+        return changed(copy -> copy.localPenalties = all);
     }
 
     public AccountHistory withCharges(List<Charge> next) {
-        return new AccountHistory(
-                uses,
-                pauses,
-                pausedFor,
-                passage,
-                life,
-                localPenalties,
-                next,
-                drawPriority,
-                problemReports,
-                missedMeetings);
+        return changed(copy -> copy.charges = next);
     }
 
     public AccountHistory with(DrawPriority next) {
-        return new AccountHistory(
-                uses, pauses, pausedFor, passage, life, localPenalties, charges, next, problemReports, missedMeetings);
+        return changed(copy -> copy.drawPriority = next);
     }
 
     public AccountHistory withProblemReports(List<Instant> next) {
-        return new AccountHistory(
-                uses, pauses, pausedFor, passage, life, localPenalties, charges, drawPriority, next, missedMeetings);
+        return changed(copy -> copy.problemReports = next);
     }
 
     /** Adds a missed meeting, and forgets the oldest one if there are too many. */
@@ -165,8 +136,7 @@ public record AccountHistory(
         List<MissedMeeting> latest = Stream.concat(missedMeetings.stream(), Stream.of(missed))
                 .skip(Math.max(0, missedMeetings.size() + 1 - MISSED_MEETINGS_MAX))
                 .toList();
-        return new AccountHistory(
-                uses, pauses, pausedFor, passage, life, localPenalties, charges, drawPriority, problemReports, latest);
+        return changed(copy -> copy.missedMeetings = latest);
     }
 
     /** Returns the missed meetings that an arrival at this time may concern. */
@@ -183,45 +153,50 @@ public record AccountHistory(
 
     /** Returns a copy without suspensions, local no-shows, and charges for missed reservations. */
     public AccountHistory forgiven() {
-        return new AccountHistory(
-                uses,
-                List.of(),
-                List.of(),
-                passage,
-                life,
-                List.of(),
-                charges.stream().filter(Charge::asGuest).toList(),
-                drawPriority,
-                problemReports,
-                missedMeetings);
+        return changed(copy -> {
+            copy.pauses = List.of();
+            copy.pausedFor = List.of();
+            copy.localPenalties = List.of();
+            copy.charges = charges.stream().filter(Charge::asGuest).toList();
+        });
     }
 
     public AccountHistory with(Passage newest) {
-        return new AccountHistory(
-                uses,
-                pauses,
-                pausedFor,
-                Optional.of(newest),
-                life,
-                localPenalties,
-                charges,
-                drawPriority,
-                problemReports,
-                missedMeetings);
+        return changed(copy -> copy.passage = Optional.of(newest));
     }
 
     AccountHistory with(AccountLife next) {
+        return changed(copy -> copy.life = next);
+    }
+
+    private AccountHistory changed(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
         return new AccountHistory(
-                uses,
-                pauses,
-                pausedFor,
-                passage,
-                next,
-                localPenalties,
-                charges,
-                drawPriority,
-                problemReports,
-                missedMeetings);
+                copy.uses,
+                copy.pauses,
+                copy.pausedFor,
+                copy.passage,
+                copy.life,
+                copy.localPenalties,
+                copy.charges,
+                copy.drawPriority,
+                copy.problemReports,
+                copy.missedMeetings);
+    }
+
+    /** A mutable copy, so that each method names only the fields that it changes. */
+    private final class Copy {
+        List<PeriodUse> uses = uses();
+        List<Slot> pauses = pauses();
+        List<Instant> pausedFor = pausedFor();
+        Optional<Passage> passage = passage();
+        AccountLife life = life();
+        List<Penalties> localPenalties = localPenalties();
+        List<Charge> charges = charges();
+        DrawPriority drawPriority = drawPriority();
+        List<Instant> problemReports = problemReports();
+        List<MissedMeeting> missedMeetings = missedMeetings();
     }
 
     /** Adds the history to the hash. Older releases count only weeks, and must compute the same hash. */

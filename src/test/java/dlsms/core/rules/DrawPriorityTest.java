@@ -32,7 +32,7 @@ class DrawPriorityTest {
     }
 
     @Test
-    void cancellationByStaffAfterAnEarlyCheckInReturnsIt() {
+    void cancellationByStaffAfterAnEarlyCheckInReturnsThePriority() {
         Reservation won = annWins();
         campus.waitsUntil("2026-03-03 09:35");
         accepted(ann.checksIn(won));
@@ -43,7 +43,7 @@ class DrawPriorityTest {
     }
 
     @Test
-    void withdrawnNoShowReturnsItIfTheSeatIsGone() {
+    void withdrawnNoShowReturnsThePriorityIfTheSeatIsGone() {
         Reservation won = annWins();
         campus.waitsUntil("2026-03-03 10:20");
         accepted(campus.ben.sitsDown(won.seat(), tuesday.end()));
@@ -55,7 +55,7 @@ class DrawPriorityTest {
     }
 
     @Test
-    void shortenedWinThatWasUsedDoesNotReturnIt() {
+    void shortenedWinThatWasUsedDoesNotReturnThePriority() {
         Reservation won = annWins();
         library.does(new SeatCommand.ChangeSeat(
                 won.seat(),
