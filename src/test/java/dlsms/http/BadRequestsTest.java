@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -161,7 +162,7 @@ class BadRequestsTest {
     @Test
     void quotedSeatIdAndAnEndTimeOf2400AreAccepted() {
         String body = "{\"seat_id\":\"4\",\"start_time\":\"%s\",\"end_time\":\"%s\"}";
-        String day = node.one.clock.now().toString().substring(0, 10);
+        String day = node.one.clock.now().plus(Duration.ofDays(1)).toString().substring(0, 10);
         HttpResponse<String> response =
                 node.send(post(node.by(ALICE, "/v1/reservations"), body.formatted(day + " 23:00", day + "T24:00")));
         assertThat(response.body()).contains("T00:00:00Z\",\"status\"");
