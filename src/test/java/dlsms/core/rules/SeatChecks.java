@@ -169,7 +169,12 @@ final class SeatChecks {
                     .nextDue()
                     .filter(due -> !due.isAfter(library.now()))
                     .isPresent();
-            assertThat(done).isBetween(moreIsDue ? max : 0L, (long) max);
+            // A stay that the tick has continued in the next reservation may be over too. The next tick ends it.
+            boolean hasContinued = library.events.stream()
+                    .skip(before)
+                    .flatMap(event -> event.changed().stream())
+                    .anyMatch(changed -> changed.cause() == Cause.CHECKED_IN);
+            assertThat(done).isBetween(moreIsDue && !hasContinued ? max : 0L, (long) max);
         }
     }
 
