@@ -47,6 +47,7 @@ final class ChoiceCheck {
     private static final Set<Refusal> SURMOUNTABLE = EnumSet.of(
             Refusal.TOO_FEW_GUESTS,
             Refusal.DRAW_UNDER_WAY,
+            Refusal.NETWORK_NEEDED,
             Refusal.CODE_NEEDED,
             Refusal.DESK_NEEDED,
             Refusal.CHECK_IN_FIRST);
