@@ -40,6 +40,8 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <bcrypt.version>0.10.2</bcrypt.version>
+    <java-otp.version>0.4.0</java-otp.version>
+    <zxcvbn.version>1.9.0</zxcvbn.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus-jose-jwt.version>10.9.1</nimbus-jose-jwt.version>
     <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
@@ -243,6 +245,16 @@
       <groupId>at.favre.lib</groupId>
       <artifactId>bcrypt</artifactId>
       <version>${bcrypt.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.eatthepath</groupId>
+      <artifactId>java-otp</artifactId>
+      <version>${java-otp.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.nulab-inc</groupId>
+      <artifactId>zxcvbn</artifactId>
+      <version>${zxcvbn.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>

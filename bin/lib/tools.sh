@@ -62,6 +62,7 @@ get_tools() {
   need "command -v chromium-headless-shell" "the pages in a browser" chromium-headless-shell
   need "command -v curl" "the documented curl commands" curl
   need "command -v age" "encrypted backups" age
+  need "command -v oathtool" "the second factor with a real authenticator" oathtool
   need "command -v npm" "the pages' scripts and the OpenAPI document" npm
   fetch slapd/usr/sbin/slapd slapd || skip "sign-in with a real LDAP directory" slapd
   need "command -v tinyproxy" "the outgoing proxy" tinyproxy-bin

@@ -26,6 +26,7 @@ Object.assign(globalThis, {
   sessionStorage: new Storage(),
   addEventListener: ignore,
   requestAnimationFrame: ignore,
+  setInterval: ignore,
   MutationObserver: class {
     observe = ignore;
     disconnect = ignore;

@@ -8,6 +8,7 @@ import dlsms.wire.v1.ApiKey;
 import dlsms.wire.v1.CreateApiKeyRequest;
 import dlsms.wire.v1.CreateCodeRequest;
 import dlsms.wire.v1.EraseUserRequest;
+import dlsms.wire.v1.GetUserRequest;
 import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ListNoticesRequest;
 import dlsms.wire.v1.ListUsersRequest;
@@ -15,6 +16,7 @@ import dlsms.wire.v1.ListUsersResponse;
 import dlsms.wire.v1.Notice;
 import dlsms.wire.v1.NoticeServiceGrpc;
 import dlsms.wire.v1.OneTimeCode;
+import dlsms.wire.v1.RemoveSecondFactorRequest;
 import dlsms.wire.v1.SignOutEverywhereRequest;
 import dlsms.wire.v1.StaffRole;
 import dlsms.wire.v1.UpdateUserRequest;
@@ -279,6 +281,58 @@ final class UserCommand {
                             + key.getUser().getStudentId() + " until " + TimeText.of(key.getExpireTime()),
                     () -> Json.of(key));
             return ExitCode.OK.number();
+        }
+    }
+
+    @Command(name = "keys", description = "Lists the valid keys of programs and devices that a person has created.")
+    int keys(
+            @Mixin ClusterOptions cluster,
+            @Mixin Output output,
+            @Mixin PageReader pages,
+            @Parameters(paramLabel = "USER", description = ReservationCommand.WHO) String user) {
+        try (LibraryClient client = cluster.open()) {
+            int issuer = client.call(
+                            AccountServiceGrpc.getGetUserMethod(),
+                            GetUserRequest.newBuilder()
+                                    .setUser(ReservationCommand.name(user))
+                                    .build())
+                    .getId();
+            var request = ListUsersRequest.newBuilder()
+                    .setKeyIssuer(Integer.toString(issuer))
+                    .setPageSize(pages.size());
+            List<User> programs = pages.read(
+                    token -> client.call(
+                            AccountServiceGrpc.getListUsersMethod(),
+                            request.setPageToken(token).build()),
+                    ListUsersResponse::getUsersList,
+                    ListUsersResponse::getNextPageToken);
+            List<List<String>> rows = programs.stream()
+                    .flatMap(program -> program.getKeysList().stream()
+                            .filter(key -> key.getIssuerId() == issuer)
+                            .map(key -> List.of(
+                                    program.getStudentId(),
+                                    role(program),
+                                    key.getKind(),
+                                    TimeText.of(key.getCreateTime()),
+                                    TimeText.of(key.getExpireTime()))))
+                    .toList();
+            output.print(
+                    () -> TextTable.of(List.of("PROGRAM", "ROLE", "KIND", "CREATED", "UNTIL"), rows, row -> row),
+                    () -> Json.list(programs, Json::of));
+            return ExitCode.OK.number();
+        }
+    }
+
+    @Command(
+            name = "remove-second-factor",
+            description = "Removes a user's authenticator app, for example after the phone was lost.")
+    int removeSecondFactor(
+            @Mixin ClusterOptions cluster,
+            @Mixin Output output,
+            @Parameters(paramLabel = "USER", description = ReservationCommand.WHO) String user) {
+        var request = RemoveSecondFactorRequest.newBuilder().setUser(ReservationCommand.name(user));
+        try (LibraryClient client = cluster.open()) {
+            return print(output, client.call(AccountServiceGrpc.getRemoveSecondFactorMethod(), request.build()));
         }
     }
 

@@ -81,7 +81,12 @@ final class BrowserSignIn {
                 context,
                 session -> {
                     SessionCookie.moved(context, (Session) session);
-                    go(context, next.target(Optional.of((Session) session), withQuery(page, "signed-in")));
+                    String target = next.target(Optional.of((Session) session), withQuery(page, "signed-in"));
+                    if (((Session) session).getIdleMinutes() > 0) {
+                        // Otherwise the session at the university would undo the idle timeout.
+                        SignInCookie.LEFT.set(context);
+                    }
+                    go(context, target);
                 },
                 problem -> refused(context, person, problem.reason(), page, next));
     }

@@ -4,6 +4,7 @@ import dlsms.feature.account.Access;
 import dlsms.integration.auth.CasServer;
 import dlsms.integration.auth.CasSessions;
 import dlsms.integration.auth.TokenStatus;
+import dlsms.integration.auth.Tokens;
 import dlsms.service.Call;
 import dlsms.wire.v1.Session;
 import io.vertx.core.http.HttpServerRequest;
@@ -101,7 +102,8 @@ final class CasSignIn {
         if (access.tokens().verify(session.getToken()) instanceof TokenStatus.Valid token && !token.staysSignedIn()) {
             return access.tokens()
                     .casSessions()
-                    .name(new CasSessions.Named(token.actor().user(), token.made()))
+                    .name(new CasSessions.Named(
+                            token.actor().user(), access.guard().sessions().signInOf(token)))
                     .map(name -> server.session(name, page).toString());
         }
         return Optional.empty();
@@ -115,8 +117,9 @@ final class CasSignIn {
         access.tokens()
                 .casSessions()
                 .session(context.pathParam("session"))
-                .ifPresent(named ->
-                        access.guard().sessions().end(Call.bySystem("", SIGN_OUT_MAX), named.user(), named.signIn()));
+                .ifPresent(named -> access.guard()
+                        .sessions()
+                        .end(Call.bySystem("", SIGN_OUT_MAX), named.user(), named.signIn(), Tokens.LIFETIME));
         context.response().end();
     }
 

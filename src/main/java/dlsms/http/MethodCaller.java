@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,6 +23,15 @@ public final class MethodCaller {
     static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     private static final int CACHE_SIZE = 4;
+
+    /** The services whose responses contain no personal data. */
+    private static final Set<String> IMPERSONAL = Set.of(
+            "SeatService",
+            "LibraryService",
+            "OpeningHoursService",
+            "BookingRulesService",
+            "TextService",
+            "TermsService");
 
     private final DirectCalls calls;
     private final Function<Message, Optional<EncodedMessage>> encodeRead;
@@ -99,7 +109,7 @@ public final class MethodCaller {
                 stream.isOf(calls.begin(binding.name(), request, caller, stream));
             } else {
                 var encode = binding.verb() == HttpMethod.GET ? encodeRead : encodeWrite;
-                var usual = new UnaryAnswer(context, thread, answers, encode, status);
+                var usual = new UnaryAnswer(context, thread, answers, encode, status, isImpersonal(binding.name()));
                 var answer = binding.isPadded()
                         ? new SlowAnswer(context, thread, usual, encodeWrite, StreamAnswer.ALIVE_MILLIS)
                         : usual;
@@ -109,6 +119,10 @@ public final class MethodCaller {
         } catch (BadInputException e) {
             Responses.problem(context, Problems.of(e));
         }
+    }
+
+    private static boolean isImpersonal(String method) {
+        return IMPERSONAL.contains(method.substring(method.lastIndexOf('.') + 1, method.indexOf('/')));
     }
 
     /**

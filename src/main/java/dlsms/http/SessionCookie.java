@@ -2,6 +2,7 @@ package dlsms.http;
 
 import com.google.protobuf.Message;
 import dlsms.integration.auth.Tokens;
+import dlsms.service.Sessions;
 import dlsms.wire.v1.CreateSessionRequest;
 import dlsms.wire.v1.DeleteSessionRequest;
 import dlsms.wire.v1.RedeemCodeRequest;
@@ -31,8 +32,14 @@ final class SessionCookie {
      */
     private static final String STAYS = "dlsms_stays";
 
+    /** The cookie that tells scripts after how many idle minutes the session ends. */
+    private static final String IDLE = "dlsms_idle";
+
     /** The context key that marks a request whose response must move the token into the cookie. */
     private static final String WANTED = "dlsms.cookie";
+
+    /** The maximum age that Vert.x takes for none. */
+    private static final long UNTIL_BROWSER_CLOSES = Long.MIN_VALUE;
 
     private static final List<String> OWN_SITE = List.of("same-origin", "none");
 
@@ -76,14 +83,27 @@ final class SessionCookie {
         if (session.getStaySignedIn()) {
             setStaying(context, session.getToken());
         } else {
-            setOrdinary(context, session.getToken(), Tokens.LIFETIME.toSeconds());
+            setOrdinary(context, session.getToken(), UNTIL_BROWSER_CLOSES);
+        }
+        if (session.hasIdleMinutes()) {
+            context.response()
+                    .addCookie(cookie(context, IDLE, Integer.toString(session.getIdleMinutes()), UNTIL_BROWSER_CLOSES)
+                            .setHttpOnly(false));
+        } else {
+            delete(context, IDLE);
         }
         return session.toBuilder().clearToken().build();
     }
 
     /** Replaces the token in the request's cookie if {@code next} returns a new one for it. */
-    static void renew(RoutingContext context, Function<String, Optional<String>> next) {
-        token(context.request()).flatMap(next).ifPresent(token -> setStaying(context, token));
+    static void renew(RoutingContext context, Function<String, Optional<Sessions.Renewed>> next) {
+        token(context.request()).flatMap(next).ifPresent(renewed -> {
+            if (renewed.staysSignedIn()) {
+                setStaying(context, renewed.token());
+            } else {
+                setOrdinary(context, renewed.token(), UNTIL_BROWSER_CLOSES);
+            }
+        });
     }
 
     /**
@@ -109,8 +129,12 @@ final class SessionCookie {
 
     private static void setOrdinary(RoutingContext context, String token, long seconds) {
         context.response().addCookie(cookie(context, NAME, token, seconds));
-        if (context.request().getCookie(STAYS) != null) {
-            context.response().addCookie(cookie(context, STAYS, "", 0));
+        delete(context, STAYS);
+    }
+
+    private static void delete(RoutingContext context, String name) {
+        if (context.request().getCookie(name) != null) {
+            context.response().addCookie(cookie(context, name, "", 0));
         }
     }
 

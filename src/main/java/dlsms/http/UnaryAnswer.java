@@ -31,24 +31,28 @@ final class UnaryAnswer implements DirectCalls.Answers {
     private final IdentityCache<Message, Optional<EncodedMessage>> latest;
     private final Function<Message, Optional<EncodedMessage>> encode;
     private final int status;
+    private final boolean mayStore;
     private Optional<Message> message = Optional.empty();
 
     /**
      * @param latest encodes and caches large messages
      * @param encode encodes small messages; returns empty if the client could not read the message
      * @param status the HTTP status of a successful response
+     * @param mayStore whether browsers may keep the response, because it is about no person
      */
     UnaryAnswer(
             RoutingContext context,
             Context thread,
             IdentityCache<Message, Optional<EncodedMessage>> latest,
             Function<Message, Optional<EncodedMessage>> encode,
-            int status) {
+            int status,
+            boolean mayStore) {
         this.context = context;
         this.thread = thread;
         this.latest = latest;
         this.encode = encode;
         this.status = status;
+        this.mayStore = mayStore;
     }
 
     @Override
@@ -109,7 +113,11 @@ final class UnaryAnswer implements DirectCalls.Answers {
             if (isPublic) { // a shared cache must keep the responses for old clients apart
                 context.response().headers().add(HttpHeaders.VARY, "User-Agent");
             }
-            Responses.cacheable(context, JSON, encoded, isPublic ? "public, max-age=10" : "private, no-cache");
+            Responses.cacheable(
+                    context,
+                    JSON,
+                    encoded,
+                    isPublic ? "public, max-age=10" : mayStore ? "private, no-cache" : "no-store");
         } else {
             context.response().putHeader("Cache-Control", "no-store");
             Responses.send(context, status, JSON, encoded);

@@ -126,7 +126,8 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
         Replies.send(
                 to,
-                incoming -> accounts.addStaff(incoming.call(request.getRequestId()), registration),
+                incoming -> incoming.recentSignIn()
+                        .then(recent -> accounts.addStaff(incoming.call(request.getRequestId()), registration)),
                 user -> AddStaffResponse.newBuilder()
                         .setUserId(user.id().value())
                         .build());

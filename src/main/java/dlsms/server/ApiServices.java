@@ -107,7 +107,7 @@ public record ApiServices(
                 new MessageQueueApi(queues),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
                 new OpeningHoursApi(useCases.openingSettings()),
-                new ImportApi(gateway, imports),
+                new ImportApi(gateway, imports, access.logIns().signInMethods().isStrict()),
                 new ReportApi(useCases.reports()),
                 new PrivacyApi(gateway, useCases.noticeList(), audit, access.accounts(), Installations.of(config)),
                 new AuditApi(audit, new SeatStays(new SeatVisitors(gateway), audit), access.accounts(), gateway::now),

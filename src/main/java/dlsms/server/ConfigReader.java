@@ -5,6 +5,7 @@ import dlsms.feature.messages.PushServices;
 import dlsms.feature.messages.WebhookSettings;
 import dlsms.http.OldClients;
 import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.StrictMode;
 import dlsms.integration.auth.UniversityClaims;
 import dlsms.integration.auth.UniversityClient;
 import dlsms.integration.cache.RedisAddress;
@@ -141,6 +142,7 @@ final class ConfigReader {
                 new SignInServices(this).cas(),
                 new SignInServices(this).proxy(),
                 passwords(),
+                isStrict(),
                 Duration.ofDays(number(NodeOption.STAY_SIGNED_IN_DAYS, 0, STAY_DAYS_MAX)));
     }
 
@@ -170,11 +172,21 @@ final class ConfigReader {
         }
     }
 
+    private boolean isStrict() {
+        boolean isStrict = isOn(NodeOption.STRICT);
+        if (isStrict && (isOn(NodeOption.ALLOW_UNAUTHENTICATED) || passwords() == PasswordUse.EVERYBODY)) {
+            throw FatalCondition.usage("--strict excludes --allow-unauthenticated and --passwords everybody");
+        }
+        return isStrict;
+    }
+
     private PasswordUse passwords() {
         String who = given(NodeOption.PASSWORDS)
                 .orElse(
                         Stream.of(NodeOption.OIDC, NodeOption.LDAP, NodeOption.CAS, NodeOption.SSO_PROXY)
-                                        .anyMatch(service -> given(service).isPresent())
+                                                .anyMatch(service ->
+                                                        given(service).isPresent())
+                                        || isOn(NodeOption.STRICT)
                                 ? "known"
                                 : "everybody");
         return Stream.of(PasswordUse.values())
@@ -304,15 +316,21 @@ final class ConfigReader {
         if (id.isPresent() != file.isPresent()) {
             throw FatalCondition.usage("--first-staff and --first-staff-password-file belong together");
         }
-        return id.map(studentId -> new ServerConfig.FirstStaff(studentId, password(file.orElseThrow())));
+        return id.map(studentId -> new ServerConfig.FirstStaff(studentId, password(studentId, file.orElseThrow())));
     }
 
-    private String password(String file) {
+    private String password(String studentId, String file) {
         String password = line(NodeOption.FIRST_STAFF_PASSWORD_FILE, file);
         int bytes = password.getBytes(StandardCharsets.UTF_8).length;
         if (bytes < PASSWORD_BYTES_MIN || bytes > PASSWORD_BYTES_MAX) {
             throw FatalCondition.usage("the first staff's password must have " + PASSWORD_BYTES_MIN + " to "
                     + PASSWORD_BYTES_MAX + " bytes");
+        }
+        if (isOn(NodeOption.STRICT) && !StrictMode.isStrong(password, studentId)) {
+            throw FatalCondition.usage(
+                    "with --strict, the first staff's password must have " + StrictMode.PASSWORD_CHARS_MIN
+                            + " characters or more, and must not be easy to guess. If the account exists already,"
+                            + " remove --first-staff and --first-staff-password-file");
         }
         return password;
     }

@@ -46,6 +46,11 @@ public final class DoctorSetup {
         checks.add(Check.local(Topic.CERTIFICATES, () -> certificates(config)));
         outside.backups().ifPresent(folder -> checks.add(Check.local(Topic.BACKUPS, () -> backup(folder))));
         checks.addAll(signIn(config.access().signInChecks()));
+        checks.add(Check.fixed(
+                config.access().isStrict()
+                        ? Topic.SECURITY.ok("The installation is strict.")
+                        : Topic.SECURITY.warning(
+                                "Without --strict, passwords may be weak and staff need no second factor.")));
         checks.add(outside.mail()
                 .map(mail -> mailServer(mail, queues))
                 .orElse(Check.fixed(Topic.EMAIL.off("--mail-server is not set."))));

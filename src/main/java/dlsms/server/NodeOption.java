@@ -188,7 +188,13 @@ public enum NodeOption {
             "",
             "who may sign in with a password stored by the library: everybody (users can register), known"
                     + " (staff create the accounts), staff, or nobody (which also locks out staff accounts with a"
-                    + " password). By default known with --oidc, --cas, --sso-proxy or --ldap, otherwise everybody"),
+                    + " password). By default known with --strict, --oidc, --cas, --sso-proxy or --ldap,"
+                    + " otherwise everybody"),
+    STRICT(
+            "",
+            "false",
+            "turns off self-registration, requires long passwords and a second factor of staff, ends idle sessions"
+                    + " of staff, asks them to sign in again for backups, keys and roles, and shortens codes"),
     STAY_SIGNED_IN_DAYS(
             "DAYS",
             String.valueOf(Tokens.STAY_DAYS_DEFAULT),

@@ -90,7 +90,12 @@ public final class Server implements AutoCloseable {
             var audit = new AuditLog(gateway, upkeep.projections(), store.events());
             var signIn = SignInSettings.signInMethods(config.access(), replica.wrongPasswords());
             var access = Access.of(
-                    gateway, tokens, passwords, signIn, config.access().allowUnauthenticated());
+                    gateway,
+                    tokens,
+                    passwords,
+                    signIn,
+                    useCases.messageSettings().ownerMails(),
+                    config.access().allowUnauthenticated());
             var seatFeed = parts.own(new SeatFeed(gateway));
             var doctor = DoctorSetup.create(
                     config,

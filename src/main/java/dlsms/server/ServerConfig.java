@@ -86,6 +86,7 @@ public record ServerConfig(
             Optional<CasServer> cas,
             Optional<SignInProxy> proxy,
             PasswordUse passwords,
+            boolean isStrict,
             Duration stayMax) {
 
         /** Returns a connection check for each configured sign-in service. */

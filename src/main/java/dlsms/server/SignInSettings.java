@@ -62,7 +62,8 @@ public final class SignInSettings {
                 config.directory().map(settings -> new UniversityDirectory(settings, wrong)),
                 config.cas(),
                 config.proxy(),
-                config.passwords());
+                config.passwords(),
+                config.isStrict());
     }
 
     /** Logs a warning for each problem found in a sign-in service. The node starts even if nobody can sign in. */

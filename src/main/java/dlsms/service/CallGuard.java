@@ -2,22 +2,30 @@ package dlsms.service;
 
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.UserRoles;
 import dlsms.integration.auth.AttemptLimiter;
+import dlsms.integration.auth.RateLimiter;
+import dlsms.integration.auth.StrictMode;
 import dlsms.integration.auth.TokenStatus;
 import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.CallerAddress;
 import dlsms.net.gate.Limit;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRule.Callers;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Admits, authenticates and authorizes every gRPC and HTTP call before its method runs. Thread-safe. */
 public final class CallGuard {
@@ -25,17 +33,28 @@ public final class CallGuard {
     /** The metadata key for credentials. Its value is {@code Bearer TOKEN}. */
     public static final String AUTHORIZATION = "authorization";
 
+    private static final Logger LOG = LoggerFactory.getLogger(CallGuard.class);
+
     private static final String BEARER = "bearer ";
     private static final Actor NOBODY = new Actor(new UserId(0), Role.STUDENT, "anonymous");
     private static final Actor ANYBODY = new Actor(new UserId(0), Role.STAFF, "unauthenticated");
+
+    /** A wrong password has a log event of its own, and asking for the second factor is a step of the sign-in. */
+    private static final Set<String> NOT_LOGGED =
+            Set.of("CREDENTIALS_WRONG", Refusal.SECOND_FACTOR_NEEDED.name(), Refusal.SECOND_FACTOR_MISSING.name());
 
     private final Gateway gateway;
     private final Tokens tokens;
     private final Sessions sessions;
     private final AttemptLimiter attempts;
     private final boolean allowUnauthenticated;
+    private final boolean isStrict;
+    private final RateLimiter<CallerAddress> loggedRefusals =
+            new RateLimiter<>(System::nanoTime, 100, Duration.ofSeconds(1), 10_000);
 
-    public CallGuard(Gateway gateway, Tokens tokens, AttemptLimiter attempts, boolean allowUnauthenticated) {
+    public CallGuard(
+            Gateway gateway, Tokens tokens, AttemptLimiter attempts, boolean allowUnauthenticated, boolean isStrict) {
+        this.isStrict = isStrict;
         this.gateway = gateway;
         this.tokens = tokens;
         this.sessions = new Sessions(gateway, tokens);
@@ -52,8 +71,16 @@ public final class CallGuard {
      *
      * @param actor the caller, with the rights that apply to the method
      * @param isRevoked returns whether the caller was signed out after the call was admitted
+     * @param token the bearer token as it was sent, or an empty string. For a method that anybody may call, it has not
+     *     been verified
      */
-    public record Admitted(Actor actor, CallTerms terms, BooleanSupplier isRevoked) {}
+    public record Admitted(Actor actor, CallTerms terms, BooleanSupplier isRevoked, String token) {
+
+        @Override
+        public String toString() {
+            return "Admitted(" + actor + ")";
+        }
+    }
 
     /**
      * Returns a failure if the node is too busy for another call. Call this before any other check, so that refusing a
@@ -83,13 +110,46 @@ public final class CallGuard {
             Function<String, Optional<String>> metadata,
             CallerAddress from,
             Optional<Failure> flaw) {
-        Optional<String> authorization = metadata.apply(AUTHORIZATION);
-        return actor(method, authorization, from)
+        Optional<String> token = metadata.apply(AUTHORIZATION).map(CallGuard::token);
+        return actor(method, token, from)
                 .flatMap(actor -> Inputs.check(flaw)
                         .flatMap(fine -> CallTerms.read(metadata))
                         .flatMap(terms -> Inputs.check(mayCall(method, actor))
-                                .map(fine ->
-                                        new Admitted(actor, terms, revocation(method, actor.user(), authorization)))));
+                                .map(fine -> new Admitted(
+                                        actor, terms, revocation(method, actor.user(), token), token.orElse("")))));
+    }
+
+    /** In a strict installation, refuses a person who hasn't signed in within {@link StrictMode#RECENT_SIGN_IN}. */
+    public Optional<Failure> needsRecentSignIn(String token) {
+        return isStrict
+                        && tokens.verify(token) instanceof TokenStatus.Valid valid
+                        && valid.isSession()
+                        && valid.origin()
+                                .signIn()
+                                .plus(StrictMode.RECENT_SIGN_IN)
+                                .isBefore(tokens.now())
+                ? Optional.of(new Failure.Rejected(Refusal.SIGN_IN_AGAIN.rejected()))
+                : Optional.empty();
+    }
+
+    /** Returns the person behind a token: its user, or the issuer of an API key. 0 if that is nobody or unknown. */
+    public UserId personOf(String token) {
+        return tokens.verify(token) instanceof TokenStatus.Valid valid
+                ? valid.isSession() ? valid.actor().user() : valid.origin().issuer()
+                : NOBODY.user();
+    }
+
+    /** Logs a call that was refused for its credentials or permissions, at most one a second per address after 100. */
+    public void logRefusal(String method, Problem problem, Optional<String> authorization, CallOrigin from) {
+        boolean isRefusal = problem.kind() == Problem.Kind.PERMISSION || problem.kind() == Problem.Kind.UNAUTHENTICATED;
+        if (isRefusal && !NOT_LOGGED.contains(problem.reason()) && loggedRefusals.waitMillis(from.address()) == 0) {
+            loggedRefusals.spend(from.address());
+            UserId user = authorization.map(CallGuard::token).map(this::verify).orElse(null)
+                            instanceof TokenStatus.Valid valid
+                    ? valid.actor().user()
+                    : NOBODY.user();
+            LOG.info("event=call-refused method={} reason={} user={} {}", method, problem.reason(), user, from);
+        }
     }
 
     private static Optional<Failure> mayCall(MethodRule method, Actor actor) {
@@ -98,26 +158,29 @@ public final class CallGuard {
     }
 
     /** Watches for a sign-out during a stream. Other calls end too soon for that to matter. */
-    private BooleanSupplier revocation(MethodRule method, UserId user, Optional<String> authorization) {
+    private BooleanSupplier revocation(MethodRule method, UserId user, Optional<String> sent) {
         if (method.time() != MethodRule.Time.ENDLESS) {
             return () -> false;
         }
         UserRoles roles = gateway.machine().roles();
         Optional<Instant> before = roles.signedOut(user);
-        TokenStatus token = authorization.map(this::verify).orElseGet(TokenStatus.Invalid::new);
+        TokenStatus token = sent.map(this::verify).orElseGet(TokenStatus.Invalid::new);
         return () -> !roles.signedOut(user).equals(before)
-                || (token instanceof TokenStatus.Valid valid && sessions.isEndedIndividually(valid))
+                || (token instanceof TokenStatus.Valid valid && sessions.isRevoked(valid))
                 || gateway.machine().accounts().isRemoved(user);
     }
 
-    private Result<Actor> actor(MethodRule method, Optional<String> authorization, CallerAddress from) {
+    private Result<Actor> actor(MethodRule method, Optional<String> token, CallerAddress from) {
         if (method.callers() == Callers.ANYBODY) {
             return Result.ok(NOBODY);
         }
-        if (authorization.isEmpty()) {
+        if (token.isEmpty()) {
             return allowUnauthenticated ? Result.ok(ANYBODY) : unauthenticated(Failure.Credentials.TOKEN_REQUIRED);
         }
-        return switch (verify(authorization.get())) {
+        TokenStatus status = verify(token.get());
+        // Read the rights first. A promotion that ends the token is then seen to have ended it.
+        Rights held = status instanceof TokenStatus.Valid valid ? currentRights(valid.actor()) : Rights.NONE;
+        return switch (status) {
             case TokenStatus.Valid valid
             when sessions.hasEnded(valid) ->
                 method.callers() == Callers.SIGNED_IN_BEFORE
@@ -129,10 +192,10 @@ public final class CallGuard {
             case TokenStatus.Valid valid -> {
                 attempts.uses(valid.studentId(), from);
                 gateway.machine().accounts().use(valid.actor().user());
-                Rights rights = currentRights(valid.actor());
-                yield isScreen(valid, rights) && method.effect() == MethodRule.Effect.WRITES
-                        ? Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()))
-                        : Result.ok(valid.actor().with(method.applicable(rights)));
+                Rights rights = limited(held, valid.origin());
+                yield refusal(method, valid, held, rights)
+                        .map(why -> Result.<Actor>failed(new Failure.Rejected(why.rejected())))
+                        .orElseGet(() -> Result.ok(valid.actor().with(method.applicable(rights))));
             }
             case TokenStatus.Expired expired -> unauthenticated(Failure.Credentials.TOKEN_EXPIRED);
             case TokenStatus.Invalid invalid -> unauthenticated(Failure.Credentials.TOKEN_INVALID);
@@ -140,18 +203,51 @@ public final class CallGuard {
         };
     }
 
-    private TokenStatus verify(String authorization) {
+    private Optional<Refusal> refusal(MethodRule method, TokenStatus.Valid valid, Rights held, Rights limited) {
+        if (held.isNone()) {
+            return Optional.of(Refusal.NOT_ALLOWED)
+                    .filter(any -> method.effect() == MethodRule.Effect.WRITES && isScreen(valid));
+        }
+        // The rules know only the account, and would allow what is withheld from this key.
+        if (method.permission()
+                .filter(needed -> held.has(needed) && !limited.has(needed))
+                .isPresent()) {
+            return Optional.of(Refusal.NOT_ALLOWED);
+        }
+        // The session began before its user had rights, so it has neither an idle timeout nor a second factor.
+        return isStrict && valid.isSession() && !valid.origin().endsWhenIdle()
+                ? Optional.of(Refusal.SIGN_IN_AGAIN)
+                : Optional.empty();
+    }
+
+    /** Returns the token in an Authorization header, or an empty string for another scheme. */
+    private static String token(String authorization) {
         return authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                ? tokens.verify(authorization.substring(BEARER.length()).strip())
-                : new TokenStatus.Invalid();
+                ? authorization.substring(BEARER.length()).strip()
+                : "";
+    }
+
+    private TokenStatus verify(String token) {
+        return token.isEmpty() ? new TokenStatus.Invalid() : tokens.verify(token);
     }
 
     /**
      * Returns whether the token belongs to a display screen. Screens have read-only access, because anybody may set up
      * a screen even if registration is disabled.
      */
-    private static boolean isScreen(TokenStatus.Valid valid, Rights rights) {
-        return rights.isNone() && OwnIds.isScreen(valid.studentId());
+    private static boolean isScreen(TokenStatus.Valid valid) {
+        return OwnIds.isScreen(valid.studentId());
+    }
+
+    /** Keeps a key from administering anything that its issuer could not. Programs that serve people keep running. */
+    private Rights limited(Rights rights, TokenStatus.Origin origin) {
+        if (origin.issuer().value() == 0 || !gateway.has(Behaviour.CREDENTIAL_ORIGINS)) {
+            return rights;
+        }
+        boolean isLimited = origin.byAdministrator() && rights.has(Permission.OPERATE)
+                || gateway.machine().roles().isBlockedOrErased(origin.issuer())
+                || gateway.machine().accounts().isRemoved(origin.issuer());
+        return isLimited ? rights.withoutAdministration() : rights;
     }
 
     // The role in the token may be outdated. It counts only for user id 0, which has no account, and for a user whom

@@ -5,13 +5,19 @@ import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.UserRoles;
+import dlsms.integration.auth.StrictMode;
 import dlsms.integration.auth.TokenStatus;
 import dlsms.integration.auth.Tokens;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -20,13 +26,29 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class Sessions {
 
+    /** How much longer than its last token a session is remembered, because the nodes' clocks differ. */
+    private static final Duration CLOCK_MARGIN = Duration.ofHours(1);
+
+    /** The interval at which a session that ends when idle is renewed. */
+    private static final Duration IDLE_RENEWAL = Duration.ofSeconds(30);
+
     private final Gateway gateway;
     private final Tokens tokens;
+    private final BackgroundWrites writes;
     private final LongAdder renewals = new LongAdder();
+
+    /** The sessions whose sign-out at this node is not in the log yet. */
+    private final Set<Ending> ending = ConcurrentHashMap.newKeySet();
+
+    private record Ending(UserId user, Instant signIn) {}
+
+    /** A token that replaces an earlier one of the same session. */
+    public record Renewed(String token, boolean staysSignedIn) {}
 
     Sessions(Gateway gateway, Tokens tokens) {
         this.gateway = gateway;
         this.tokens = tokens;
+        this.writes = new BackgroundWrites(gateway);
     }
 
     /**
@@ -42,12 +64,48 @@ public final class Sessions {
         return gateway.has(Behaviour.PROXY_SIGN_OUT_ROUTE);
     }
 
-    /** Revokes the session that began at {@code signIn}. Below level 3, signs the user out everywhere instead. */
-    public CompletableFuture<Result<User>> end(Call call, UserId user, Instant signIn) {
-        SeatCommand command = gateway.has(Behaviour.INDIVIDUAL_REVOCATION)
+    /** Returns the time by which the cluster identifies a session. */
+    public Instant signInOf(TokenStatus.Valid valid) {
+        return gateway.has(Behaviour.SESSION_REVOCATION) ? valid.origin().signIn() : valid.made();
+    }
+
+    /**
+     * Revokes the session that began at {@code signIn}. Below level 3, signs the user out everywhere instead.
+     *
+     * @param left the longest time for which a token of the session can still be valid
+     */
+    public CompletableFuture<Result<User>> end(Call call, UserId user, Instant signIn, Duration left) {
+        return gateway.change(call, revocation(user, signIn, left), User.class);
+    }
+
+    private SeatCommand revocation(UserId user, Instant signIn, Duration left) {
+        if (gateway.has(Behaviour.SESSION_REVOCATION)) {
+            return new PrivacyCommand.EndSession(
+                    user, signIn, Optional.of(tokens.now().plus(left).plus(CLOCK_MARGIN)));
+        }
+        return gateway.has(Behaviour.INDIVIDUAL_REVOCATION)
                 ? new PrivacyCommand.EndSession(user, signIn)
                 : new SeatCommand.SignOut(user);
-        return gateway.change(call, command, User.class);
+    }
+
+    /**
+     * Ends the session of a token, from level 4 on. Does nothing for API keys and invalid tokens. Without a majority
+     * the session ends at this node at once, and at the others when the majority is back.
+     */
+    public CompletableFuture<?> signOut(String token) {
+        if (gateway.has(Behaviour.SESSION_REVOCATION)
+                && tokens.verify(token) instanceof TokenStatus.Valid valid
+                && valid.isSession()
+                && !isRevoked(valid)) {
+            var session = new Ending(valid.actor().user(), valid.origin().signIn());
+            ending.add(session);
+            Duration left = valid.staysSignedIn() ? Tokens.IDLE_MAX : Tokens.LIFETIME;
+            return writes.propose(
+                    valid.actor().with(Rights.NONE),
+                    revocation(session.user(), session.signIn(), left),
+                    () -> ending.remove(session));
+        }
+        return CompletableFuture.completedFuture(false);
     }
 
     /** Exchanges the token of a new session for one that stays signed in. Returns empty if the user may not stay. */
@@ -56,17 +114,28 @@ public final class Sessions {
         return may && tokens.verify(token) instanceof TokenStatus.Valid valid ? tokens.renew(valid) : Optional.empty();
     }
 
-    /** Returns the next token if the session stays signed in and the given token is at least a day old. */
-    public Optional<String> renewIfDue(String token) {
-        return tokens.verify(token) instanceof TokenStatus.Valid valid
-                        && valid.renewed().filter(tokens::isLifetimeOver).isPresent()
-                ? renew(valid)
+    /**
+     * Returns the next token if its renewal is due: after a day for a session that stays signed in, and with the
+     * user's activity for one that ends when idle.
+     */
+    public Optional<Renewed> renewIfDue(String token, boolean isActivity) {
+        return tokens.verify(token) instanceof TokenStatus.Valid valid && isDue(valid, isActivity)
+                ? renew(valid).map(next -> new Renewed(next, valid.staysSignedIn()))
                 : Optional.empty();
     }
 
-    /** Returns the next token, or empty if the session has ended or doesn't stay signed in. */
+    private boolean isDue(TokenStatus.Valid valid, boolean isActivity) {
+        return valid.origin().endsWhenIdle()
+                ? isActivity
+                        && valid.expires()
+                                .plus(IDLE_RENEWAL)
+                                .isBefore(tokens.now().plus(StrictMode.IDLE_MAX))
+                : valid.renewed().filter(tokens::isLifetimeOver).isPresent();
+    }
+
+    /** Returns the next token, or empty if the session has ended or can't be renewed. */
     public Optional<String> renew(TokenStatus.Valid valid) {
-        if (!valid.staysSignedIn() || hasEnded(valid)) {
+        if (!valid.isRenewable() || hasEnded(valid)) {
             return Optional.empty();
         }
         renewals.increment();
@@ -78,25 +147,38 @@ public final class Sessions {
     }
 
     public boolean hasEnded(TokenStatus.Valid valid) {
-        return isSignedOut(valid) || isEndedIndividually(valid) || isClosedToUniversity(valid) || needsNewSignIn(valid);
+        return isRevoked(valid) || isClosedToUniversity(valid) || needsNewSignIn(valid);
     }
 
-    boolean isEndedIndividually(TokenStatus.Valid valid) {
-        return !valid.staysSignedIn()
-                && gateway.machine().roles().endedSessions(valid.actor().user()).contains(valid.made());
+    /** Returns whether the token was revoked by a sign-out or by the removal of the account. */
+    boolean isRevoked(TokenStatus.Valid valid) {
+        return isSignedOut(valid)
+                || gateway.machine().accounts().isRemoved(valid.actor().user())
+                || isEndedIndividually(valid);
     }
 
-    /**
-     * Returns whether the token was revoked by a sign-out or by the removal of the account. Token times have a
-     * precision of one second, so a token from the same second as the sign-out stays valid.
-     */
+    private boolean isEndedIndividually(TokenStatus.Valid valid) {
+        UserId user = valid.actor().user();
+        UserRoles roles = gateway.machine().roles();
+        Instant signIn = valid.origin().signIn();
+        return !ending.isEmpty() && ending.contains(new Ending(user, signIn))
+                || roles.revokedSessions(user).contains(signIn, valid.byUniversity(), valid.staysSignedIn())
+                // Before level 4 a session was named by the second of its sign-in.
+                || roles.revokedSessions(user).sessions().stream()
+                        .anyMatch(each -> each.signIn().equals(valid.made()))
+                || !valid.staysSignedIn() && roles.endedSessions(user).contains(valid.made());
+    }
+
+    /** A token of release 0.4 or earlier has only the second of its sign-in, and survives a sign-out in that second. */
     private boolean isSignedOut(TokenStatus.Valid valid) {
         return gateway.machine()
-                        .roles()
-                        .signedOut(valid.actor().user())
-                        .filter(moment -> valid.made().isBefore(moment.truncatedTo(ChronoUnit.SECONDS)))
-                        .isPresent()
-                || gateway.machine().accounts().isRemoved(valid.actor().user());
+                .roles()
+                .signedOut(valid.actor().user())
+                .filter(last -> valid.origin()
+                        .signedOut()
+                        .map(last::isAfter)
+                        .orElseGet(() -> valid.made().isBefore(last.truncatedTo(ChronoUnit.SECONDS))))
+                .isPresent();
     }
 
     /**

@@ -69,6 +69,8 @@ async function awaitServer() {
   } while (document.hidden || !(await send('/v1/library', { credentials: 'omit' }, readMillisMax)).status);
 }
 
+const incomplete = ['SECOND_FACTOR_NEEDED', 'SECOND_FACTOR_MISSING', 'SIGN_IN_AGAIN'];
+
 const attempts = 3;
 
 /** How long a persistent write is retried. It covers the election of a new leader under load. */
@@ -118,7 +120,8 @@ const bytesOfMilli = 10;
 
 /**
  * Sends a request and retries if there is no response. A retried write keeps its idempotency key, so the API executes
- * it only once. If the terms of use prevent a write, the user is asked to accept them, and it is sent again.
+ * it only once. If a write needs the terms of use, a second factor or a recent sign-in, the user is asked for that, and
+ * it is sent again.
  * @param {string} path
  * @param {object} [what]
  * @param {string} [what.verb]
@@ -149,7 +152,10 @@ export function ask(path, what = {}) {
     request.credentials = 'omit';
   }
   if (verb === 'GET') {
-    return repeat(path, request, millisMax);
+    return repeat(path, request, millisMax).catch((error) => {
+      // Only a session from before its user had permissions is refused a read, and it is of no further use.
+      throw error.reason === 'SIGN_IN_AGAIN' ? new Problem(401, { reason: 'TOKEN_EXPIRED' }) : error;
+    });
   }
   const action = path + (intent ?? text);
   const sent = unanswered?.action === action && Date.now() < unanswered.until ? unanswered.request : request;
@@ -164,6 +170,10 @@ export function ask(path, what = {}) {
     const terms = error.reason === 'TERMS_NOT_ACCEPTED' && await import('./terms.js').catch(() => {});
     if (terms && await terms.askToAccept(token)) {
       return ask(path, what);
+    }
+    const credentials = incomplete.includes(error.reason) && await import('./credentials.js').catch(() => {});
+    if (credentials) {
+      return credentials.complete(error, path, what);
     }
     throw error;
   });

@@ -2,7 +2,7 @@
 
 import { ask } from './api.js';
 import { html, nothing } from './lib/lit-html.js';
-import { signInWith } from './session.js';
+import { newPassword, signInWith } from './session.js';
 import { loadTexts, say } from './words.js';
 
 const tell = await loadTexts('account');
@@ -17,6 +17,11 @@ const tell = await loadTexts('account');
  * @property {(user: import('dlsms/api').components['schemas']['User']) => Promise<void>} enter
  * @property {() => void} leave is called when the forms are no longer needed
  */
+
+const leads = /** @type {const} */ ({
+  request: 'reset.enter-id', sent: 'reset.on-its-way', 'has-code': 'reset.has-code', 'no-email': 'reset.by-contact',
+  staff: 'reset.staff',
+});
 
 /** @param {SubmitEvent} event */
 function fields(event) {
@@ -76,16 +81,17 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
   return () => html`
     <form class="reset" aria-labelledby="reset-title" @submit=${step === 'request' ? request : redeem}>
       <h2 id="reset-title">${tell('reset.title')}</h2>
-      <p role="status">${tell(`reset.${step}`)}</p>
-      <label class="field">${idLabel}
+      <p role="status">${tell(leads[step])}</p>
+      <label class="field">${ways.password_reset && !isForStaff ? tell('reset.id-or-address') : idLabel}
         <input name="student_id" autocomplete="username" autocapitalize="none" required .value=${id}></label>
       ${step === 'request' ? nothing : html`
         <label class="field">${tell('reset.code')}
           <input name="code" dir="ltr" autocomplete="one-time-code" spellcheck="false" required></label>
-        <label class="field">${say('me.new-password')}
-          <input name="password" type="password" autocomplete="new-password" minlength="8" required></label>`}
+        <label class="field">${newPassword(ways).label}
+          <input name="password" type="password" autocomplete="new-password" minlength=${newPassword(ways).min}
+            required></label>`}
       <button class="main wide">${step === 'request' ? tell('reset.send') : say('enter.with-code')}</button>
-      ${step === 'sent' ? html`<p class="small">${tell('reset.missing')}</p>` : nothing}
+      ${step === 'sent' ? html`<p class="small">${tell('reset.not-received')}</p>` : nothing}
       ${ways.university || ways.directory ? html`<p class="small">${tell('reset.university')}</p>` : nothing}
       ${contact ? html`<p class="small">${tell('reset.contact', { contact })}</p>` : nothing}
     </form>

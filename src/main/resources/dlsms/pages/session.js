@@ -37,12 +37,55 @@ export const needsLink = () => isUnlinked;
 export function sessionBegins() {
   isUnlinked = false;
   localStorage.setItem(key, 'yes');
+  if (idleMinutes()) {
+    localStorage.setItem(activeKey, String(Date.now()));
+  }
 }
 
 export function sessionEnds() {
   localStorage.removeItem(key);
+  localStorage.removeItem(activeKey);
   document.cookie = 'dlsms_stays=; Path=/; Max-Age=0';
+  document.cookie = 'dlsms_idle=; Path=/; Max-Age=0';
+  document.cookie = 'dlsms_kept=; Path=/; Max-Age=0';
 }
+
+export const isFromUniversity = () => localStorage.getItem(fromUniversity) !== null;
+
+/** Returns the minutes without activity after which the session ends, or 0. The server sets this cookie. */
+export const idleMinutes = () => Number(document.cookie.match(/dlsms_idle=(\d+)/)?.[1] ?? 0);
+
+/** Storage key for the time at which any tab last told the server of activity. */
+const activeKey = 'dlsms.active';
+
+const minute = 60_000;
+
+const idleMillis = () => Date.now() - Number(localStorage.getItem(activeKey));
+
+/** Keeps a session that ends when idle alive while its user works. */
+function noteActivity() {
+  if (idleMinutes() && idleMillis() > minute) {
+    localStorage.setItem(activeKey, String(Date.now()));
+    ask('/v1/sessions/current').catch(() => {});
+  }
+}
+
+['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, noteActivity, { capture: true }));
+
+// Reloading removes what the page shows, after the server has ended the session.
+setInterval(() => {
+  if (idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute) {
+    localStorage.setItem(activeKey, String(Date.now()));
+    location.reload();
+  }
+}, minute);
+
+/**
+ * Returns the label and the minimum length of a field for a new password.
+ * @param {SignInWays} [here]
+ */
+export const newPassword = (here) => (here?.strict ? { label: say('me.strong-password'), min: 12 }
+  : { label: say('me.new-password'), min: 8 });
 
 /**
  * Handles the redirect back from the university's sign-in service. An invalid ID token is not reported if the user is
@@ -89,6 +132,9 @@ async function answer() {
     try {
       const { user } = await ask(path, { verb: 'POST', body });
       if (JSON.parse(typed).body.student_id === body.student_id) {
+        if (!isUnlinked) {
+          localStorage.removeItem(fromUniversity); // an earlier session may have ended without a sign-out
+        }
         return user;
       }
     } catch (error) {

@@ -46,6 +46,8 @@ class ArchitectureTest {
         LIBRARIES.put("io.micrometer.", "micrometer");
         LIBRARIES.put("com.nimbusds.", "jwt");
         LIBRARIES.put("at.favre.lib.", "bcrypt");
+        LIBRARIES.put("com.eatthepath.otp.", "otp");
+        LIBRARIES.put("com.nulabinc.zxcvbn.", "zxcvbn");
         LIBRARIES.put("com.unboundid.", "unboundid");
         LIBRARIES.put("org.bouncycastle.", "bouncycastle");
         LIBRARIES.put("org.slf4j.", "slf4j");

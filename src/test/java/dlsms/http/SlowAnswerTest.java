@@ -45,7 +45,7 @@ class SlowAnswerTest {
         Router router = Router.router(vertx);
         router.get().handler(context -> {
             var thread = vertx.getOrCreateContext();
-            var usual = new UnaryAnswer(context, thread, new IdentityCache<>(1, ENCODE), ENCODE, 200);
+            var usual = new UnaryAnswer(context, thread, new IdentityCache<>(1, ENCODE), ENCODE, 200, false);
             answer.complete(new SlowAnswer(context, thread, usual, ENCODE, 1));
         });
         HttpServer server = vertx.createHttpServer()

@@ -83,10 +83,20 @@ public final class WebNode implements AutoCloseable {
 
     WebNode(OneNode one, int listen, Access.SignIn ways, OldClients oldClients) throws IOException {
         this.one = one;
-        tokens = new Tokens(one.secrets(), one.clock::now);
+        tokens = new Tokens(
+                one.secrets(),
+                one.gateway.machine()::cluster,
+                one.clock::now,
+                Duration.ofDays(Tokens.STAY_DAYS_DEFAULT));
         backups = new Backups(one.useCases.gateway(), Pieces::new);
         var gate = new Gate(TrustedProxies.parse(TrustedProxies.USUAL), Long.MAX_VALUE);
-        var access = Access.of(one.gateway, tokens, passwords, ways, false);
+        var access = Access.of(
+                one.gateway,
+                tokens,
+                passwords,
+                ways,
+                one.useCases.messageSettings().ownerMails(),
+                false);
         feed = new SeatFeed(one.gateway);
         api = WholeApi.of(one, backups, access, gate, feed);
         port = new HttpPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), listen), Map.of(), gate);

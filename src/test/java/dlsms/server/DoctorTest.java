@@ -68,6 +68,7 @@ class DoctorTest {
                     "PROBLEM +certificates +n3: .*node.crt expires at .* Renew it",
                     "ok +email +n1, n2, n3, n4, n5: The node can connect",
                     "ok +clocks +n1, n2, n3, n4, n5",
+                    "WARNING +security +n1, n2, n3, n4, n5: Without --strict",
                     "off +sign-in");
 
             Files.writeString(front, "not a certificate");
@@ -75,7 +76,7 @@ class DoctorTest {
 
             authority.issue("front", List.of("localhost"), Instant.now());
             Files.move(folder.resolve("backups/.failed"), folder.resolve("backups/.complete"));
-            awaitReport(cluster, 0, "ok +backups +n2", "ok +certificates +n3", "problems: 0, warnings: 0");
+            awaitReport(cluster, 0, "ok +backups +n2", "ok +certificates +n3", "problems: 0, warnings: 1");
             assertThat(mail.mails()).isEmpty();
 
             List.of("n3", "n4", "n5").forEach(cluster::stop);

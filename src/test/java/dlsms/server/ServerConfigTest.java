@@ -213,6 +213,7 @@ class ServerConfigTest {
                 Arguments.of(Map.of(NodeOption.SAMPLE_DATA, "yes"), "true or false"),
                 Arguments.of(Map.of(NodeOption.ALLOW_UNAUTHENTICATED, "1"), "true or false"),
                 Arguments.of(Map.of(NodeOption.JWT_SECRET_FILE, "no/such/file"), "can't read no/such/file"),
+                Arguments.of(Map.of(NodeOption.STRICT, "true", NodeOption.PASSWORDS, "everybody"), "--strict excludes"),
                 Arguments.of(Map.of(NodeOption.FIRST_STAFF, "x"), "belong together"),
                 Arguments.of(Map.of(NodeOption.FIRST_STAFF_PASSWORD_FILE, "x"), "belong together"),
                 Arguments.of(Map.of(NodeOption.CAS, "https://cas.example.org"), "--cas needs --site"),

@@ -5,7 +5,9 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
+import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.IssuedKey;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.RuleTerms;
@@ -13,13 +15,16 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.SeatProblem;
+import dlsms.core.seat.command.CredentialCommand;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.LoanCommand;
 import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
@@ -32,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What staff do during a term, and what goes wrong by itself. */
 final class Staff {
@@ -66,6 +72,7 @@ final class Staff {
                         dice -> dice.anyOf(state.seatIndex().reported())
                                 .ifPresent(seat ->
                                         service.send(new SeatCommand.EndSeatReport(seat.id(), dice.percent(50))))),
+                new Occurrence("credentials", 7, this::useCredentials),
                 new Occurrence("special days", 0.8, this::setSpecialDay),
                 new Occurrence(
                         "new hours",
@@ -261,5 +268,32 @@ final class Staff {
                 new RuleTerms.Days(first, first.plusDays(dice.between(0, 3))),
                 0,
                 true));
+    }
+
+    /** A librarian who reserves nothing signs in and out with a second factor, and gives a program a key. */
+    private void useCredentials(Dice dice) {
+        Stream.of("Librarian", "api:campus app")
+                .filter(id -> state.userByStudentId(id).isEmpty())
+                .forEach(id -> service.send(new SeatCommand.Register(id, id, "hash", Role.STUDENT)));
+        state.userByStudentId("Librarian").ifPresent(librarian -> {
+            Actor own = Actor.of(librarian);
+            long step = service.now().getEpochSecond() / 30;
+            service.send(own, new CredentialCommand.AddSecondFactor(librarian.id(), "seed", step));
+            service.send(
+                    own,
+                    new CredentialCommand.UseSecondFactor(librarian.id(), "seed", dice.percent(50) ? step + 1 : 0));
+            service.send(
+                    own,
+                    new PrivacyCommand.EndSession(
+                            librarian.id(),
+                            service.now(),
+                            Optional.of(service.now().plus(Duration.ofDays(1)))));
+            if (dice.percent(50)) {
+                service.send(new CredentialCommand.RemoveSecondFactor(librarian.id()));
+            }
+            state.userByStudentId("api:campus app")
+                    .ifPresent(program -> service.send(
+                            new CredentialCommand.IssueKey(program.id(), IssuedKey.API, librarian.id(), 2)));
+        });
     }
 }

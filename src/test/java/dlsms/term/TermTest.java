@@ -26,7 +26,7 @@ class TermTest {
 
     @Test
     void promisesHoldInShortTermsThatMeetEveryNewCause() {
-        Set<Cause> missing = EnumSet.range(Cause.SEAT_REPORTED, Cause.DRAW_PARTY_WON);
+        Set<Cause> missing = EnumSet.range(Cause.SEAT_REPORTED, Cause.SECOND_FACTOR_REMOVED);
         for (long seed = 1; seed <= 4 || !missing.isEmpty() && seed <= SEEDS_MAX; seed++) {
             SimulatedTerm term = new SimulatedTerm(
                             TermSpec.of(seed, Level.NEWEST, DAYS),

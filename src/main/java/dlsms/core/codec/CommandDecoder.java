@@ -2,6 +2,7 @@ package dlsms.core.codec;
 
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.CredentialCommand;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.MessagingCommand;
 import dlsms.core.seat.command.NamesCommand;
@@ -103,7 +104,8 @@ final class CommandDecoder {
                     BodyCase.SET_PASSWORD,
                     command -> new SeatCommand.SetPassword(
                             new UserId(command.getSetPassword().getUserId()),
-                            command.getSetPassword().getPasswordHash())),
+                            command.getSetPassword().getPasswordHash(),
+                            command.getSetPassword().getProof())),
             body(BodyCase.SET_TEXTS, command -> OwnTextCodec.decode(command.getSetTexts())),
             body(BodyCase.CHANGE_PLACE, command -> PlaceCodec.decode(command.getChangePlace())),
             body(BodyCase.SET_BOOKING_RULES, command -> setRules(PlaceCodec.decode(command.getSetBookingRules()))),
@@ -151,6 +153,12 @@ final class CommandDecoder {
                     command -> new PrivacyCommand.RenewCalendar(
                             AccountEndCodec.users(command.getRenewCalendar()).getFirst())),
             body(BodyCase.END_SESSION, command -> UserCodec.decode(command.getEndSession())),
+            body(BodyCase.ISSUE_KEY, command -> CredentialCodec.decode(command.getIssueKey())),
+            body(BodyCase.ADD_SECOND_FACTOR, command -> CredentialCodec.decodeAdd(command.getAddSecondFactor())),
+            body(BodyCase.USE_SECOND_FACTOR, command -> CredentialCodec.decodeUse(command.getUseSecondFactor())),
+            body(
+                    BodyCase.REMOVE_SECOND_FACTOR,
+                    command -> new CredentialCommand.RemoveSecondFactor(new UserId(command.getRemoveSecondFactor()))),
             body(BodyCase.SET_TERMS, command -> UserCodec.decode(command.getSetTerms())),
             body(BodyCase.ACCEPT_TERMS, command -> new PrivacyCommand.AcceptTerms(command.getAcceptTerms())),
             body(

@@ -4,6 +4,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.CredentialCommand;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.LendingCommand;
@@ -97,6 +98,7 @@ final class CommandEncoder {
             case PartyCommand party -> PartyCodec.put(target, party);
             case ImportReservations list -> target.setImportReservations(ReservationCodec.encode(list));
             case PrivacyCommand privacy -> UserCodec.put(target, privacy);
+            case CredentialCommand credential -> CredentialCodec.put(target, credential);
             case AccountCommand accounts -> AccountEndCodec.put(target, accounts);
             case SeatCommand.ReserveAny any -> target.setReserveAny(WishCodec.encode(any));
             case DrawCommand draw -> WishCodec.put(target, draw);
@@ -105,9 +107,11 @@ final class CommandEncoder {
                 target.setSignOut(SetPassword.newBuilder().setUserId(user.value()));
             case SeatCommand.SetCode code -> target.setSetCode(UserCodec.encode(code));
             case SeatCommand.ImportUsers users -> target.setImportUsers(UserCodec.encode(users));
-            case SeatCommand.SetPassword(UserId user, String hash) ->
-                target.setSetPassword(
-                        SetPassword.newBuilder().setUserId(user.value()).setPasswordHash(hash));
+            case SeatCommand.SetPassword(UserId user, String hash, String proof) ->
+                target.setSetPassword(SetPassword.newBuilder()
+                        .setUserId(user.value())
+                        .setPasswordHash(hash)
+                        .setProof(proof));
             case SeatCommand.SetTexts set -> target.setSetTexts(OwnTextCodec.encode(set));
             case SeatCommand.ChangePlace change -> target.setChangePlace(PlaceCodec.encode(change));
             case SeatCommand.SetBookingRules set -> target.setSetBookingRules(PlaceCodec.encode(set));

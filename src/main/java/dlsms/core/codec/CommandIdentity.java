@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.AllocationCommand;
+import dlsms.core.seat.command.CredentialCommand;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.LendingCommand;
@@ -51,7 +52,7 @@ public final class CommandIdentity {
             case SeatCommand.Undo undo -> undo.proof().isPresent();
             case SeatCommand.Move move -> move.proof().isPresent();
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
-            case SeatCommand.ReserveAny _, DrawCommand _ -> false;
+            case SeatCommand.ReserveAny _, DrawCommand _, CredentialCommand _ -> false;
             case SeatCommand.ReserveSeveral _, SeatCommand.ChangeEnd _, SeatCommand.StepAway _ -> false;
             case SeatCommand.End _, SeatCommand.Cancel _, ImportReservations _, PartyCommand _ -> false;
             case SeatCommand.JoinWaitlist _, SeatCommand.LeaveWaitlist _, SeatCommand.Notify _ -> false;
@@ -93,7 +94,7 @@ public final class CommandIdentity {
             target.getRegisterBuilder().clearPasswordHash();
         }
         if (target.hasSetPassword()) {
-            target.getSetPasswordBuilder().clearPasswordHash();
+            target.getSetPasswordBuilder().clearPasswordHash().clearProof();
         }
         if (target.hasReserve()) {
             target.getReserveBuilder().clearLate();

@@ -9,6 +9,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.Webhook;
 import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.CredentialCommand;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.ImportReservations;
 import dlsms.core.seat.command.LendingCommand;
@@ -114,7 +115,8 @@ final class CommandTexts {
             case SeatCommand.End(ReservationId id) -> "end reservation " + id;
             case SeatCommand.ChangeSeat change ->
                 "change seat " + change.seat() + ": " + line(ChangeTexts.of(change.change()));
-            case SeatCommand.SetPassword(UserId user, String hidden) -> "set the password of user " + user;
+            case SeatCommand.SetPassword set -> "set the password of user " + set.user();
+            case CredentialCommand credential -> CredentialCodec.describe(credential);
             case SeatCommand.EraseUser(UserId user) -> "erase user " + user;
             case SeatCommand.OwnMessages own -> describe(own);
             case NamesCommand names -> NamesCodec.describe(names);

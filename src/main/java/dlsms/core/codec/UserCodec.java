@@ -1,6 +1,7 @@
 package dlsms.core.codec;
 
 import dlsms.core.seat.AccountAccess;
+import dlsms.core.seat.AccountSecurity;
 import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.EndedSessions;
 import dlsms.core.seat.ProfileField;
@@ -31,7 +32,6 @@ import dlsms.wire.command.Register;
 import dlsms.wire.command.SetCode;
 import dlsms.wire.command.SetTerms;
 import dlsms.wire.command.UserRecord;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -96,7 +96,11 @@ public final class UserCodec {
         standing.code()
                 .ifPresent(code -> record.setCode(dlsms.wire.command.OneTimeCode.newBuilder()
                         .setHash(code.hash())
-                        .setUntil(Micros.of(code.until()))));
+                        .setUntil(Micros.of(code.until()))
+                        .setByFullStaff(code.byFullStaff())));
+        if (!standing.access().security().equals(AccountSecurity.NONE)) {
+            record.setSecurity(CredentialCodec.encode(standing.access().security()));
+        }
         return record.build();
     }
 
@@ -109,7 +113,8 @@ public final class UserCodec {
                 ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
                 Optional.of(standing.getCode())
                         .filter(any -> standing.hasCode())
-                        .map(code -> new OneTimeCode(code.getHash(), Micros.toInstant(code.getUntil()))),
+                        .map(code -> new OneTimeCode(
+                                code.getHash(), Micros.toInstant(code.getUntil()), code.getByFullStaff())),
                 ValueCodec.optional(standing.hasSignedOut(), standing.getSignedOut()),
                 new AccountAccess(
                         standing.hasAssignment()
@@ -124,7 +129,8 @@ public final class UserCodec {
                                 .toList()),
                         ValueCodec.optional(standing.getTermsVersion() > 0, standing.getTermsAccepted())
                                 .map(time -> new TermsOfUse.Acceptance(standing.getTermsVersion(), time)),
-                        standing.getEmailUntrusted()),
+                        standing.getEmailUntrusted(),
+                        standing.hasSecurity() ? CredentialCodec.decode(standing.getSecurity()) : AccountSecurity.NONE),
                 HistoryCodec.read(standing),
                 standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
                 standing.getSubscriptionsList().stream()
@@ -286,7 +292,10 @@ public final class UserCodec {
     }
 
     static SeatCommand decode(EndSession command) {
-        return new PrivacyCommand.EndSession(new UserId(command.getUserId()), Micros.toInstant(command.getSignIn()));
+        return new PrivacyCommand.EndSession(
+                new UserId(command.getUserId()),
+                Micros.toInstant(command.getSignIn()),
+                ValueCodec.optional(command.hasUntil(), command.getUntil()));
     }
 
     static Command.Builder put(Command.Builder target, PrivacyCommand command) {
@@ -297,9 +306,12 @@ public final class UserCodec {
             case PrivacyCommand.AcceptTerms(int version) -> target.setAcceptTerms(version);
             case PrivacyCommand.RenewCalendar(UserId user) ->
                 target.setRenewCalendar(AccountList.newBuilder().addUserIds(user.value()));
-            case PrivacyCommand.EndSession(UserId user, Instant signIn) ->
-                target.setEndSession(
-                        EndSession.newBuilder().setUserId(user.value()).setSignIn(Micros.of(signIn)));
+            case PrivacyCommand.EndSession end -> {
+                var encoded =
+                        EndSession.newBuilder().setUserId(end.user().value()).setSignIn(Micros.of(end.signIn()));
+                end.until().map(Micros::of).ifPresent(encoded::setUntil);
+                yield target.setEndSession(encoded);
+            }
             case PrivacyCommand.NoteExport(Optional<UserId> user, String table) ->
                 target.setNoteExport(AccountList.newBuilder()
                         .setTable(table)

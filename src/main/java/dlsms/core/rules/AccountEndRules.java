@@ -83,7 +83,10 @@ final class AccountEndRules {
 
     private static SeatEvent used(RuleContext context, User user) {
         Cause cause = user.life().ends().isPresent() ? Cause.ACCOUNT_KEPT : Cause.ACCOUNT_USED;
-        return SeatEvent.Changed.updated(cause, user, user.with(AccountLife.usedAt(context.now())));
+        return SeatEvent.Changed.updated(
+                cause,
+                user,
+                CredentialRules.withSessionsEnded(context, user, user.with(AccountLife.usedAt(context.now()))));
     }
 
     private static SeatEvent announced(RuleContext context, User user, Duration left, boolean byStaff) {

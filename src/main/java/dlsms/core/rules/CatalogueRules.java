@@ -16,7 +16,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.UserId;
 import java.util.Optional;
 
-/** Rules for initializing the cluster, adding users and seats, setting passwords, and the operator's no-op command. */
+/** Rules for initializing the cluster, adding users and seats, and the operator's no-op command. */
 final class CatalogueRules {
 
     private static final String NO_OPERATION = "noop";
@@ -77,21 +77,6 @@ final class CatalogueRules {
                 "",
                 SeatDetails.USUAL);
         return Decision.of(new Outcome.SeatAdded(seat), SeatEvent.Changed.added(Cause.SEAT_ADDED, seat));
-    }
-
-    /**
-     * Sets the actor's own password, or any password if the actor is staff. The caller has verified the old password.
-     */
-    Decision setPassword(RuleContext context, SeatCommand.SetPassword command) {
-        if (!context.actor().mayActFor(command.user())) {
-            return Decision.of(Refusal.NOT_ALLOWED.rejected());
-        }
-        return UserRules.changed(
-                context,
-                command.user(),
-                Cause.PASSWORD_SET,
-                // End all sessions, because somebody else who knew the old password may be signed in.
-                user -> context.signedOut(user.withPassword(command.passwordHash())));
     }
 
     Decision operation(RuleContext context, SeatCommand.Operation command) {

@@ -1,11 +1,8 @@
 package dlsms.core.rules;
 
-import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.command.SeatCommand;
-import dlsms.core.seat.value.OneTimeCode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -42,18 +39,5 @@ final class ImportRules {
             }
         }
         return Optional.empty();
-    }
-
-    static Decision setCode(RuleContext context, SeatCommand.SetCode command) {
-        OneTimeCode code = code(context, command.codeHash(), command.days());
-        return UserRules.changed(
-                context,
-                command.user(),
-                Cause.CODE_SET,
-                before -> before.with(before.standing().with(Optional.of(code))));
-    }
-
-    static OneTimeCode code(RuleContext context, String hash, int days) {
-        return new OneTimeCode(hash, context.now().plus(Duration.ofDays(days)));
     }
 }

@@ -17,6 +17,7 @@ import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -84,7 +85,7 @@ final class LinkRules {
      * somebody else might.
      */
     private static User withoutPassword(RuleContext context, User user) {
-        return user.passwordHash().isEmpty() ? user : context.signedOut(user.withPassword(""));
+        return user.passwordHash().isEmpty() ? user : CredentialRules.withoutPassword(context, user);
     }
 
     /** Links the identity, and removes the one-time code, which is no longer needed. */
@@ -103,7 +104,21 @@ final class LinkRules {
                         .filter(any -> user.passwordHash().isEmpty()))
                 .role(command.told().role().filter(next -> mayHave(state, user, next)))
                 .studentId(studentId);
-        return UserRules.applied(context, change, user);
+        // The university vouches for the person if it confirms the ID, or gives the role itself.
+        boolean isConfirmed = TypedText.same(studentId.orElse(user.studentId()), command.studentId())
+                || change.role().filter(role -> role != Role.STUDENT).isPresent();
+        return UserRules.applied(context, change, isConfirmed ? confirmed(context, user, command.identity()) : user);
+    }
+
+    /** After an administrator has changed the ID, only the identity that confirms the new one stays linked. */
+    private static User confirmed(RuleContext context, User user, ExternalIdentity identity) {
+        List<ExternalIdentity> linked = user.standing().identities();
+        User next = user.with(user.security().withRenamedByAdministrator(false));
+        if (!user.security().renamedByAdministrator() || linked.stream().allMatch(identity::equals)) {
+            return next;
+        }
+        User unlinked = context.signedOut(UserChange.NONE.unlinked().of(next));
+        return linked.contains(identity) ? unlinked.with(unlinked.standing().with(identity)) : unlinked;
     }
 
     /**

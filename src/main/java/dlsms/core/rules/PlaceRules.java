@@ -1,10 +1,12 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.PlaceTable;
 import dlsms.core.seat.value.Behaviour;
@@ -25,6 +27,31 @@ final class PlaceRules {
     }
 
     static Decision change(RuleContext context, Cause cause, PlaceDetails.Change change, Scope scope) {
+        Decision decision = changed(context, cause, change, scope);
+        return context.has(Behaviour.AUDITED_LIBRARY_DETAILS)
+                        && !change.library().isEmpty()
+                ? audited(decision)
+                : decision;
+    }
+
+    /** Marks the library's details as audited. Older values get an event of their own, so that the log has them too. */
+    private static Decision audited(Decision decision) {
+        if (!(decision.outcome() instanceof Outcome.Changed(PlaceDetails unmarked))
+                || unmarked.isAudited()
+                || decision.events().isEmpty()) {
+            return decision;
+        }
+        var event = (SeatEvent.Changed) decision.events().getFirst();
+        Optional<PlaceDetails> before = event.before().map(PlaceDetails.class::cast);
+        Optional<PlaceDetails> older =
+                before.filter(old -> !old.library().isEmpty()).map(PlaceDetails::audited);
+        return Decision.set(event.cause(), older.or(() -> before), unmarked.audited(), false)
+                .after(older.stream()
+                        .<SeatEvent>map(marked -> SeatEvent.Changed.updated(Cause.PLACE_CHANGED, before.get(), marked))
+                        .toList());
+    }
+
+    private static Decision changed(RuleContext context, Cause cause, PlaceDetails.Change change, Scope scope) {
         PlaceTable<PlaceDetails> details = context.state().places().details();
         Optional<PlaceDetails> before = details.get(scope);
         return details.numberFor(scope)

@@ -1,9 +1,11 @@
 package dlsms.core.rules;
 
 import dlsms.core.seat.AccountAccess;
+import dlsms.core.seat.AccountSecurity;
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Refusal;
+import dlsms.core.seat.RevokedSessions;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.value.UserId;
@@ -22,9 +24,14 @@ final class PrivacyRules {
             case PrivacyCommand.RenewCalendar(UserId user) ->
                 changeAccess(
                         context, user, Cause.CALENDAR_RENEWED, access -> access.withRenewedCalendar(context.now()));
-            case PrivacyCommand.EndSession(UserId user, Instant signIn) ->
+            case PrivacyCommand.EndSession end ->
                 changeAccess(
-                        context, user, Cause.SESSION_ENDED, access -> access.withEndedSession(signIn, context.now()));
+                        context,
+                        end.user(),
+                        end.until().isPresent() && context.actor().user().equals(end.user())
+                                ? Cause.OWN_SESSION_ENDED
+                                : Cause.SESSION_ENDED,
+                        access -> ended(access, end, context.now()));
             case PrivacyCommand.NoteExport export ->
                 export.user()
                         .map(id -> UserRules.changed(context, id, Cause.DATA_EXPORTED, same -> same))
@@ -32,6 +39,14 @@ final class PrivacyRules {
                                 new Outcome.Done(),
                                 new SeatEvent.OperationExecuted("export of " + export.subject(), "")));
         };
+    }
+
+    private static AccountAccess ended(AccountAccess access, PrivacyCommand.EndSession end, Instant now) {
+        AccountSecurity security = access.security();
+        return end.until()
+                .map(until -> access.with(
+                        security.with(security.revoked().with(new RevokedSessions.Session(end.signIn(), until), now))))
+                .orElseGet(() -> access.withEndedSession(end.signIn(), now));
     }
 
     private static Decision changeAccess(

@@ -1,6 +1,7 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
+import dlsms.core.seat.AccountStanding;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
@@ -69,7 +70,8 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
 
     /** Returns the user with all sessions ended. */
     User signedOut(User user) {
-        return user.with(user.standing().signedOutAt(now));
+        AccountStanding standing = user.standing();
+        return user.with(has(Behaviour.SESSION_REVOCATION) ? standing.signedOutAgain(now) : standing.signedOutAt(now));
     }
 
     /** Returns the booking rules for a user at a seat. */

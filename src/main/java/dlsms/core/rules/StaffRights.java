@@ -3,6 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.IssuedKey;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
@@ -12,6 +13,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.AccountCommand;
 import dlsms.core.seat.command.AllocationCommand;
+import dlsms.core.seat.command.CredentialCommand;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.ImportLoans;
 import dlsms.core.seat.command.ImportReservations;
@@ -26,6 +28,7 @@ import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.LoanBook;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Rights;
@@ -88,6 +91,12 @@ final class StaffRights {
      * received while the command was on its way to the log.
      */
     private static Rights rights(SeatState state, User user) {
+        if (state.has(Behaviour.CREDENTIAL_ORIGINS)
+                && user.role() == Role.STAFF
+                && OwnIds.isProgram(user.studentId())) {
+            // Its commands are logged without the role only if the key's issuer is blocked or erased.
+            return user.rights().withoutAdministration();
+        }
         return state.has(Behaviour.RIGHTS_FOLLOW_ACCOUNT) ? user.rights() : Rights.of(Role.STUDENT, user.assignment());
     }
 
@@ -114,6 +123,9 @@ final class StaffRights {
         }
         if (command instanceof SeatCommand.ChangeUser change && !isOrdinary(change.change())) {
             return false;
+        }
+        if (command instanceof CredentialCommand.IssueKey key && !key.kind().equals(IssuedKey.API)) {
+            return true; // a device's key doesn't have the rights of its account
         }
         return command instanceof SeatCommand.OfAccount one
                 ? state.user(one.user()).stream().allMatch(StaffRights::isOrdinary)
@@ -168,6 +180,7 @@ final class StaffRights {
             case SeatCommand.SetRetention _, SeatCommand.DropHistory _, NamesCommand _ -> Stream.empty();
             case SeatCommand.Register _, SeatCommand.ChangeUser _, SeatCommand.LinkPerson _ -> Stream.empty();
             case SeatCommand.SetPassword _, SeatCommand.SetCode _, SeatCommand.SignOut _ -> Stream.empty();
+            case CredentialCommand _ -> Stream.empty();
             case SeatCommand.EraseUser _, SeatCommand.ImportUsers _, AccountCommand _ -> Stream.empty();
             case SeatCommand.OwnMessages _, MessagingCommand _, ImportReservations _ -> Stream.empty();
             case PresenceCommand.Arrive _, PresenceCommand.PassGate _ -> Stream.empty();

@@ -55,10 +55,17 @@ final class UserImport {
             if (context.actor().user().equals(before.get().id()) && row.change().isHarsh()) {
                 return Optional.of(Refusal.OWN_ACCOUNT.rejected());
             }
+            Optional<Outcome.Rejected> refused = CredentialRules.refused(context, before.get(), row.change())
+                    .or(() -> cardRefused(before.get(), row.change()));
+            if (refused.isPresent()) {
+                return refused;
+            }
             takeCard(before.get(), row.change());
             User after = UserRules.applied(context, row.change(), before.get());
             if (after.life().endedByStaff()) {
-                after = after.with(after.life().kept()); // The person is on the university's list again.
+                // The person is on the university's list again.
+                after = CredentialRules.withSessionsEnded(
+                        context, after, after.with(after.life().kept()));
             }
             changes.change(Cause.USER_CHANGED, before.get(), after);
             seen.put(key, after);
@@ -70,10 +77,25 @@ final class UserImport {
         if (Capacity.users(state) + changes.added() >= policy.usersMax()) {
             return Optional.of(Refusal.limitReached("usersMax", policy.usersMax()));
         }
-        User user = user(row);
+        User blank = blank(row);
+        Optional<Outcome.Rejected> refused = cardRefused(blank, row.change());
+        if (refused.isPresent()) {
+            return refused;
+        }
+        takeCard(blank, row.change());
+        User user = UserRules.applied(context, row.change(), blank);
         changes.add(Cause.USER_REGISTERED, user);
         seen.put(key, user);
         return Optional.empty();
+    }
+
+    /** Refuses to take a card from an operator or from full staff, whose accounts an administrator may not change. */
+    private Optional<Outcome.Rejected> cardRefused(User user, UserChange change) {
+        boolean isRefused = context.has(Behaviour.CREDENTIAL_ORIGINS)
+                && CredentialRules.isByAdministrator(context)
+                && UserRules.holdersOfNewCard(context, user, change).stream()
+                        .anyMatch(holder -> holder.role() != Role.STUDENT);
+        return isRefused ? Optional.of(Refusal.CARD_TAKEN.rejected()) : Optional.empty();
     }
 
     /** Takes the card that a row gives to the user from whoever had it, because the university's list is decisive. */
@@ -103,14 +125,12 @@ final class UserImport {
         }
     }
 
-    private User user(SeatCommand.UserRow row) {
+    private User blank(SeatCommand.UserRow row) {
         Optional<OneTimeCode> code = Optional.of(row.codeHash())
                 .filter(hash -> !hash.isEmpty())
-                .map(hash -> ImportRules.code(context, hash, codeDays));
+                .map(hash -> CredentialRules.code(context, hash, codeDays));
         String id = TypedText.clean(row.studentId());
         var number = new UserId(context.state().lastIds().user() + 1 + changes.added());
-        var blank = new User(number, id, id, "", Role.STUDENT, context.now(), AccountStanding.NEW.with(code));
-        takeCard(blank, row.change());
-        return UserRules.applied(context, row.change(), blank);
+        return new User(number, id, id, "", Role.STUDENT, context.now(), AccountStanding.NEW.with(code));
     }
 }

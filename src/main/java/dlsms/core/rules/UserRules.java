@@ -56,6 +56,11 @@ final class UserRules {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
         UserChange change = withStoredNames(context, command.change());
+        Optional<Outcome.Rejected> refused =
+                context.state().user(command.user()).flatMap(user -> CredentialRules.refused(context, user, change));
+        if (refused.isPresent()) {
+            return Decision.of(refused.get());
+        }
         if (context.state().user(command.user()).stream()
                 .anyMatch(user -> !holdersOfNewCard(context, user, change).isEmpty())) {
             return Decision.of(Refusal.CARD_TAKEN.rejected());
@@ -86,7 +91,8 @@ final class UserRules {
         AccountAccess access = countedChanges(context, before, after)
                 .withRightsBlocked(withholds)
                 .withEmailUntrusted(before.standing().access().emailUntrusted() && haveSameEmail(before, after));
-        return after.with(after.standing().with(access));
+        return CredentialRules.changed(
+                context, before, after.with(after.standing().with(access)));
     }
 
     private static boolean haveSameEmail(User before, User after) {

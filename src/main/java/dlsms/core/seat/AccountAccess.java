@@ -5,6 +5,7 @@ import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.StableHash;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The access that an account gives beyond its {@code Role}.
@@ -25,21 +26,20 @@ public record AccountAccess(
         int emailChanges,
         EndedSessions endedSessions,
         Optional<TermsOfUse.Acceptance> terms,
-        boolean emailUntrusted) {
+        boolean emailUntrusted,
+        AccountSecurity security) {
 
-    public static final AccountAccess NONE =
-            new AccountAccess(Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE, Optional.empty(), false);
+    public static final AccountAccess NONE = new AccountAccess(
+            Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE, Optional.empty(), false, AccountSecurity.NONE);
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
     public AccountAccess with(Assignment next) {
-        return new AccountAccess(
-                next, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions, terms, emailUntrusted);
+        return changed(copy -> copy.assignment = next);
     }
 
     public AccountAccess withRightsBlocked(boolean next) {
-        return new AccountAccess(
-                assignment, next, calendarRenewals, idChanges, emailChanges, endedSessions, terms, emailUntrusted);
+        return changed(copy -> copy.rightsBlocked = next);
     }
 
     /** Uses the time instead of a count, so that a restored cluster doesn't repeat a value that it has lost. */
@@ -49,49 +49,58 @@ public record AccountAccess(
     }
 
     public AccountAccess withCalendarRenewals(int next) {
-        return new AccountAccess(
-                assignment, rightsBlocked, next, idChanges, emailChanges, endedSessions, terms, emailUntrusted);
+        return changed(copy -> copy.calendarRenewals = next);
     }
 
     public AccountAccess withChangesCounted(boolean ofId, boolean ofEmail) {
-        return new AccountAccess(
-                assignment,
-                rightsBlocked,
-                calendarRenewals,
-                idChanges + (ofId ? 1 : 0),
-                emailChanges + (ofEmail ? 1 : 0),
-                endedSessions,
-                terms,
-                emailUntrusted);
+        return changed(copy -> {
+            copy.idChanges = idChanges + (ofId ? 1 : 0);
+            copy.emailChanges = emailChanges + (ofEmail ? 1 : 0);
+        });
     }
 
     public AccountAccess withEndedSession(Instant signIn, Instant now) {
-        return new AccountAccess(
-                assignment,
-                rightsBlocked,
-                calendarRenewals,
-                idChanges,
-                emailChanges,
-                endedSessions.with(signIn, now),
-                terms,
-                emailUntrusted);
+        return changed(copy -> copy.endedSessions = endedSessions.with(signIn, now));
     }
 
     public AccountAccess with(TermsOfUse.Acceptance next) {
-        return new AccountAccess(
-                assignment,
-                rightsBlocked,
-                calendarRenewals,
-                idChanges,
-                emailChanges,
-                endedSessions,
-                Optional.of(next),
-                emailUntrusted);
+        return changed(copy -> copy.terms = Optional.of(next));
     }
 
     public AccountAccess withEmailUntrusted(boolean next) {
+        return changed(copy -> copy.emailUntrusted = next);
+    }
+
+    public AccountAccess with(AccountSecurity next) {
+        return changed(copy -> copy.security = next);
+    }
+
+    private AccountAccess changed(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
         return new AccountAccess(
-                assignment, rightsBlocked, calendarRenewals, idChanges, emailChanges, endedSessions, terms, next);
+                copy.assignment,
+                copy.rightsBlocked,
+                copy.calendarRenewals,
+                copy.idChanges,
+                copy.emailChanges,
+                copy.endedSessions,
+                copy.terms,
+                copy.emailUntrusted,
+                copy.security);
+    }
+
+    /** A mutable copy, so that each method names only the fields that it changes. */
+    private final class Copy {
+        Assignment assignment = assignment();
+        boolean rightsBlocked = rightsBlocked();
+        int calendarRenewals = calendarRenewals();
+        int idChanges = idChanges();
+        int emailChanges = emailChanges();
+        EndedSessions endedSessions = endedSessions();
+        Optional<TermsOfUse.Acceptance> terms = terms();
+        boolean emailUntrusted = emailUntrusted();
+        AccountSecurity security = security();
     }
 
     /** Hashes only the fields that are set, because older releases must compute the same hash. */
@@ -114,5 +123,6 @@ public record AccountAccess(
         if (emailUntrusted) {
             hash.add("email untrusted");
         }
+        security.hashInto(hash);
     }
 }

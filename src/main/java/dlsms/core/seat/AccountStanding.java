@@ -3,6 +3,7 @@ package dlsms.core.seat;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.OneTimeCode;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -124,10 +125,18 @@ public record AccountStanding(
                 pausedUntil,
                 code,
                 Optional.of(moment),
-                access,
+                access.with(access.security().signedOut()),
                 history,
                 identities,
                 List.of());
+    }
+
+    /** Like {@link #signedOutAt}, but always later than the last sign-out, even if the clock was set back. */
+    public AccountStanding signedOutAgain(Instant now) {
+        return signedOutAt(signedOut
+                .filter(last -> !now.isAfter(last))
+                .map(last -> last.plus(1, ChronoUnit.MICROS))
+                .orElse(now));
     }
 
     public AccountStanding with(AccountAccess next) {

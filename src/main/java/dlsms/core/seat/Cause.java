@@ -249,7 +249,16 @@ public enum Cause {
     /** A draw entry takes no part in a day's draw, because the place is closed or the rules don't allow it. */
     DRAW_SKIPPED,
     /** An entry got no room, because its party already has one for that time. */
-    DRAW_PARTY_WON;
+    DRAW_PARTY_WON,
+    /** The user signed out on one device. */
+    OWN_SESSION_ENDED,
+    /** A program or a device got a key. */
+    ACCESS_KEY_ISSUED,
+    SECOND_FACTOR_ADDED,
+    SECOND_FACTOR_USED,
+    /** Somebody who knows the password entered a wrong code. */
+    SECOND_FACTOR_FAILED,
+    SECOND_FACTOR_REMOVED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String label() {

@@ -22,7 +22,9 @@ public enum LibraryDetail implements NamedField {
     /** This constant and the next two store {@link TermsOfUse}, which have their own command too. */
     TERMS_VERSION(9, "[0-9]+", "a number"),
     TERMS_TEXT(20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
-    TERMS_URL(500, LibraryDetail.LINK, "an address such as https://library.example.org/terms");
+    TERMS_URL(500, LibraryDetail.LINK, "an address such as https://library.example.org/terms"),
+    /** Set from level 4 on. The audit log shows the details only with it, so that older rows keep their seals. */
+    AUDITED(1, "1", "1");
 
     /**
      * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
@@ -53,7 +55,7 @@ public enum LibraryDetail implements NamedField {
     /** Returns the publicly visible details. */
     public static LibraryDetail[] shown() {
         return Stream.of(values())
-                .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE)
+                .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE && each != AUDITED)
                 .filter(each -> each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL)
                 .toArray(LibraryDetail[]::new);
     }

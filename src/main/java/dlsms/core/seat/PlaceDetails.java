@@ -76,6 +76,17 @@ public record PlaceDetails(
         return screensOff.filter(off -> off.until().isEmpty()).map(ScreensOff::since);
     }
 
+    /** Returns whether the audit log shows the library-wide details. */
+    public boolean isAudited() {
+        return library.containsKey(LibraryDetail.AUDITED);
+    }
+
+    public PlaceDetails audited() {
+        var marked = new TreeMap<>(library);
+        marked.put(LibraryDetail.AUDITED, "1");
+        return new PlaceDetails(number, scope, name, floor, contact, plan, marked, screensOff, localNames);
+    }
+
     public PlaceDetails with(ScreensOff off) {
         return new PlaceDetails(number, scope, name, floor, contact, plan, library, Optional.of(off), localNames);
     }

@@ -281,7 +281,24 @@ public enum Refusal {
     /** A capacity limit has been reached. Reports the limit's name in {@link Policy} and its value. */
     LIMIT_REACHED(Kind.EXHAUSTED, "Limit reached: %s is %s"),
     /** The rules leave no time at which a seat can be reserved. */
-    ONLY_SITTING_DOWN(Kind.PRECONDITION, "Seats can't be reserved here: sit down at a free one");
+    ONLY_SITTING_DOWN(Kind.PRECONDITION, "Seats can't be reserved here: sit down at a free one"),
+    /** A new ID would turn a person's account into that of a program or a screen, or the reverse. */
+    ACCOUNT_KIND_FIXED(Kind.PRECONDITION, "Programs have keys and people have passwords; an account can't be both"),
+    SECOND_FACTOR_NEEDED(Kind.PERMISSION, "Also send the code from the authenticator app"),
+    SECOND_FACTOR_WRONG(Kind.PERMISSION, "The code from the authenticator app is wrong, or was already used"),
+    /** Reports when the next code will be checked. */
+    SECOND_FACTOR_LOCKED(Kind.PERMISSION, "Too many wrong codes from the authenticator app"),
+    /** A strict installation requires a second factor of staff who have a local password. */
+    SECOND_FACTOR_MISSING(Kind.PERMISSION, "Staff must set up an authenticator app before they sign in"),
+    SECOND_FACTOR_EXISTS(Kind.EXISTS, "The account already has an authenticator app"),
+    NO_LOCAL_PASSWORD(Kind.PRECONDITION, "The account has no password of the library"),
+    /** A strict installation requires a recent sign-in for this call. */
+    SIGN_IN_AGAIN(Kind.PERMISSION, "Sign in again, and repeat the call"),
+    /** The password doesn't meet the requirements of a strict installation. Reports the minimum length. */
+    PASSWORD_TOO_WEAK(
+            Kind.INVALID,
+            "The password must have %s characters or more, and must not be easy to guess",
+            "passwordCharsMin");
 
     private final Kind kind;
     private final String text;

@@ -71,6 +71,14 @@ public record User(
         return with(standing.with(standing.history().with(next)));
     }
 
+    public AccountSecurity security() {
+        return standing.access().security();
+    }
+
+    public User with(AccountSecurity next) {
+        return with(standing.with(standing.access().with(next)));
+    }
+
     public User with(AccountHistory next) {
         return with(standing.with(next));
     }

@@ -2,6 +2,7 @@ package dlsms.core.statemachine;
 
 import dlsms.core.seat.EndedSessions;
 import dlsms.core.seat.MessageChoices;
+import dlsms.core.seat.RevokedSessions;
 import dlsms.core.seat.SeatEvent.Changed;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.OwnIds;
@@ -31,6 +32,10 @@ public final class UserRoles {
     private volatile Map<Integer, Instant> signedOut = new ConcurrentHashMap<>();
     private volatile Map<Integer, EndedSessions> endedSessions = new ConcurrentHashMap<>();
 
+    private volatile Map<Integer, RevokedSessions> revoked = new ConcurrentHashMap<>();
+
+    private volatile Set<Integer> blockedOrErased = ConcurrentHashMap.newKeySet();
+
     /** The privileged users who sign in with a password. */
     private volatile Set<Integer> withPassword = Set.of();
 
@@ -44,16 +49,23 @@ public final class UserRoles {
         var known = new HashMap<Integer, Rights>();
         var out = new ConcurrentHashMap<Integer, Instant>();
         var ended = new ConcurrentHashMap<Integer, EndedSessions>();
+        var revokedNow = new ConcurrentHashMap<Integer, RevokedSessions>();
         for (User user : users) {
             if (!user.rights().isNone()) {
                 known.put(user.number(), user.rights());
             }
             user.standing().signedOut().ifPresent(moment -> out.put(user.number(), moment));
             ended.compute(user.number(), (_, _) -> endedOrNull(user));
+            revokedNow.compute(user.number(), (_, _) -> revokedOrNull(user));
         }
         roles = known;
         signedOut = out;
         endedSessions = ended;
+        revoked = revokedNow;
+        blockedOrErased = users.stream()
+                .filter(UserRoles::isBlockedOrErased)
+                .map(User::number)
+                .collect(Collectors.toCollection(ConcurrentHashMap::newKeySet));
         withPassword = numbers(users, User::isStaffWithPassword);
         hearOfOwn = numbers(users, UserRoles::hearsOfOwn);
         staff = numbers(users, UserRoles::isStaffPerson);
@@ -72,28 +84,40 @@ public final class UserRoles {
         return ended.signIns().isEmpty() ? null : ended;
     }
 
+    private static RevokedSessions revokedOrNull(User user) {
+        RevokedSessions sessions = user.security().revoked();
+        return sessions.equals(RevokedSessions.NONE) ? null : sessions;
+    }
+
     private static boolean hearsOfOwn(User user) {
         return !MessageChoices.of(user, MessageChoices.Group.RESERVATIONS).isEmpty();
     }
 
     void happens(Changed change) {
         if (change.record() instanceof User user) {
-            Rights rights = change.after().isPresent() ? user.rights() : Rights.NONE;
+            boolean isThere = change.after().isPresent();
+            // Publish the sign-out first, so that no thread sees the new rights with the old sessions.
+            if (isThere) {
+                user.standing().signedOut().ifPresent(moment -> signedOut.put(user.number(), moment));
+            } else {
+                signedOut.remove(user.number());
+            }
+            endedSessions.compute(user.number(), (_, _) -> isThere ? endedOrNull(user) : null);
+            revoked.compute(user.number(), (_, _) -> isThere ? revokedOrNull(user) : null);
+            withPassword = changed(withPassword, user, isThere && user.isStaffWithPassword());
+            if (isThere && isBlockedOrErased(user)) {
+                blockedOrErased.add(user.number());
+            } else {
+                blockedOrErased.remove(user.number());
+            }
+            hearOfOwn = changed(hearOfOwn, user, isThere && hearsOfOwn(user));
+            staff = changed(staff, user, isThere && isStaffPerson(user));
+            Rights rights = isThere ? user.rights() : Rights.NONE;
             if (!rights.equals(of(user.id()))) {
                 var changed = new HashMap<>(roles);
                 changed.put(user.number(), rights);
                 changed.remove(user.number(), Rights.NONE);
                 roles = changed;
-            }
-            boolean isThere = change.after().isPresent();
-            withPassword = changed(withPassword, user, isThere && user.isStaffWithPassword());
-            hearOfOwn = changed(hearOfOwn, user, isThere && hearsOfOwn(user));
-            staff = changed(staff, user, isThere && isStaffPerson(user));
-            endedSessions.compute(user.number(), (_, _) -> isThere ? endedOrNull(user) : null);
-            if (isThere) {
-                user.standing().signedOut().ifPresent(moment -> signedOut.put(user.number(), moment));
-            } else {
-                signedOut.remove(user.number());
             }
         }
     }
@@ -122,6 +146,18 @@ public final class UserRoles {
     /** Returns whether the user wants messages that confirm their own reservations. */
     public boolean hearsOfOwn(UserId user) {
         return hearOfOwn.contains(user.value());
+    }
+
+    public boolean isBlockedOrErased(UserId user) {
+        return blockedOrErased.contains(user.value());
+    }
+
+    private static boolean isBlockedOrErased(User user) {
+        return user.standing().blocked() || user.isErased();
+    }
+
+    public RevokedSessions revokedSessions(UserId user) {
+        return revoked.getOrDefault(user.value(), RevokedSessions.NONE);
     }
 
     public EndedSessions endedSessions(UserId user) {

@@ -2,7 +2,9 @@ package dlsms.core.storage;
 
 import dlsms.core.codec.UserCodec;
 import dlsms.core.seat.AccountAccess;
+import dlsms.core.seat.AccountSecurity;
 import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.SecondFactor;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OwnIds;
@@ -91,7 +93,7 @@ final class KeyWithdrawals {
     }
 
     private AccountStanding withoutKeys(User user) {
-        return user.standing().signedOutAt(now).with(Optional.empty());
+        return user.standing().signedOutAgain(now).with(Optional.empty());
     }
 
     /** Returns whether a key lost access in a way that can't be copied to the restored account. */
@@ -105,11 +107,12 @@ final class KeyWithdrawals {
 
     // Keys are bound to the exact time of the last sign-out, so copying it also keeps their replacements valid.
     private AccountStanding limitedTo(AccountStanding standing, AccountStanding later) {
-        return later.signedOut()
+        AccountStanding signedOut = later.signedOut()
                 .filter(time -> standing.signedOut().stream().allMatch(time::isAfter))
                 .map(standing::signedOutAt)
-                .orElse(standing)
-                .with(limitedTo(standing.access(), later.access()))
+                .orElse(standing);
+        return signedOut
+                .with(limitedTo(signedOut.access(), later.access()))
                 .with(standing.code().filter(code -> later.code().equals(standing.code())))
                 .withSubscriptions(standing.subscriptions().stream()
                         .filter(each -> later.subscriptions().stream()
@@ -126,7 +129,23 @@ final class KeyWithdrawals {
         for (Instant signIn : later.endedSessions().signIns()) {
             limited = limited.withEndedSession(signIn, now);
         }
-        return limited;
+        return has(Behaviour.SESSION_REVOCATION)
+                ? limited.with(limitedTo(access.security(), later.security()))
+                : limited;
+    }
+
+    /** Keeps the sessions ended, the codes used and the keys listed that the newer state knows. */
+    private AccountSecurity limitedTo(AccountSecurity security, AccountSecurity later) {
+        boolean hasNewKeys = !security.keys().containsAll(later.keys());
+        return security.with(security.revoked().and(later.revoked(), now))
+                .withKeys(Stream.concat(security.keys().stream(), later.keys().stream())
+                        .distinct()
+                        .toList())
+                .withKnownToAdministrator(security.knownToAdministrator() || hasNewKeys && later.knownToAdministrator())
+                .withSecondFactor(security.secondFactor()
+                        .map(factor -> later.secondFactor()
+                                .filter(same -> same.seed().equals(factor.seed()))
+                                .orElse(factor)));
     }
 
     private boolean isWithdrawn(WebhookRecord webhook) {
@@ -141,6 +160,10 @@ final class KeyWithdrawals {
         return user != null
                 && (!user.passwordHash().equals(later.passwordHash())
                         || !user.rights().equals(later.rights())
+                        || !user.security()
+                                .secondFactor()
+                                .map(SecondFactor::seed)
+                                .equals(later.security().secondFactor().map(SecondFactor::seed))
                         || user.standing().blocked() != later.standing().blocked());
     }
 

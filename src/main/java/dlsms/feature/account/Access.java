@@ -5,11 +5,13 @@ import dlsms.integration.auth.CasServer;
 import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.StrictMode;
 import dlsms.integration.auth.Tokens;
 import dlsms.integration.auth.UniversityAccounts;
 import dlsms.integration.ldap.UniversityDirectory;
 import dlsms.service.CallGuard;
 import dlsms.service.Gateway;
+import dlsms.service.OwnerMails;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,13 +27,15 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
      * @param cas the university's CAS server, if any
      * @param proxy a web server that signs people in, if any
      * @param passwords who may use a password that the library stores
+     * @param isStrict whether the limits of {@link StrictMode} apply
      */
     public record SignIn(
             Optional<UniversityAccounts> university,
             Optional<UniversityDirectory> directory,
             Optional<CasServer> cas,
             Optional<SignInProxy> proxy,
-            PasswordUse passwords) {
+            PasswordUse passwords,
+            boolean isStrict) {
 
         public static final SignIn BY_PASSWORD = new SignIn(Optional.empty(), Optional.empty(), PasswordUse.EVERYBODY);
 
@@ -39,7 +43,12 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
                 Optional<UniversityAccounts> university,
                 Optional<UniversityDirectory> directory,
                 PasswordUse passwords) {
-            this(university, directory, Optional.empty(), Optional.empty(), passwords);
+            this(university, directory, Optional.empty(), Optional.empty(), passwords, false);
+        }
+
+        /** Returns whether any service of the university signs people in. */
+        boolean hasUniversity() {
+            return directory.isPresent() || !universityPages().isEmpty();
         }
 
         /** Returns the paths of the pages that redirect browsers to the university's sign-in services. */
@@ -55,7 +64,7 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
 
     /** Creates an instance that supports only password sign-in. */
     public static Access of(Gateway gateway, Tokens tokens, Passwords passwords, boolean allowUnauthenticated) {
-        return of(gateway, tokens, passwords, SignIn.BY_PASSWORD, allowUnauthenticated);
+        return of(gateway, tokens, passwords, SignIn.BY_PASSWORD, OwnerMails.NONE, allowUnauthenticated);
     }
 
     /**
@@ -63,11 +72,17 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
      *     system
      */
     public static Access of(
-            Gateway gateway, Tokens tokens, Passwords passwords, SignIn signIn, boolean allowUnauthenticated) {
+            Gateway gateway,
+            Tokens tokens,
+            Passwords passwords,
+            SignIn signIn,
+            OwnerMails mails,
+            boolean allowUnauthenticated) {
         var attempts = new AttemptLimiter(System::nanoTime);
-        var accounts = new Accounts(gateway, passwords);
-        var guard = new CallGuard(gateway, tokens, attempts, allowUnauthenticated);
-        var logIns = new LogIns(accounts, passwords, attempts, tokens, guard.sessions(), signIn);
+        var accounts = new Accounts(gateway, passwords, mails, signIn.isStrict());
+        var guard = new CallGuard(gateway, tokens, attempts, allowUnauthenticated, signIn.isStrict());
+        var secondFactors = new SecondFactors(gateway, mails, signIn.isStrict());
+        var logIns = new LogIns(accounts, secondFactors, passwords, attempts, tokens, guard.sessions(), signIn);
         return new Access(guard, logIns, accounts, tokens, attempts);
     }
 }

@@ -10,6 +10,10 @@ import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.StaffRole;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.QrCodes;
+import dlsms.integration.auth.StrictMode;
+import dlsms.service.Call;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.Sessions;
 import dlsms.service.grpc.CallContext;
@@ -19,6 +23,7 @@ import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.ApiKey;
+import dlsms.wire.v1.BeginSecondFactorRequest;
 import dlsms.wire.v1.Branches;
 import dlsms.wire.v1.CreateApiKeyRequest;
 import dlsms.wire.v1.CreateCodeRequest;
@@ -34,7 +39,9 @@ import dlsms.wire.v1.ListUsersResponse;
 import dlsms.wire.v1.OneTimeCode;
 import dlsms.wire.v1.RedeemCodeRequest;
 import dlsms.wire.v1.RegisterRequest;
+import dlsms.wire.v1.RemoveSecondFactorRequest;
 import dlsms.wire.v1.RequestPasswordResetRequest;
+import dlsms.wire.v1.SecondFactorSetup;
 import dlsms.wire.v1.Session;
 import dlsms.wire.v1.SetPasswordRequest;
 import dlsms.wire.v1.SignInWays;
@@ -80,9 +87,18 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 to,
                 incoming -> request.getIdToken().isEmpty()
                         ? logIns.logIn(
-                                incoming.read(), incoming.origin(), request.getStudentId(), request.getPassword())
+                                incoming.read(),
+                                incoming.origin(),
+                                request.getStudentId(),
+                                request.getPassword(),
+                                new SecondFactors.Entered(
+                                        request.getSecondFactorCode(), request.getSecondFactorSetupId()))
                         : logIns.logInAtUniversity(
-                                incoming.read(), incoming.origin(), request.getIdToken(), request.getPassword()),
+                                incoming.read(),
+                                incoming.origin(),
+                                request.getIdToken(),
+                                request.getPassword(),
+                                request.getSecondFactorCode()),
                 known -> session(known, request.getStaySignedIn()));
     }
 
@@ -90,7 +106,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void getSignInWays(GetSignInWaysRequest request, StreamObserver<SignInWays> to) {
         PasswordUse passwords = logIns.signInMethods().passwords();
         List<String> universityPages = logIns.signInMethods().universityPages();
-        to.onNext(SignInWays.newBuilder()
+        var ways = SignInWays.newBuilder()
                 .setUniversity(!universityPages.isEmpty())
                 .addAllUniversityPages(universityPages)
                 .setDirectory(logIns.signInMethods().directory().isPresent())
@@ -98,8 +114,11 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .setRegistration(passwords == PasswordUse.EVERYBODY)
                 .setStaySignedInDays(sessions.stayDays())
                 .setPasswordReset(resets.unavailable().isEmpty())
-                .setNeedsFirstAccount(accounts.lacksStaff())
-                .build());
+                .setNeedsFirstAccount(accounts.lacksStaff());
+        if (logIns.signInMethods().isStrict()) {
+            ways.setStrict(true);
+        }
+        to.onNext(ways.build());
         to.onCompleted();
     }
 
@@ -120,6 +139,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
             if (valid.staysSignedIn()) {
                 session.setStaySignedIn(true);
             }
+            if (valid.origin().endsWhenIdle()) {
+                session.setIdleMinutes((int) StrictMode.IDLE_MAX.toMinutes());
+            }
         });
         return session.build();
     }
@@ -134,21 +156,77 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         return self.value() == 0
                 ? CompletableFuture.completedFuture(Result.ok(Session.getDefaultInstance()))
                 : accounts.get(incoming.read(), self)
-                        .thenApply(result -> result.map(
-                                user -> Session.newBuilder().setUser(user(user)).build()));
+                        .thenApply(result -> result.map(user -> {
+                            var session = Session.newBuilder().setUser(user(user));
+                            if (incoming.recentSignIn().isRefusal()) {
+                                session.setNeedsRecentSignIn(true);
+                            }
+                            return session.build();
+                        }));
     }
 
-    // Does nothing, because a token stays valid until it expires. The HTTP port deletes the browser's cookie.
+    // The HTTP port deletes the browser's cookie, so the call succeeds even if the cluster doesn't answer.
     @Override
     public void deleteSession(DeleteSessionRequest request, StreamObserver<Empty> to) {
-        to.onNext(Empty.getDefaultInstance());
-        to.onCompleted();
+        Replies.send(
+                to,
+                incoming -> sessions.signOut(incoming.token()).thenApply(any -> Result.ok(Empty.getDefaultInstance())),
+                empty -> empty);
+    }
+
+    @Override
+    public void beginSecondFactor(BeginSecondFactorRequest request, StreamObserver<SecondFactorSetup> to) {
+        Replies.send(
+                to,
+                incoming -> logIns.beginSecondFactor(
+                        incoming.read(), incoming.origin(), request.getStudentId(), request.getPassword()),
+                setup -> SecondFactorSetup.newBuilder()
+                        .setSetupId(setup.seed())
+                        .setSecret(setup.secret())
+                        .setUri(setup.uri())
+                        .setQrCode(QrCodes.svg(setup.uri()))
+                        .build());
+    }
+
+    @Override
+    public void removeSecondFactor(RemoveSecondFactorRequest request, StreamObserver<User> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        user -> removeSecondFactor(incoming, user, request.getSecondFactorCode())),
+                message -> message);
+    }
+
+    /** Operators may not read accounts, so they get no personal details. */
+    private CompletableFuture<Result<User>> removeSecondFactor(CallContext incoming, UserId id, String code) {
+        boolean mayRead = incoming.actor().user().equals(id) || incoming.actor().staff();
+        return recentForOthers(incoming, id)
+                .then(recent -> logIns.removeSecondFactor(incoming.call(""), id, code))
+                .thenApply(result -> result.map(user -> mayRead
+                        ? user(user)
+                        : User.newBuilder()
+                                .setId(id.value())
+                                .setRole(role(user.role()))
+                                .setCreateTime(Convert.timestamp(user.created()))
+                                .build()));
+    }
+
+    /** Users prove who they are in the same call when they change their own credentials. */
+    private static Result<Inputs.Success> recentForOthers(CallContext incoming, UserId user) {
+        return incoming.actor().user().equals(user) || incoming.actor().rights().isNone()
+                ? Inputs.check()
+                : incoming.recentSignIn();
     }
 
     @Override
     public void createUser(CreateUserRequest request, StreamObserver<User> to) {
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
-        Replies.send(to, incoming -> accounts.addStaff(incoming.call(""), registration), AccountApi::user);
+        Replies.send(
+                to,
+                incoming -> incoming.recentSignIn().then(recent -> accounts.addStaff(incoming.call(""), registration)),
+                AccountApi::user);
     }
 
     @Override
@@ -165,11 +243,21 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                                 incoming.read(),
                                 request.getUser(),
                                 user -> assignment(incoming, user, changed)
-                                        .thenCompose(given -> given.then(assignment -> accounts.change(
-                                                incoming.resolving(request).because(request.getReason()),
-                                                user,
-                                                change(changed, assignment)))))),
+                                        .thenCompose(given -> given.then(assignment ->
+                                                change(incoming, request, user, change(changed, assignment)))))),
                 AccountApi::user);
+    }
+
+    private CompletableFuture<Result<dlsms.core.seat.User>> change(
+            CallContext incoming, UpdateUserRequest request, UserId user, UserChange change) {
+        Call call = incoming.resolving(request).because(request.getReason());
+        Result<Inputs.Success> recent = incoming.recentSignIn();
+        if (!recent.isRefusal()) {
+            return accounts.change(call, user, change);
+        }
+        return accounts.get(incoming.read(), user)
+                .thenCompose(result -> result.flatMap(before -> change.changesAccess(before) ? recent : Inputs.check())
+                        .then(allowed -> accounts.change(call, user, change)));
     }
 
     /** Returns the requested assignment. A client that knows only branches must not promote anybody by accident. */
@@ -211,12 +299,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> logIns.setPassword(
-                                incoming.call(""),
-                                incoming.origin(),
-                                user,
-                                request.getOldPassword(),
-                                request.getPassword())),
+                        user -> recentForOthers(incoming, user)
+                                .then(recent -> logIns.setPassword(
+                                        incoming.call(""),
+                                        incoming.origin(),
+                                        incoming.token(),
+                                        user,
+                                        request.getOldPassword(),
+                                        request.getPassword()))),
                 AccountApi::user);
     }
 
@@ -245,7 +335,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         Replies.send(
                 to,
                 incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> accounts.createCode(incoming.call(""), user)),
+                        incoming.read(),
+                        request.getUser(),
+                        user -> incoming.recentSignIn().then(recent -> accounts.createCode(incoming.call(""), user))),
                 made -> OneTimeCode.newBuilder()
                         .setCode(made.code())
                         .setExpireTime(Convert.timestamp(made.until()))
@@ -259,7 +351,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 Optional.of(assignment(request.getStaffOf(), StaffRole.MANAGER)).filter(any -> request.hasStaffOf());
         Replies.send(
                 to,
-                incoming -> keys.create(incoming.call(""), request.getName(), role, assignment, request.getDays()),
+                incoming -> incoming.recentSignIn()
+                        .then(recent -> keys.create(
+                                incoming.call(""),
+                                incoming.person(),
+                                request.getName(),
+                                role,
+                                assignment,
+                                request.getDays())),
                 made -> ApiKey.newBuilder()
                         .setUser(user(made.user()))
                         .setToken(made.token())
@@ -284,7 +383,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                         incoming.origin(),
                         request.getStudentId(),
                         request.getCode(),
-                        request.getPassword()),
+                        request.getPassword(),
+                        request.getSecondFactorCode()),
                 known -> session(known, request.getStaySignedIn()));
     }
 
@@ -294,16 +394,20 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 to,
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
                         .then(page -> page.afterNumber()
-                                .then(after -> (request.getSharedCards()
-                                                ? accounts.withSharedCard(
-                                                        incoming.read(), new UserId(after), page.size() + 1)
-                                                : accounts.find(
-                                                        incoming.read(),
-                                                        request.getQuery(),
-                                                        new UserId(after),
-                                                        page.size() + 1))
+                                .then(after -> list(incoming.read(), request, new UserId(after), page.size() + 1)
                                         .thenApply(result -> result.map(found -> users(page, found))))),
                 response -> response);
+    }
+
+    private CompletableFuture<Result<List<dlsms.core.seat.User>>> list(
+            Call call, ListUsersRequest request, UserId after, int max) {
+        if (!request.getKeyIssuer().isEmpty()) {
+            return accounts.withUser(
+                    call, request.getKeyIssuer(), issuer -> accounts.withKeyFrom(call, issuer, after, max));
+        }
+        return request.getSharedCards()
+                ? accounts.withSharedCard(call, after, max)
+                : accounts.find(call, request.getQuery(), after, max);
     }
 
     private static ListUsersResponse users(Page page, List<dlsms.core.seat.User> found) {
@@ -335,6 +439,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .forEach(each -> message.addPermissions(each.name().toLowerCase(Locale.ROOT)));
         user.standing().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
         NamedFieldCodec.write(user.standing(), message);
+        user.security().secondFactor().ifPresent(any -> message.setSecondFactor(true));
+        user.security()
+                .keys()
+                .forEach(key -> message.addKeysBuilder()
+                        .setKind(key.kind())
+                        .setIssuerId(key.issuer().value())
+                        .setCreateTime(Convert.timestamp(key.created()))
+                        .setExpireTime(Convert.timestamp(key.until())));
         user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
         user.life().ends().map(Convert::timestamp).ifPresent(message::setEndTime);
         user.standing()

@@ -9,6 +9,7 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.CredentialCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.SeatState;
@@ -19,16 +20,19 @@ import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import dlsms.engine.node.Clock;
 import dlsms.engine.node.Deadline;
 import dlsms.integration.auth.OneTimeCodes;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.ResetCodes;
+import dlsms.integration.auth.StrictMode;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import dlsms.service.OwnerMails;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.util.List;
@@ -37,12 +41,16 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Manages the accounts of students and staff. Thread-safe. */
 public final class Accounts {
 
     private static final Result<Optional<User>> TOO_EARLY =
             Result.failed(new Failure.Unavailable(Failure.Reason.NOT_READY, "the first accounts are being made"));
+
+    private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
 
     private static final String ME = "me";
     private static final String STUDENT = "student:";
@@ -53,9 +61,13 @@ public final class Accounts {
 
     private final Gateway gateway;
     private final Passwords passwords;
+    private final OwnerMails mails;
+    private final boolean isStrict;
     private final AccountSearch search = new AccountSearch();
 
-    Accounts(Gateway gateway, Passwords passwords) {
+    Accounts(Gateway gateway, Passwords passwords, OwnerMails mails, boolean isStrict) {
+        this.mails = mails;
+        this.isStrict = isStrict;
         this.gateway = gateway;
         this.passwords = passwords;
     }
@@ -77,6 +89,18 @@ public final class Accounts {
         boolean early = gateway.readiness().makesAccounts(); // check first: creation may finish after the read
         return gateway.read(call, state -> state.userByStudentId(studentId))
                 .thenApply(result -> result.flatMap(user -> early && user.isEmpty() ? TOO_EARLY : Result.ok(user)));
+    }
+
+    /** Finds the user with a student ID or, if there is none, the only one with that email address. */
+    CompletableFuture<Result<Optional<User>>> byIdOrEmail(Call call, String typed) {
+        return byStudentId(call, typed)
+                .thenCompose(result -> result.then(user -> user.isPresent() || !typed.contains("@")
+                        ? CompletableFuture.completedFuture(result)
+                        : gateway.read(call, state -> state.userWith(ProfileField.EMAIL, typed))));
+    }
+
+    boolean has(Behaviour behaviour) {
+        return gateway.has(behaviour);
     }
 
     /** Checks that the cluster can store the assignment, and returns it with the stored names of its branches. */
@@ -144,7 +168,7 @@ public final class Accounts {
                                 .map(User::id)
                                 .or(() -> userOfFirstAttempt(call))
                                 .filter(call.actor()::mayAskFor))
-                .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
+                .thenApply(result -> result.flatMap(found -> found.map(id -> Result.ok(logged(call, id)))
                         .orElseGet(() -> !call.actor().rights().isNone()
                                 ? unknown()
                                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())))));
@@ -200,10 +224,24 @@ public final class Accounts {
      */
     public CompletableFuture<Result<User>> lookUp(Call call, String reference) {
         return resolve(call, reference)
-                .thenCompose(result -> result.then(id -> Inputs.check(Inputs.allowedIf(mayBrowse(call)
-                                || reference.startsWith(STUDENT)
-                                || call.actor().user().equals(id)))
-                        .then(valid -> get(call, id))));
+                .thenCompose(result ->
+                        result.then(id -> Inputs.check(Inputs.allowedIf(mayLearnName(call, reference, id)))
+                                .then(valid -> get(call, id))));
+    }
+
+    /** Returns whether the caller may learn whose account a reference names. */
+    public static boolean mayLearnName(Call call, String reference, UserId id) {
+        return mayBrowse(call)
+                || reference.startsWith(STUDENT)
+                || call.actor().user().equals(id);
+    }
+
+    /** Logs that desk staff have found somebody, so that trying one ID after another can be noticed. */
+    private static UserId logged(Call call, UserId found) {
+        if (!mayBrowse(call) && !call.actor().user().equals(found)) {
+            LOG.info("event=person-looked-up user={} by={}", found, call.actor().user());
+        }
+        return found;
     }
 
     private static boolean mayBrowse(Call call) {
@@ -219,13 +257,17 @@ public final class Accounts {
     public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId after, int max) {
         if (!mayBrowse(call)) {
             return gateway.read(
-                    call,
-                    state -> state
-                            .userByStudentId(query)
-                            .or(() -> cardHolder(state, query))
-                            .filter(user -> user.id().compareTo(after) > 0)
-                            .stream()
-                            .toList());
+                            call,
+                            state -> state
+                                    .userByStudentId(query)
+                                    .or(() -> cardHolder(state, query))
+                                    .filter(user -> user.id().compareTo(after) > 0)
+                                    .stream()
+                                    .toList())
+                    .thenApply(result -> result.map(found -> {
+                        found.forEach(user -> logged(call, user.id()));
+                        return found;
+                    }));
         }
         return gateway.read(call, state -> new Candidates(List.copyOf(state.users()), cardHolder(state, query)))
                 .thenCompose(result -> result.then(found -> gateway.runAsync(() -> new Result.Ok<>(
@@ -244,6 +286,41 @@ public final class Accounts {
                 .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
                 .thenCompose(result -> result.then(users -> gateway.runAsync(
                         () -> new Result.Ok<>(AccountSearch.withSharedCard(users, after, max), result.basis()))));
+    }
+
+    /** Returns the programs and devices with a valid key that a person has issued, ordered by number. */
+    public CompletableFuture<Result<List<User>>> withKeyFrom(Call call, UserId issuer, UserId after, int max) {
+        return Inputs.check(Inputs.allowedIf(mayBrowse(call)))
+                .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
+                .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
+                        users.stream()
+                                .filter(user -> user.id().compareTo(after) > 0
+                                        && !user.security().keys().isEmpty())
+                                .filter(user -> user.security().keysAt(gateway.now()).stream()
+                                        .anyMatch(key -> key.issuer().equals(issuer)))
+                                .limit(max)
+                                .toList(),
+                        result.basis()))));
+    }
+
+    /** Records a new key of a program or a device, from level 4 on. */
+    CompletableFuture<Result<User>> recordKey(Call call, User program, String kind, UserId issuer, int days) {
+        return gateway.has(Behaviour.CREDENTIAL_ORIGINS)
+                ? gateway.change(
+                        call.part("key"), new CredentialCommand.IssueKey(program.id(), kind, issuer, days), User.class)
+                : CompletableFuture.completedFuture(Result.ok(program));
+    }
+
+    /** In a strict installation, refuses a password that is short or easy to guess. */
+    CompletableFuture<Result<Inputs.Success>> checkStrength(String password, String studentId) {
+        Result<Inputs.Success> valid = Inputs.check(Inputs.required(TextRule.PASSWORD, password));
+        if (!isStrict) {
+            return CompletableFuture.completedFuture(valid);
+        }
+        return valid.then(fine -> gateway.runAsync(() -> StrictMode.isStrong(password, studentId)
+                ? valid
+                : Result.failed(
+                        new Failure.Rejected(Refusal.PASSWORD_TOO_WEAK.rejected(StrictMode.PASSWORD_CHARS_MIN)))));
     }
 
     /** Creates a staff account. */
@@ -285,7 +362,8 @@ public final class Accounts {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
         return check(call, registration)
-                .then(valid -> hashed(call, registration, role))
+                .then(valid -> checkStrength(registration.password(), registration.studentId()))
+                .thenCompose(result -> result.then(valid -> hashed(call, registration, role)))
                 .thenCompose(result -> result.then(hash -> {
                     var command = new SeatCommand.Register(registration.studentId(), registration.name(), hash, role);
                     Call rest = call.within(deadline.left(clock));
@@ -299,7 +377,25 @@ public final class Accounts {
                         change.name().flatMap(name -> Inputs.required(TextRule.NAME, name)),
                         change.studentId().flatMap(id -> Inputs.required(TextRule.STUDENT_ID, id)),
                         Inputs.texts(change.texts()))
-                .then(valid -> gateway.change(call, new SeatCommand.ChangeUser(user, change), User.class));
+                .then(valid -> change.texts().containsKey(ProfileField.EMAIL)
+                        ? changeWithAddress(call, user, change)
+                        : gateway.change(call, new SeatCommand.ChangeUser(user, change), User.class));
+    }
+
+    /** Also warns the old address, because whoever gets the account's emails can reset its password. */
+    private CompletableFuture<Result<User>> changeWithAddress(Call call, UserId user, UserChange change) {
+        return gateway.read(call, state -> state.user(user))
+                .thenCompose(result ->
+                        result.then(before -> gateway.change(call, new SeatCommand.ChangeUser(user, change), User.class)
+                                .thenApply(changed -> changed.map(after -> {
+                                    before.filter(old -> !TypedText.same(email(old), email(after)))
+                                            .ifPresent(old -> mails.send(old, "address-changed"));
+                                    return after;
+                                }))));
+    }
+
+    private static String email(User user) {
+        return user.standing().profile().get(ProfileField.EMAIL);
     }
 
     /** Erases an account, so that its user can no longer be identified. */
@@ -331,9 +427,16 @@ public final class Accounts {
         String request = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
         return get(call, id)
                 .thenCompose(result -> result.then(user -> {
-                    String code = codes().code(request, user.studentId());
+                    // Otherwise an administrator who guesses the request id of full staff could get the same code.
+                    String issuer = gateway.has(Behaviour.CREDENTIAL_ORIGINS)
+                            ? "by " + call.actor().user() + "\n"
+                            : "";
+                    String code = codes().code(issuer + request, user.studentId());
                     String hash = codes().hash(code, user.studentId());
-                    return gateway.change(call, new SeatCommand.SetCode(id, hash, CODE_DAYS), User.class)
+                    return gateway.change(
+                                    call,
+                                    new SeatCommand.SetCode(id, hash, isStrict ? StrictMode.CODE_DAYS : CODE_DAYS),
+                                    User.class)
                             .thenCompose(set -> gateway.readAfter(
                                     call, set, (state, changed) -> new OneTime(code, validUntil(state, id, hash))));
                 }));
@@ -370,14 +473,29 @@ public final class Accounts {
         return new OneTimeCodes(gateway.machine().cluster().orElseThrow().tokenSecret());
     }
 
-    /** Sets a password. Users may set their own password, and staff may set anybody's. */
-    CompletableFuture<Result<User>> setPassword(Call call, UserId user, String password) {
+    /**
+     * Sets a password. Users may set their own password, and staff may set anybody's.
+     *
+     * @param proof as in {@link SeatCommand.SetPassword}
+     */
+    CompletableFuture<Result<User>> setPassword(Call call, User user, String password, String proof) {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
-        return Inputs.check(Inputs.mayAskFor(call, user), Inputs.required(TextRule.PASSWORD, password))
-                .then(valid -> hashed(Passwords.Lane.FIRST, password, salt(call, user)))
+        String stored = gateway.has(Behaviour.CREDENTIAL_ORIGINS) ? proof : "";
+        return checkStrength(password, user.studentId())
+                .thenCompose(result ->
+                        result.then(valid -> hashed(Passwords.Lane.FIRST, password, salt(call, user.id()))))
                 .thenCompose(result -> result.then(hash -> gateway.change(
-                        call.within(deadline.left(clock)), new SeatCommand.SetPassword(user, hash), User.class)));
+                        call.within(deadline.left(clock)),
+                        new SeatCommand.SetPassword(user.id(), hash, stored),
+                        User.class)))
+                .thenApply(result -> result.map(changed -> {
+                    // A password that staff have set is announced by a notice.
+                    if (call.actor().user().equals(user.id()) && !result.basis().replayed()) {
+                        mails.send(changed, "password-changed");
+                    }
+                    return changed;
+                }));
     }
 
     /**

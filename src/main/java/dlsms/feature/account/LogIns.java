@@ -2,7 +2,10 @@ package dlsms.feature.account;
 
 import dlsms.core.seat.Profile;
 import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Refusal;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Role;
@@ -12,6 +15,7 @@ import dlsms.engine.node.Clock;
 import dlsms.engine.node.Deadline;
 import dlsms.integration.auth.AccountFault;
 import dlsms.integration.auth.AttemptLimiter;
+import dlsms.integration.auth.Authenticators;
 import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Person;
@@ -40,6 +44,7 @@ public final class LogIns {
     private final Clock clock;
     private final Access.SignIn signIn;
     private final Accounts accounts;
+    private final SecondFactors secondFactors;
     private final ConfirmedPeople people;
     private final Passwords passwords;
     private final AttemptLimiter attempts;
@@ -48,6 +53,7 @@ public final class LogIns {
 
     LogIns(
             Accounts accounts,
+            SecondFactors secondFactors,
             Passwords passwords,
             AttemptLimiter attempts,
             Tokens tokens,
@@ -56,6 +62,7 @@ public final class LogIns {
         this.clock = accounts.clock();
         this.signIn = signIn;
         this.accounts = accounts;
+        this.secondFactors = secondFactors;
         this.people = new ConfirmedPeople(accounts);
         this.passwords = passwords;
         this.attempts = attempts;
@@ -87,14 +94,28 @@ public final class LogIns {
      *     empty
      */
     public CompletableFuture<Result<LoggedIn>> logInAtUniversity(
-            Call call, CallOrigin from, String idToken, String typed) {
+            Call call, CallOrigin from, String idToken, String typed, String secondFactorCode) {
         return tokens.confirmations()
                 .read(idToken)
                 .map(person -> described(from, person))
                 .orElseGet(() -> confirmed(from, idToken))
-                .thenCompose(result -> result.then(
-                        person -> people.account(call, from, person, account -> proof(call, from, account, typed))))
-                .thenApply(result -> result.flatMap(user -> loggedIn(new Authenticated(user, true))));
+                .thenCompose(result -> result.then(person -> people.account(
+                        call,
+                        from,
+                        person,
+                        account -> proof(call, from, account, typed)
+                                .thenCompose(proven -> withSecondFactor(call, account, proven, secondFactorCode)))))
+                .thenApply(result -> result.flatMap(user -> loggedIn(new Authenticated(user, true), from)));
+    }
+
+    /** Neither a password nor a one-time code alone links an account that has a second factor. */
+    private CompletableFuture<Result<String>> withSecondFactor(
+            Call call, User account, Result<String> proof, String code) {
+        return proof.then(hash -> hash.isEmpty()
+                ? CompletableFuture.completedFuture(proof)
+                : secondFactors
+                        .check(call, account, new SecondFactors.Entered(code, ""))
+                        .thenApply(checked -> checked.map(user -> hash)));
     }
 
     /**
@@ -161,6 +182,9 @@ public final class LogIns {
      * about the account.
      */
     private Result<User> mayUsePassword(User user) {
+        if (OwnIds.isProgram(user.studentId()) && accounts.has(Behaviour.CREDENTIAL_ORIGINS)) {
+            return Result.failed(new Failure.Rejected(Refusal.ACCOUNT_KIND_FIXED.rejected()));
+        }
         boolean may = OwnIds.isScreen(user.studentId())
                 || switch (signIn.passwords()) {
                     case EVERYBODY, KNOWN -> true;
@@ -171,6 +195,34 @@ public final class LogIns {
     }
 
     public CompletableFuture<Result<LoggedIn>> logIn(Call call, CallOrigin from, String studentId, String password) {
+        return logIn(call, from, studentId, password, SecondFactors.Entered.NOTHING);
+    }
+
+    CompletableFuture<Result<LoggedIn>> logIn(
+            Call call, CallOrigin from, String studentId, String password, SecondFactors.Entered entered) {
+        return authenticate(call, from, studentId, password)
+                .thenCompose(result -> result.then(known -> known.byUniversity()
+                        ? CompletableFuture.completedFuture(result.flatMap(same -> loggedIn(known, from)))
+                        : secondFactors
+                                .check(call, known.user(), entered)
+                                .thenApply(checked -> checked.flatMap(user -> loggedInByPassword(user, from)))));
+    }
+
+    /** Checks a password, and returns a secret for an authenticator app. */
+    CompletableFuture<Result<Authenticators.Setup>> beginSecondFactor(
+            Call call, CallOrigin from, String studentId, String password) {
+        return authenticate(call, from, studentId, password)
+                .thenCompose(result -> result.then(known -> secondFactors.begin(call, known.user())));
+    }
+
+    CompletableFuture<Result<User>> removeSecondFactor(Call call, UserId user, String code) {
+        return accounts.get(call, user)
+                .thenCompose(result -> result.then(known -> secondFactors.remove(call, known, code)));
+    }
+
+    /** Checks a password, locally or at the university's directory. */
+    private CompletableFuture<Result<Authenticated>> authenticate(
+            Call call, CallOrigin from, String studentId, String password) {
         return switch (attempts.logIn(studentId, from.address())) {
             case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refused(refused));
             case AttemptLimiter.Try attempt -> {
@@ -184,9 +236,8 @@ public final class LogIns {
                         .whenComplete((result, error) -> attempt.close())
                         .thenCompose(result -> answered(attempt, result))
                         .thenApply(result -> result.flatMap(known -> known.byUniversity()
-                                        ? Result.ok(known)
-                                        : mayUsePassword(known.user()).map(user -> known))
-                                .flatMap(this::loggedIn));
+                                ? Result.ok(known)
+                                : mayUsePassword(known.user()).map(user -> known)));
             }
         };
     }
@@ -211,7 +262,7 @@ public final class LogIns {
                         .whenComplete((result, error) -> attempt.close())
                         .thenApply(result -> result.flatMap(user -> {
                             attempts.uses(user.studentId(), from.address());
-                            return loggedIn(new Authenticated(user, false));
+                            return loggedInByPassword(user, from);
                         }));
         });
     }
@@ -222,17 +273,18 @@ public final class LogIns {
             return CompletableFuture.completedFuture(Result.ok(false));
         }
         return accounts.get(call, call.actor().user())
-                .thenCompose(result -> result.then(user -> logIn(call, from, user.studentId(), password)))
+                .thenCompose(result -> result.then(user -> authenticate(call, from, user.studentId(), password)))
                 .thenApply(result -> result.map(session -> true));
     }
 
     /**
-     * Returns whether the account is one of the library's own, with a usable password and email address. Staff are
-     * excluded, because somebody with fewer rights may have set the address before a promotion.
+     * Returns whether the account is one of the library's own, with a usable email address. Staff are excluded,
+     * because somebody with fewer rights may have set the address before a promotion. An account without a password
+     * is excluded where the university signs people in, because a password would take it out of the university's hands.
      */
     boolean mayResetByEmail(User user) {
         Profile profile = user.standing().profile();
-        return !user.passwordHash().isEmpty()
+        return (!user.passwordHash().isEmpty() || !signIn.hasUniversity() && accounts.has(Behaviour.CREDENTIAL_ORIGINS))
                 && user.standing().identities().isEmpty()
                 && !OwnIds.isProgram(user.studentId())
                 && !OwnIds.isScreen(user.studentId())
@@ -245,24 +297,44 @@ public final class LogIns {
 
     /** Sets a password with a code from staff or from an email, and signs the user in. */
     public CompletableFuture<Result<LoggedIn>> redeem(
-            Call call, CallOrigin from, String studentId, String code, String password) {
+            Call call, CallOrigin from, String studentId, String code, String password, String secondFactorCode) {
         return Inputs.check(Inputs.required(TextRule.PASSWORD, password))
-                .then(fine -> accounts.byStudentId(call, studentId))
-                .thenCompose(result -> result.then(user -> user.filter(each -> isCode(each, code))
-                        .map(owner -> CompletableFuture.completedFuture(Result.ok(owner)))
-                        .orElseGet(() ->
-                                retriedRedemption(call, from, user, new EnteredCredentials(studentId, password)))))
-                .thenApply(result -> result.flatMap(this::mayUsePassword))
-                .thenCompose(result -> result.then(user -> accounts.setPassword(call.by(user), user.id(), password)))
+                .then(fine -> accounts.byIdOrEmail(call, studentId))
+                .thenCompose(result -> result.then(user -> user.flatMap(each -> redemption(each, code))
+                        .map(valid -> CompletableFuture.completedFuture(Result.ok(valid)))
+                        .orElseGet(() -> retriedRedemption(
+                                        call, from, user, new EnteredCredentials(studentId, password))
+                                .thenApply(
+                                        retried -> retried.map(owner -> new Redemption(owner, owner.passwordHash()))))))
+                .thenCompose(result -> result.then(valid -> setPassword(call, valid, password, secondFactorCode)))
                 .thenApply(result -> result.flatMap(user -> {
-                    attempts.forgive(studentId, from.address());
-                    return loggedIn(new Authenticated(user, false));
+                    attempts.forgive(user.studentId(), from.address());
+                    return loggedInByPassword(user, from);
                 }));
     }
 
+    /** @param proof as in {@link SeatCommand.SetPassword} */
+    private record Redemption(User user, String proof) {}
+
     // A valid code is never throttled. It has 60 random bits, and its owner has often just tried many passwords.
-    private boolean isCode(User user, String code) {
-        return accounts.isCode(user, code) || mayResetByEmail(user) && accounts.isResetCode(user, code);
+    private Optional<Redemption> redemption(User user, String code) {
+        if (accounts.isCode(user, code)) {
+            return user.standing().code().map(stored -> new Redemption(user, stored.hash()));
+        }
+        return Optional.of(new Redemption(user, SeatCommand.SetPassword.BY_EMAIL))
+                .filter(any -> mayResetByEmail(user) && accounts.isResetCode(user, code));
+    }
+
+    // The password is checked first, so that a refused one doesn't use up a code from the app.
+    private CompletableFuture<Result<User>> setPassword(
+            Call call, Redemption valid, String password, String secondFactorCode) {
+        User user = valid.user();
+        return mayUsePassword(user)
+                .then(may -> accounts.checkStrength(password, user.studentId()))
+                .thenCompose(result -> result.then(
+                        strong -> secondFactors.check(call, user, new SecondFactors.Entered(secondFactorCode, ""))))
+                .thenCompose(result ->
+                        result.then(checked -> accounts.setPassword(call.by(user), user, password, valid.proof())));
     }
 
     /** Refuses an invalid code, unless this request has already redeemed it. Attempts are throttled like sign-ins. */
@@ -285,19 +357,35 @@ public final class LogIns {
      * sign-ins.
      */
     public CompletableFuture<Result<User>> setPassword(
-            Call call, CallOrigin from, UserId user, String oldPassword, String password) {
-        if (call.actor().rights().has(Permission.ADMINISTER)
-                && !call.actor().user().equals(user)) {
-            return accounts.setPassword(call, user, password);
-        }
+            Call call, CallOrigin from, String token, UserId user, String oldPassword, String password) {
+        boolean hasEnded = tokens.verify(token) instanceof TokenStatus.Valid valid && sessions.hasEnded(valid);
+        boolean isByStaff = call.actor().rights().has(Permission.ADMINISTER)
+                && !call.actor().user().equals(user);
         return accounts.get(call, user)
-                .thenCompose(result -> result.then(known -> logIn(call, from, known.studentId(), oldPassword)
-                        .thenCompose(checked -> isWrong(checked)
-                                ? accounts.isSetBy(call, Optional.of(known), password)
-                                        .thenApply(done -> done.flatMap(
-                                                same -> same ? Result.ok(known) : checked.map(LoggedIn::user)))
-                                : CompletableFuture.completedFuture(checked.map(LoggedIn::user)))))
-                .thenCompose(result -> result.then(known -> accounts.setPassword(call, user, password)));
+                .thenCompose(result -> result.then(known -> isByStaff
+                        ? accounts.setPassword(call, known, password, "")
+                        : hasEnded && known.security().secondFactor().isPresent()
+                                ? onlyRetried(call, known, password)
+                                : changePassword(call, from, known, oldPassword, password)));
+    }
+
+    /** With a second factor, an ended session and the old password prove too little for more than a retry. */
+    private CompletableFuture<Result<User>> onlyRetried(Call call, User known, String password) {
+        return accounts.isSetBy(call, Optional.of(known), password)
+                .thenApply(done -> done.flatMap(
+                        same -> same ? Result.ok(known) : unauthenticated(Failure.Credentials.TOKEN_EXPIRED)));
+    }
+
+    private CompletableFuture<Result<User>> changePassword(
+            Call call, CallOrigin from, User known, String oldPassword, String password) {
+        return authenticate(call, from, known.studentId(), oldPassword)
+                .thenCompose(checked -> isWrong(checked)
+                        ? accounts.isSetBy(call, Optional.of(known), password)
+                                .thenApply(done -> done.flatMap(
+                                        same -> same ? Result.ok(known) : checked.map(Authenticated::user)))
+                        : CompletableFuture.completedFuture(checked.map(Authenticated::user)))
+                .thenCompose(result ->
+                        result.then(user -> accounts.setPassword(call, known, password, user.passwordHash())));
     }
 
     /** Exchanges the token of a session that stays signed in for the next one. */
@@ -312,7 +400,7 @@ public final class LogIns {
 
     private Result<TokenStatus.Valid> renewable(String token) {
         return switch (tokens.verify(token)) {
-            case TokenStatus.Valid valid when valid.staysSignedIn() -> Result.ok(valid);
+            case TokenStatus.Valid valid when valid.isRenewable() -> Result.ok(valid);
             case TokenStatus.Valid ordinary ->
                 Result.failed(Failure.Invalid.of(
                         Failure.Flaw.BAD_VALUE, "renew_token", "only a session with stay_signed_in can be renewed"));
@@ -326,13 +414,9 @@ public final class LogIns {
         return Result.failed(new Failure.Unauthenticated(why));
     }
 
-    /**
-     * Returns the token's owner and expiry, or empty if the token is not valid. As in the original system, an ordinary
-     * token counts until it expires.
-     */
+    /** Returns the token's owner and expiry, or empty if the token is not valid. */
     public Optional<TokenStatus.Valid> verify(String token) {
-        return tokens.verify(token) instanceof TokenStatus.Valid valid
-                        && !(valid.staysSignedIn() && sessions.hasEnded(valid))
+        return tokens.verify(token) instanceof TokenStatus.Valid valid && !sessions.hasEnded(valid)
                 ? Optional.of(valid)
                 : Optional.empty();
     }
@@ -440,10 +524,19 @@ public final class LogIns {
         return Result.failed(new Failure.Busy(refused.limit().text(), refused.retryMillis()));
     }
 
-    private Result<LoggedIn> loggedIn(Authenticated known) {
+    private Result<LoggedIn> loggedInByPassword(User user, CallOrigin from) {
+        return secondFactors.required(user).flatMap(fine -> loggedIn(new Authenticated(user, false), from));
+    }
+
+    private Result<LoggedIn> loggedIn(Authenticated known, CallOrigin from) {
         User user = known.user();
         accounts.noteUse(user);
-        return (known.byUniversity() ? tokens.issueByUniversity(user) : tokens.issue(user))
+        LOG.info(
+                "event=signed-in user={} with={} {}",
+                user.id(),
+                known.byUniversity() ? "university" : "password",
+                from);
+        return tokens.issueSession(user, known.byUniversity(), signIn.isStrict() && user.isPrivileged())
                 .map(token -> Result.ok(new LoggedIn(user, token)))
                 .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET));
     }

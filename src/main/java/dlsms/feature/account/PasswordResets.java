@@ -46,9 +46,11 @@ public final class PasswordResets {
 
     /** Sends a code if the account can have one. The result doesn't depend on the account or wait for the email. */
     CompletableFuture<Result<Inputs.Success>> request(Call call, CallOrigin from, String studentId) {
-        return Inputs.check(Inputs.required(TextRule.STUDENT_ID, studentId), unavailable())
+        return Inputs.check(
+                        Inputs.required(studentId.contains("@") ? TextRule.EMAIL : TextRule.STUDENT_ID, studentId),
+                        unavailable())
                 .flatMap(valid -> Inputs.check(rateLimited(studentId, from)))
-                .then(allowed -> gateway.read(call, state -> state.userByStudentId(studentId)))
+                .then(allowed -> access.accounts().byIdOrEmail(call, studentId))
                 .thenApply(result -> result.map(user -> {
                     send(user, from);
                     return new Inputs.Success();

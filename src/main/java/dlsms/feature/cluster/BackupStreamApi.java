@@ -49,7 +49,10 @@ public final class BackupStreamApi<M> {
         var stream = new BackupStreamApi<>(to, message, CallContext.current());
         to.setOnReadyHandler(() -> stream.run(stream::pump));
         to.setOnCancelHandler(() -> stream.run(stream::end));
-        backups.open().whenComplete((result, error) -> stream.opened(result, Optional.ofNullable(error)));
+        stream.context
+                .recentSignIn()
+                .then(recent -> backups.open(stream.context.actor()))
+                .whenComplete((result, error) -> stream.opened(result, Optional.ofNullable(error)));
     }
 
     // Starts streaming, or closes the backup if the caller has already cancelled and the thread has ended.

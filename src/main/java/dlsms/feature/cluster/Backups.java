@@ -1,5 +1,8 @@
 package dlsms.feature.cluster;
 
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.service.BackgroundWrites;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -18,6 +21,7 @@ public final class Backups implements AutoCloseable {
     public static final int UNDER_WAY_MAX = 2;
 
     private final Gateway gateway;
+    private final BackgroundWrites writes;
     private final Supplier<Source> states;
     private final Semaphore free = new Semaphore(UNDER_WAY_MAX);
     private final Set<OpenBackup> open = ConcurrentHashMap.newKeySet();
@@ -25,6 +29,7 @@ public final class Backups implements AutoCloseable {
     /** @param states opens a snapshot of the current state; may block on the disk */
     public Backups(Gateway gateway, Supplier<Source> states) {
         this.gateway = gateway;
+        this.writes = new BackgroundWrites(gateway);
         this.states = states;
     }
 
@@ -42,6 +47,14 @@ public final class Backups implements AutoCloseable {
     /** Opens a backup, which the caller must close. Fails with Busy if {@link #UNDER_WAY_MAX} backups are open. */
     public CompletableFuture<Result<Source>> open() {
         return gateway.runAsync(this::opened);
+    }
+
+    /** Opens a backup for a caller, and records that in the audit log as soon as the cluster has a majority. */
+    CompletableFuture<Result<Source>> open(Actor caller) {
+        return open().thenApply(result -> result.map(source -> {
+            writes.propose(caller, new SeatCommand.Operation("download of a backup", ""), () -> {});
+            return source;
+        }));
     }
 
     /** Aborts all open backups, so that the storage can be closed. */

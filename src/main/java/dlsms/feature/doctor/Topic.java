@@ -8,6 +8,7 @@ public enum Topic {
     CERTIFICATES("runbook.md#certificate-expiry"),
     BACKUPS("runbook.md#backup-failed"),
     SIGN_IN("running/sign-in.md#testing-the-settings"),
+    SECURITY("running/security.md#a-strict-installation"),
     EMAIL("running/messages.md#troubleshooting-email"),
     MESSAGES("running/messages.md"),
     PROXIES("runbook.md#health-checks"),

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import dlsms.integration.sheet.Mapping;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
+import dlsms.service.Inputs;
 import dlsms.service.Problem;
 import dlsms.service.Result;
 import dlsms.service.grpc.Replies;
@@ -40,10 +41,10 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     private final ReservationImports reservations;
     private final ImportQueue queue;
 
-    public ImportApi(Gateway gateway, ImportQueue queue) {
+    public ImportApi(Gateway gateway, ImportQueue queue, boolean isStrict) {
         this.rules = new RuleImports(gateway, queue);
         this.loans = new LoanImports(gateway, queue);
-        this.imports = new Imports(gateway, queue);
+        this.imports = new Imports(gateway, queue, isStrict);
         this.hours = new HoursImports(gateway, queue);
         this.reservations = new ReservationImports(gateway, queue);
         this.queue = queue;
@@ -163,7 +164,11 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     private void take(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> imports.take(incoming.call(""), kind, upload(request), request.getValidateOnly()),
+                incoming -> (kind == Imports.Kind.PEOPLE && !request.getValidateOnly()
+                                ? incoming.recentSignIn()
+                                : Inputs.check())
+                        .then(recent ->
+                                imports.take(incoming.call(""), kind, upload(request), request.getValidateOnly())),
                 ImportApi::message);
     }
 

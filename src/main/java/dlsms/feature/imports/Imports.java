@@ -4,6 +4,7 @@ import dlsms.core.seat.Scope;
 import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.Calendars;
+import dlsms.integration.auth.StrictMode;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
@@ -23,27 +24,31 @@ public final class Imports {
 
     private final Gateway gateway;
     private final ImportQueue queue;
+    private final PeopleTable people;
 
     public Imports(Gateway gateway, ImportQueue queue) {
+        this(gateway, queue, false);
+    }
+
+    Imports(Gateway gateway, ImportQueue queue, boolean isStrict) {
         this.gateway = gateway;
         this.queue = queue;
+        this.people = isStrict ? new PeopleTable(StrictMode.IMPORT_CODE_DAYS) : new PeopleTable();
     }
 
     /** The kind of records in a table. */
     public enum Kind {
-        PEOPLE(new PeopleTable()),
-        SEATS(new SeatTable());
+        PEOPLE,
+        SEATS
+    }
 
-        private final ImportTable<?, ?> table;
-
-        Kind(ImportTable<?, ?> table) {
-            this.table = table;
-        }
+    private ImportTable<?, ?> table(Kind kind) {
+        return kind == Kind.PEOPLE ? people : new SeatTable();
     }
 
     /** @param validateOnly whether to validate only, without changing anything */
     public CompletableFuture<Result<ImportReport>> take(Call call, Kind kind, Upload upload, boolean validateOnly) {
-        return queue.submit(call, kind.name(), upload, validateOnly, job -> take(job, kind.table, validateOnly))
+        return queue.submit(call, kind.name(), upload, validateOnly, job -> take(job, table(kind), validateOnly))
                 .thenCompose(result -> kind == Kind.PEOPLE && result.basis().replayed()
                         ? result.thenShow(report -> codes(call, call.requestId())
                                 .thenApply(codes -> codes.map(found -> report.done() ? report.done(found) : report)))
@@ -95,7 +100,7 @@ public final class Imports {
      * @param excel true for an Excel workbook, false for CSV
      */
     public CompletableFuture<Result<byte[]>> export(Call call, Kind kind, boolean excel) {
-        return export(call, kind.table, excel)
+        return export(call, table(kind), excel)
                 .thenCompose(file -> kind == Kind.PEOPLE
                         ? Exports.recorded(gateway, call, Optional.empty(), file)
                         : CompletableFuture.completedFuture(file));

@@ -54,19 +54,25 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     private static final Pattern COLON = Pattern.compile("[:：=]");
 
+    private final int codeDays;
     private final Optional<AccountDates> dates;
 
     PeopleTable() {
-        this(Optional.empty());
+        this(CODE_DAYS);
     }
 
-    private PeopleTable(Optional<AccountDates> dates) {
+    PeopleTable(int codeDays) {
+        this(codeDays, Optional.empty());
+    }
+
+    private PeopleTable(int codeDays, Optional<AccountDates> dates) {
+        this.codeDays = codeDays;
         this.dates = dates;
     }
 
     @Override
     public PeopleTable forFile(SheetFile.Table file, LocalDate today) {
-        return new PeopleTable(AccountDates.of(file, today));
+        return new PeopleTable(codeDays, AccountDates.of(file, today));
     }
 
     @Override
@@ -202,7 +208,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     @Override
     public SeatCommand command(List<SeatCommand.UserRow> rows) {
-        return new SeatCommand.ImportUsers(rows, CODE_DAYS);
+        return new SeatCommand.ImportUsers(rows, codeDays);
     }
 
     @Override

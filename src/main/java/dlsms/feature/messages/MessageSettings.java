@@ -17,6 +17,7 @@ import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import dlsms.service.OwnerMails;
 import dlsms.service.Result;
 import java.util.Map;
 import java.util.Optional;
@@ -126,14 +127,19 @@ public final class MessageSettings {
 
     /** Somebody else may have replaced the address in an unattended session. */
     private void warnOldAddress(User before, String address) {
-        Profile profile = before.standing().profile();
-        String old = profile.get(ProfileField.EMAIL);
-        if (!before.passwordHash().isEmpty()
-                && !old.isEmpty()
-                && profile.bounced().isEmpty()
-                && !TypedText.same(old, address)) {
-            mails.ifPresent(sender -> sender.sendToOwner(before, "address-changed", Map.of("id", before.studentId())));
+        if (!TypedText.same(before.standing().profile().get(ProfileField.EMAIL), address)) {
+            ownerMails().send(before, "address-changed");
         }
+    }
+
+    /** Returns the sender of warnings. It skips accounts without a working address. */
+    public OwnerMails ownerMails() {
+        return (owner, text) -> {
+            Profile profile = owner.standing().profile();
+            if (!profile.get(ProfileField.EMAIL).isEmpty() && profile.bounced().isEmpty()) {
+                mails.ifPresent(sender -> sender.sendToOwner(owner, text, Map.of("id", owner.studentId())));
+            }
+        };
     }
 
     private Optional<Failure> wrong(UserId user, String address, String code) {

@@ -111,7 +111,13 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
 
     private CompletableFuture<Result<DeviceKey.Builder>> key(
             CallContext incoming, CreateDeviceKeyRequest request, Function<User, String> signer) {
-        return programs.account(incoming.call(""), request.getName(), request.getDays())
+        return incoming.recentSignIn()
+                .then(recent -> programs.account(
+                        incoming.call(""),
+                        incoming.person(),
+                        request.getName(),
+                        request.getKind().name(),
+                        request.getDays()))
                 .thenApply(result -> result.map(account ->
                         DeviceKey.newBuilder().setUserId(account.number()).setKey(signer.apply(account))));
     }

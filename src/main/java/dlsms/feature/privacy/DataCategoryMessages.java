@@ -1,5 +1,6 @@
 package dlsms.feature.privacy;
 
+import dlsms.core.seat.AccountSecurity;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.LoanLimits;
@@ -68,6 +69,14 @@ final class DataCategoryMessages {
         if (held.anybody(
                 user -> !user.passwordHash().isEmpty() || user.standing().code().isPresent())) {
             add("passwords", "a hash of the password or of a one-time code", "to sign in", "the person", WITH_ACCOUNT);
+        }
+        if (held.anybody(user -> !user.security().equals(AccountSecurity.NONE))) {
+            add(
+                    "credentials",
+                    "signed-out sessions, the seed of an authenticator app, and who created a program's key",
+                    "to protect accounts",
+                    "the person, staff",
+                    WITH_ACCOUNT);
         }
         if (TermsOfUse.of(held.library()).version() > 0) {
             add(
@@ -264,7 +273,7 @@ final class DataCategoryMessages {
                         : "as long as the history of changes on the nodes and the audit log in PostgreSQL");
         add(
                 "network_addresses",
-                "network addresses, with failed sign-ins and refused calls",
+                "network addresses, with sign-ins and refused calls",
                 "to ward off attacks",
                 "the connection",
                 "as long as the logs are kept");

@@ -70,6 +70,11 @@ final class PersonalDataMessages {
                 .endedSessions()
                 .signIns()
                 .forEach(signIn -> data.addEndedSessionTimes(Convert.timestamp(signIn)));
+        standing.access()
+                .security()
+                .revoked()
+                .sessions()
+                .forEach(each -> data.addEndedSessionTimes(Convert.timestamp(each.signIn())));
         standing.identities()
                 .forEach(identity -> data.addIdentities(
                         LinkedIdentity.newBuilder().setIssuer(identity.issuer()).setSubject(identity.subject())));

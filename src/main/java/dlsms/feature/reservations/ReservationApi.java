@@ -115,7 +115,13 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                             .tryToReserve(incoming.read(), command.apply(trial.party()))
                             .thenCompose(tried -> reservations.detailed(incoming.read(), tried))
                             .thenApply(tried ->
-                                    tried.map(detail -> ReservationMessages.ofTrial(detail, trial.entered())))));
+                                    tried.map(detail -> ReservationMessages.ofTrial(detail, trial.entered())))))
+                    .thenApply(result -> Accounts.mayLearnName(incoming.read(), request.getUser(), user)
+                            ? result
+                            : result.map(tried -> tried.toBuilder()
+                                    .clearUserName()
+                                    .clearStudentId()
+                                    .build()));
         }
         Call call = form.guests().isEmpty() ? incoming.call("") : incoming.resolving(request);
         return rooms.invite(

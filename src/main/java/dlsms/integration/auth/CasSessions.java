@@ -1,5 +1,6 @@
 package dlsms.integration.auth;
 
+import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.UserId;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -22,7 +23,8 @@ public final class CasSessions {
     /** A session name's lifetime, which is the same as a token's. */
     private static final Duration LIFETIME = Tokens.LIFETIME;
 
-    private static final Pattern NAME = Pattern.compile("([0-9]{1,9})-([0-9]{1,12})-[0-9a-f]{64}");
+    private static final int SECONDS_DIGITS_MAX = 12;
+    private static final Pattern NAME = Pattern.compile("([0-9]{1,9})-([0-9]{1,12}|[0-9]{16,18})-[0-9a-f]{64}");
 
     private final Supplier<List<byte[]>> secrets;
     private final InstantSource clock;
@@ -38,8 +40,9 @@ public final class CasSessions {
 
     /** Creates the name of a session. Returns empty if there is no secret yet. */
     public Optional<String> name(Named named) {
-        String session =
-                named.user().value() + "-" + named.signIn().plus(LIFETIME).getEpochSecond();
+        // A time with a fraction of a second is written in microseconds, which earlier releases can't read.
+        Instant end = named.signIn().plus(LIFETIME);
+        String session = named.user().value() + "-" + (end.getNano() == 0 ? end.getEpochSecond() : Micros.of(end));
         return secrets.get().stream().findFirst().map(secret -> signed(session, secret));
     }
 
@@ -65,6 +68,7 @@ public final class CasSessions {
     }
 
     private static Instant expiry(Matcher parts) {
-        return Instant.ofEpochSecond(Long.parseLong(parts.group(2)));
+        long number = Long.parseLong(parts.group(2));
+        return parts.group(2).length() > SECONDS_DIGITS_MAX ? Micros.toInstant(number) : Instant.ofEpochSecond(number);
     }
 }

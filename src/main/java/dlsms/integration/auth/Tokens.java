@@ -8,6 +8,7 @@ import com.nimbusds.jwt.SignedJWT;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 import java.text.ParseException;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,13 @@ public final class Tokens {
 
     /** The claim with the time of the last renewal. Only sessions that stay signed in have it. */
     private static final String RENEWED = "renewed_at";
+
+    // The claims of TokenStatus.Origin. Its times are in microseconds.
+    private static final String SIGN_IN = "sid";
+    private static final String SIGNED_OUT = "signed_out";
+    private static final String ISSUER = "issued_by";
+    private static final String BY_ADMINISTRATOR = "by_administrator";
+    private static final String ENDS_WHEN_IDLE = "idle";
 
     private static final JWSHeader HEADER = new JWSHeader(JWSAlgorithm.HS256);
 
@@ -88,41 +97,59 @@ public final class Tokens {
 
     /** Issues a token for a user. Returns empty if there is no secret yet. */
     public Optional<String> issue(User user) {
-        return issue(Actor.of(user), user.studentId());
+        return issueSession(user, false, false);
     }
 
-    /** Issues a token for a user who signed in through the university. */
-    public Optional<String> issueByUniversity(User user) {
-        return keys().map(current -> sign(current, Actor.of(user), user.studentId(), end(LIFETIME), true));
+    /**
+     * Issues the first token of a session. Returns empty if there is no secret yet.
+     *
+     * @param byUniversity whether the user signed in through the university
+     */
+    public Optional<String> issueSession(User user, boolean byUniversity, boolean endsWhenIdle) {
+        var origin = new TokenStatus.Origin(clock.instant(), signedOut(user), new UserId(0), false, endsWhenIdle);
+        return sign(content(user, end(endsWhenIdle ? StrictMode.IDLE_MAX : LIFETIME), byUniversity, origin));
     }
 
     /** Issues a token for any actor, even one without an account. Returns empty if there is no secret yet. */
     public Optional<String> issue(Actor actor, String studentId) {
-        return keys().map(current -> sign(current, actor, studentId, end(LIFETIME), false));
+        return sign(new TokenStatus.Valid(actor, studentId, clock.instant(), end(LIFETIME), false));
     }
 
     /** A token and its expiry time. */
     public record Lasting(String text, Instant until) {}
 
-    /** Issues a token with a custom lifetime. Returns empty if there is no secret yet. */
-    public Optional<Lasting> issue(User user, Duration lifetime) {
+    /** Issues an API key. Returns empty if there is no secret yet. */
+    public Optional<Lasting> issueKey(User program, Duration lifetime, UserId issuer, boolean byAdministrator) {
         Instant end = end(lifetime);
-        return keys().map(current -> new Lasting(sign(current, Actor.of(user), user.studentId(), end, false), end));
+        var origin = new TokenStatus.Origin(clock.instant(), signedOut(program), issuer, byAdministrator, false);
+        return sign(content(program, end, false, origin)).map(text -> new Lasting(text, end));
+    }
+
+    private static Optional<Instant> signedOut(User user) {
+        return Optional.of(user.standing().signedOut().orElse(Instant.EPOCH));
+    }
+
+    private static TokenStatus.Valid content(User user, Instant end, boolean byUniversity, TokenStatus.Origin origin) {
+        return new TokenStatus.Valid(
+                Actor.of(user), user.studentId(), origin.signIn(), end, byUniversity, Optional.empty(), origin);
     }
 
     /**
-     * Issues the next token of a session that stays signed in. It keeps the time of the sign-in, so a sign-out revokes
-     * it even if this node has not applied that sign-out yet. Returns empty if there is no secret yet.
+     * Issues the next token of a session that stays signed in or ends when idle. It keeps the origin, so a sign-out
+     * revokes it even if this node has not applied that sign-out yet. Returns empty if there is no secret yet.
      */
     public Optional<String> renew(TokenStatus.Valid session) {
-        var next = new TokenStatus.Valid(
-                session.actor(),
-                session.studentId(),
-                session.made(),
-                limited(end(IDLE_MAX), session.made()),
-                session.byUniversity(),
-                Optional.of(clock.instant()));
-        return keys().map(current -> sign(current, next));
+        return sign(
+                session.origin().endsWhenIdle()
+                        ? session.until(
+                                Collections.min(List.of(
+                                        end(StrictMode.IDLE_MAX), session.made().plus(LIFETIME))),
+                                Optional.empty())
+                        : session.until(limited(end(IDLE_MAX), session.made()), Optional.of(clock.instant())));
+    }
+
+    public Instant now() {
+        return clock.instant();
     }
 
     public Duration stayMax() {
@@ -185,8 +212,8 @@ public final class Tokens {
         return fresh;
     }
 
-    private String sign(TokenKeys current, Actor actor, String studentId, Instant end, boolean byUniversity) {
-        return sign(current, new TokenStatus.Valid(actor, studentId, clock.instant(), end, byUniversity));
+    private Optional<String> sign(TokenStatus.Valid content) {
+        return keys().map(current -> sign(current, content));
     }
 
     private static String sign(TokenKeys current, TokenStatus.Valid content) {
@@ -201,6 +228,18 @@ public final class Tokens {
         content.renewed().ifPresent(moment -> claims.claim(RENEWED, moment.getEpochSecond()));
         if (content.byUniversity()) {
             claims.claim(BY_UNIVERSITY, true);
+        }
+        TokenStatus.Origin origin = content.origin();
+        claims.claim(SIGN_IN, Long.toString(Micros.of(origin.signIn())));
+        origin.signedOut().ifPresent(moment -> claims.claim(SIGNED_OUT, Micros.of(moment)));
+        if (origin.issuer().value() != 0) {
+            claims.claim(ISSUER, origin.issuer().value());
+        }
+        if (origin.byAdministrator()) {
+            claims.claim(BY_ADMINISTRATOR, true);
+        }
+        if (origin.endsWhenIdle()) {
+            claims.claim(ENDS_WHEN_IDLE, true);
         }
         current.cluster().flatMap(TokenOrigins::mark).ifPresent(mark -> claims.claim(TokenOrigins.CLAIM, mark));
         var token = new SignedJWT(HEADER, claims.build());
@@ -265,7 +304,25 @@ public final class Tokens {
         // The limit may have been lowered since the token was issued.
         Instant end = renewed.isPresent() ? limited(expires.toInstant(), made) : expires.toInstant();
         return new TokenStatus.Valid(
-                actor, student, made, end, Boolean.TRUE.equals(claims.getBooleanClaim(BY_UNIVERSITY)), renewed);
+                actor,
+                student,
+                made,
+                end,
+                Boolean.TRUE.equals(claims.getBooleanClaim(BY_UNIVERSITY)),
+                renewed,
+                origin(claims, made));
+    }
+
+    private static TokenStatus.Origin origin(JWTClaimsSet claims, Instant made) throws ParseException {
+        return new TokenStatus.Origin(
+                Optional.ofNullable(claims.getStringClaim(SIGN_IN))
+                        .map(Long::parseLong)
+                        .map(Micros::toInstant)
+                        .orElse(made),
+                Optional.ofNullable(claims.getLongClaim(SIGNED_OUT)).map(Micros::toInstant),
+                new UserId(Optional.ofNullable(claims.getIntegerClaim(ISSUER)).orElse(0)),
+                Boolean.TRUE.equals(claims.getBooleanClaim(BY_ADMINISTRATOR)),
+                Boolean.TRUE.equals(claims.getBooleanClaim(ENDS_WHEN_IDLE)));
     }
 
     private TokenStatus unlessExpired(TokenStatus.Valid valid) {

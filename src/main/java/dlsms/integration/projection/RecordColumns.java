@@ -13,6 +13,7 @@ import dlsms.core.seat.AccountFlag;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.ImportSource;
+import dlsms.core.seat.LibraryDetail;
 import dlsms.core.seat.LocalName;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
@@ -37,6 +38,7 @@ import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.time.DayOfWeek;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -72,7 +74,12 @@ final class RecordColumns {
                     user -> user.assignment().needsStaffRoles()
                             ? user.assignment().role().field()
                             : ""),
-            flag("staff_everywhere", user -> user.assignment().everywhere())));
+            flag("staff_everywhere", user -> user.assignment().everywhere()),
+            new Column<User>(
+                            "second_factor",
+                            user -> user.security().secondFactor().map(any -> true))
+                    .auditedOnlyIfSet(),
+            new Column<User>("keys", RecordColumns::keys).auditedOnlyIfSet()));
 
     static final List<Column<Seat>> SEATS = withDetails(List.of(
             text("branch", Seat::branch),
@@ -201,7 +208,7 @@ final class RecordColumns {
             new Column<>("week", set -> HoursText.week(set.hours())),
             new Column<>("special_days", set -> HoursText.special(set.hours())));
 
-    static final List<Column<PlaceDetails>> PLACES = List.of(
+    static final List<Column<PlaceDetails>> PLACES = withLibraryDetails(List.of(
             text("branch", RecordColumns::branch),
             text("area", RecordColumns::area),
             text("name", PlaceDetails::name),
@@ -213,7 +220,7 @@ final class RecordColumns {
                             place -> !LocalName.others(place.localNames()).isEmpty()),
             text("floor", PlaceDetails::floor),
             text("contact", PlaceDetails::contact),
-            text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n"))));
+            text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n")))));
 
     /** The texts themselves are omitted, because each change would copy a whole language to the audit log twice. */
     static final List<Column<OwnTexts>> OWN_TEXTS = List.of(
@@ -221,6 +228,32 @@ final class RecordColumns {
             number("text_count", own -> own.texts().size()));
 
     private RecordColumns() {}
+
+    /** Returns a line for each key of a program, with its kind, its end and the number of its issuer. */
+    private static Optional<String> keys(User user) {
+        return user.security().keys().stream()
+                .map(key -> key.kind() + " " + key.until().truncatedTo(ChronoUnit.SECONDS) + " " + key.issuer())
+                .reduce((one, other) -> one + "\n" + other);
+    }
+
+    /** Appends the library's terms, links and colour. The logo is too large to be logged with each change. */
+    private static List<Column<PlaceDetails>> withLibraryDetails(List<Column<PlaceDetails>> columns) {
+        Stream<Column<PlaceDetails>> details = Stream.of(
+                        LibraryDetail.COLOUR,
+                        LibraryDetail.IMPRINT_URL,
+                        LibraryDetail.PRIVACY_URL,
+                        LibraryDetail.ACCESSIBILITY_URL,
+                        LibraryDetail.TERMS_VERSION,
+                        LibraryDetail.TERMS_TEXT,
+                        LibraryDetail.TERMS_URL)
+                .map(detail -> new Column<PlaceDetails>(
+                                detail.field(),
+                                place -> Optional.ofNullable(place.library().get(detail))
+                                        .filter(any -> place.isAudited())
+                                        .map(Cells::text))
+                        .auditedOnlyIf(PlaceDetails::isAudited));
+        return Stream.concat(columns.stream(), details).toList();
+    }
 
     private static String otherNames(PlaceDetails place) {
         var json = new JsonObject();

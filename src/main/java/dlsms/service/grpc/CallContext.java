@@ -8,6 +8,7 @@ import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.CallTimes;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -26,6 +27,7 @@ public final class CallContext {
 
     private static final int INPUT_HASH_BYTES = 16;
 
+    private final CallGuard guard;
     private final CallGuard.Admitted admitted;
     private final CallOrigin origin;
     private final Deadline deadline;
@@ -33,7 +35,8 @@ public final class CallContext {
     private volatile Result.Basis basis = new Result.Basis(0, false);
 
     /** @param context the gRPC context, which is cancelled when the call ends */
-    CallContext(CallGuard.Admitted admitted, CallOrigin origin, Deadline deadline, Context context) {
+    CallContext(CallGuard guard, CallGuard.Admitted admitted, CallOrigin origin, Deadline deadline, Context context) {
+        this.guard = guard;
         this.admitted = admitted;
         this.origin = origin;
         this.deadline = deadline;
@@ -91,6 +94,21 @@ public final class CallContext {
      */
     public UserId user(int number) {
         return number == 0 ? admitted.actor().user() : new UserId(number);
+    }
+
+    /** Returns the caller's token as it was sent, or an empty string. */
+    public String token() {
+        return admitted.token();
+    }
+
+    /** Returns the caller, or for an API key the person who issued it. */
+    public UserId person() {
+        return guard.personOf(admitted.token());
+    }
+
+    /** Checks that the caller has signed in recently, where a strict installation requires that. */
+    public Result<Inputs.Success> recentSignIn() {
+        return Inputs.check(guard.needsRecentSignIn(admitted.token()));
     }
 
     public CallOrigin origin() {

@@ -63,23 +63,27 @@ final class CallInterceptor implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        var answering = new IndexedCall<>(call, gateway);
-        MethodRule method = methods.of(call.getMethodDescriptor().getFullMethodName());
+        String name = call.getMethodDescriptor().getFullMethodName();
+        MethodRule method = methods.of(name);
         Optional<StreamInfo> stream = StreamInfo.current();
+        var origin = new CallOrigin(
+                stream.map(info -> info.arrival().caller()).orElse(CallerAddress.UNKNOWN),
+                Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
+                text(headers, CallOrigin.FORWARDED_FOR));
+        var answering = new IndexedCall<>(
+                call,
+                gateway,
+                problem -> guard.logRefusal(name, problem, text(headers, CallGuard.AUTHORIZATION), origin));
         Optional<Failure.Busy> busy = guard.busy(
                 method, stream.flatMap(info -> info.arrival().permit().refusedFor()));
         if (busy.isPresent()) {
             return refuse(answering, busy.get());
         }
-        var origin = new CallOrigin(
-                stream.map(info -> info.arrival().caller()).orElse(CallerAddress.UNKNOWN),
-                Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
-                text(headers, CallOrigin.FORWARDED_FOR));
         Optional<Failure> flaw = stream.filter(StreamInfo::hasInvalidTimeout)
                 .map(invalid -> CallTerms.bad("grpc-timeout", "1 to 8 digits and one of H, M, S, m, u, n"));
         return switch (guard.admit(method, key -> text(headers, key), origin.address(), flaw)) {
             case Result.Ok<CallGuard.Admitted>(var admitted, var ignored) -> {
-                var incoming = new CallContext(admitted, origin, deadline(), Context.current());
+                var incoming = new CallContext(guard, admitted, origin, deadline(), Context.current());
                 answering.isFor(incoming);
                 yield Contexts.interceptCall(
                         Context.current().withValue(CallContext.KEY, incoming), answering, headers, next);

@@ -8,6 +8,7 @@ import dlsms.service.CallOrigin;
 import dlsms.service.CallTimes;
 import dlsms.service.Problem;
 import dlsms.service.Result;
+import dlsms.service.Sessions;
 import dlsms.service.methods.MethodRule;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -38,6 +39,8 @@ import java.util.function.Supplier;
  * checks and limits as calls over gRPC, and get the same responses.
  */
 public final class DirectCalls {
+
+    private static final String GET_SESSION = "dlsms.v1.AccountService/GetSession";
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final CallGuard guard;
@@ -115,20 +118,28 @@ public final class DirectCalls {
     /** Returns the error for a caller who may not use a method, so that a large request need not be received. */
     public Optional<Problem> refusal(String method, Caller caller) {
         CallerAddress from = gate.caller(caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
-        return guard.admit(GrpcApi.METHODS.of(method), caller.metadata(), from, Optional.empty())
-                        instanceof Result.Failed<?> failed
-                ? Optional.of(Problem.of(failed.failure()))
-                : Optional.empty();
+        if (guard.admit(GrpcApi.METHODS.of(method), caller.metadata(), from, Optional.empty())
+                instanceof Result.Failed<?> failed) {
+            Problem problem = Problem.of(failed.failure());
+            var origin = new CallOrigin(
+                    from, Optional.of(caller.peer()), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
+            guard.logRefusal(method, problem, caller.metadata().apply(CallGuard.AUTHORIZATION), origin);
+            return Optional.of(problem);
+        }
+        return Optional.empty();
     }
 
     /**
      * Returns the token that replaces the caller's, if its renewal is due. Methods that anybody may call renew nothing:
      * they include signing in and out, and shared caches may store their responses.
      */
-    public Optional<String> renewedToken(String method, String token) {
-        return GrpcApi.METHODS.of(method).callers() == MethodRule.Callers.ANYBODY
+    public Optional<Sessions.Renewed> renewedToken(String method, String token) {
+        MethodRule rule = GrpcApi.METHODS.of(method);
+        // Open pages read on their own, so they report the user's activity by reading the session.
+        boolean isActivity = rule.effect() == MethodRule.Effect.WRITES || method.equals(GET_SESSION);
+        return rule.callers() == MethodRule.Callers.ANYBODY
                 ? Optional.empty()
-                : guard.sessions().renewIfDue(token);
+                : guard.sessions().renewIfDue(token, isActivity);
     }
 
     public Message emptyRequest(String method) {

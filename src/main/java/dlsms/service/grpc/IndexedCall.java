@@ -2,6 +2,7 @@ package dlsms.service.grpc;
 
 import com.google.protobuf.Message;
 import dlsms.service.Gateway;
+import dlsms.service.Problem;
 import dlsms.service.Result;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;
@@ -9,6 +10,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Adds a log index to the trailers of each response and error: the index of the write's entry, or the index at which
@@ -22,10 +24,12 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
     static final Metadata.Key<String> REPLAYED = Metadata.Key.of("x-dlsms-replayed", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Gateway gateway;
+    private final Consumer<Problem> onError;
     private volatile Optional<CallContext> incoming = Optional.empty();
 
-    IndexedCall(ServerCall<Q, R> call, Gateway gateway) {
+    IndexedCall(ServerCall<Q, R> call, Gateway gateway, Consumer<Problem> onError) {
         super(call);
+        this.onError = onError;
         this.gateway = gateway;
     }
 
@@ -65,6 +69,9 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
         trailers.put(INDEX, Long.toString(basis().map(Result.Basis::index).orElseGet(gateway::appliedIndex)));
         if (isReplayed()) {
             trailers.put(REPLAYED, "true");
+        }
+        if (!status.isOk()) {
+            onError.accept(Errors.problemOf(status));
         }
         super.close(status, trailers);
     }

@@ -15,10 +15,10 @@ import { Visit } from './visit.js';
 const idleSecondsMax = 15;
 const warnSeconds = 5;
 
-/** The idle time that is allowed while the user reads the terms of use. */
+/** The idle time that is allowed while the user reads the terms of use or fetches a code from their app. */
 const readingSecondsMax = 60;
 
-const termsDialog = () => document.querySelector('dialog.terms');
+const openDialog = () => document.querySelector('dialog[open]');
 
 const renewMillis = 600_000;
 
@@ -90,7 +90,7 @@ export class Kiosk {
   }
 
   secondsLeft() {
-    const max = this.visit && termsDialog() ? readingSecondsMax : idleSecondsMax;
+    const max = openDialog() ? readingSecondsMax : idleSecondsMax;
     return max - Math.floor((Date.now() - this.touchedAt) / 1000);
   }
 
@@ -110,7 +110,7 @@ export class Kiosk {
   startAgain() {
     this.touchedAt = Date.now();
     this.visit = undefined;
-    termsDialog()?.dispatchEvent(new Event('cancel'));
+    openDialog()?.dispatchEvent(new Event('cancel'));
     if (this.hasCookie) {
       this.signOut();
     }

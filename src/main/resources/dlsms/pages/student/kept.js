@@ -1,10 +1,15 @@
 /** Saves the pages and the user's reservations for offline use. */
 
+import { staysSignedIn } from '../session.js';
 import { areasOf, learnSeat, names, page, seatName } from './page.js';
 
 const key = 'dlsms.kept';
 
+/** A cookie that ends with the browser, as a session does unless it stays signed in. */
+const browserOpen = 'dlsms_kept=yes';
+
 export function keep() {
+  document.cookie = `${browserOpen}; Path=/; SameSite=Strict`;
   const called = page.mine.map((each) => [each.seat_id, seatName(each.seat_id)]);
   const areas = [...areasOf].map(([branch, all]) => [branch, all.map(({ id, name, floor }) => ({ id, name, floor }))]);
   const { user, mine, branches } = page;
@@ -17,7 +22,7 @@ export function keep() {
  */
 export function showKept() {
   const text = localStorage.getItem(key);
-  if (!text) {
+  if (!text || !(staysSignedIn() || document.cookie.includes(browserOpen))) {
     return false;
   }
   const { user, mine, called, branches = [], areas = [], asOf } = JSON.parse(text);

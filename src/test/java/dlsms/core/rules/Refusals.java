@@ -53,6 +53,8 @@ public final class Refusals {
             case NOT_A_SLOT -> refusal.rejected("slots", "08:00-13:00").from(Instant.EPOCH);
             case LENGTH_BETWEEN_STEPS, TOO_LATE_TO_CANCEL -> refusal.rejected(30);
             case EXTENDED_ENOUGH -> refusal.rejected(5);
+            case PASSWORD_TOO_WEAK -> refusal.rejected(12);
+            case SECOND_FACTOR_LOCKED -> refusal.rejected().from(Instant.EPOCH);
             case PAUSED_HERE, DRAW_UNDER_WAY, DRAW_NOT_OPEN_YET ->
                 refusal.rejected().from(Instant.EPOCH);
             case GAP_TOO_SHORT -> refusal.rejected(SLOT, 60);

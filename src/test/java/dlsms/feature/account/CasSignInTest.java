@@ -65,7 +65,8 @@ class CasSignInTest {
                         Optional.empty(),
                         Optional.of(server),
                         Optional.of(webServer()),
-                        PasswordUse.STAFF));
+                        PasswordUse.STAFF,
+                        false));
     }
 
     /** Returns a second sign-in service, which is configured but never used to sign in. */

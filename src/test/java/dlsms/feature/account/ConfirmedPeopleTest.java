@@ -13,6 +13,7 @@ import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Person;
 import dlsms.integration.auth.QuickPasswords;
@@ -141,7 +142,13 @@ class ConfirmedPeopleTest {
     void lastAdministratorIsNotDemoted() {
         assertThat(signIn("l7", Optional.of(Role.STAFF))).isInstanceOf(Result.Ok.class);
         ok(new ApiKeys(access)
-                .create(CALL, "sync", Role.STAFF, Optional.empty(), 1)); // an API key doesn't count as an administrator
+                .create(
+                        CALL,
+                        new UserId(0),
+                        "sync",
+                        Role.STAFF,
+                        Optional.empty(),
+                        1)); // an API key doesn't count as an administrator
 
         assertThat(signIn("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STAFF));
         assertLogged("event=role-kept", "l7", "last administrator");
@@ -179,7 +186,7 @@ class ConfirmedPeopleTest {
 
     @Test
     void nobodyCanClaimAnApiKeyOrScreenAccount() {
-        ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, Optional.empty(), 1));
+        ok(new ApiKeys(access).create(CALL, new UserId(0), "sync", Role.STAFF, Optional.empty(), 1));
         for (String id : List.of("api:sync", "API:sync", "api:not-made-yet", "screen-0123456789")) {
             assertRefused(id, Optional.empty());
         }
@@ -194,7 +201,7 @@ class ConfirmedPeopleTest {
     void universitySessionEndsWhenAnAccountWithAPasswordGetsStaffRights() {
         User ada = withPassword("ada", Role.STUDENT);
         assertThat(signIn("ada", Optional.empty())).isInstanceOf(Result.Ok.class);
-        String byUniversity = tokens.issueByUniversity(ada).orElseThrow();
+        String byUniversity = tokens.issueSession(ada, true, false).orElseThrow();
         String byPassword = tokens.issue(ada).orElseThrow();
         assertThat(admit(byUniversity)).isInstanceOf(Result.Ok.class);
 

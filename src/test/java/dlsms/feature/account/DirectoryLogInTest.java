@@ -23,6 +23,7 @@ import dlsms.service.Call;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
 import dlsms.service.OneNode;
+import dlsms.service.OwnerMails;
 import dlsms.service.Result;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,8 @@ class DirectoryLogInTest {
                 Optional.of("employeeNumber"), Optional.empty(), Optional.empty(), Optional.empty(), false);
         var asked = new UniversityDirectory(directory.settings(people, details), new LocalCounts());
         var signIn = new Access.SignIn(Optional.empty(), Optional.of(asked), PasswordUse.STAFF);
-        return Access.of(one.gateway, tokens, passwords, signIn, false).logIns();
+        return Access.of(one.gateway, tokens, passwords, signIn, OwnerMails.NONE, false)
+                .logIns();
     }
 
     @AfterEach
@@ -123,7 +125,7 @@ class DirectoryLogInTest {
     @Test
     void directorySignInIsRefusedForAStaffAccountWithAPassword() {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-        new Accounts(one.gateway, passwords)
+        new Accounts(one.gateway, passwords, OwnerMails.NONE, false)
                 .addStaff(call, new Accounts.Registration("boss", "First Administrator", "of-the-library"))
                 .join();
 
@@ -159,7 +161,7 @@ class DirectoryLogInTest {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         var person = new Person(Optional.empty(), name, name, Optional.empty(), Optional.empty());
         String statement = tokens.confirmations().issue(person).orElseThrow();
-        return logIns.logInAtUniversity(call, HERE, statement, "").join();
+        return logIns.logInAtUniversity(call, HERE, statement, "", "").join();
     }
 
     private static User user(Result<LogIns.LoggedIn> result) {

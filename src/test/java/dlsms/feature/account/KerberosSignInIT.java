@@ -46,7 +46,8 @@ class KerberosSignInIT {
                 Optional.of(new UniversityDirectory(directory.settings(search, Optional.empty()), new LocalCounts())),
                 Optional.empty(),
                 Optional.of(apache),
-                PasswordUse.STAFF);
+                PasswordUse.STAFF,
+                false);
     }
 
     @Test

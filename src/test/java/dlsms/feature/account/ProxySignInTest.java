@@ -58,7 +58,7 @@ class ProxySignInTest {
         var proxy =
                 new SignInProxy(TrustedProxies.parse(addresses), List.of("another-" + SECRET, SECRET), claims, signOut);
         return new Access.SignIn(
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF);
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF, false);
     }
 
     @AfterEach

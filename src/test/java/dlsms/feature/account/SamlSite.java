@@ -56,7 +56,12 @@ final class SamlSite implements AutoCloseable {
                 folder,
                 0,
                 new Access.SignIn(
-                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF));
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(proxy),
+                        PasswordUse.STAFF,
+                        false));
         String metadata = node.send(HttpRequest.newBuilder(URI.create(provider + "/protocol/saml/descriptor")))
                 .body();
         this.front = front;

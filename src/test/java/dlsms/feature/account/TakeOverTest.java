@@ -13,6 +13,7 @@ import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.StaffRole;
+import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Person;
 import dlsms.integration.auth.QuickPasswords;
@@ -225,7 +226,7 @@ class TakeOverTest {
 
     private static Result<User> key(String name) {
         return new ApiKeys(access)
-                .create(CALL, name, Role.STAFF, Optional.empty(), 1)
+                .create(CALL, new UserId(0), name, Role.STAFF, Optional.empty(), 1)
                 .join()
                 .map(made -> account(made.user()));
     }

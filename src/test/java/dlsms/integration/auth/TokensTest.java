@@ -45,7 +45,9 @@ class TokensTest {
                         "S2021001",
                         START,
                         START.plus(Tokens.LIFETIME),
-                        false));
+                        false,
+                        Optional.empty(),
+                        new TokenStatus.Origin(START, Optional.of(Instant.EPOCH), new UserId(0), false, false)));
     }
 
     @Test

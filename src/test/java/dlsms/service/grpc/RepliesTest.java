@@ -47,10 +47,12 @@ class RepliesTest {
 
     private static CallContext incoming() {
         return new CallContext(
+                null,
                 new CallGuard.Admitted(
                         new Actor(new UserId(1), Role.STUDENT, "alice"),
                         new CallTerms("", Call.Freshness.LINEARIZABLE),
-                        () -> false),
+                        () -> false,
+                        ""),
                 new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty()),
                 Deadline.after(20, TimeUnit.SECONDS),
                 Context.current());

@@ -63,6 +63,7 @@ final class CommandLevels {
             case SeatCommand.LinkPerson link when link.told().assignment().isPresent() -> Behaviour.STAFF_ROLES.level();
             case SeatCommand.LinkPerson _ -> Behaviour.UNIVERSITY_IDENTITIES.level();
             case SeatCommand.ChangeUser change -> change.change().since();
+            case SeatCommand.SetPassword set when !set.proof().isEmpty() -> Behaviour.CREDENTIAL_ORIGINS.level();
             case SeatCommand.SetPassword _, SeatCommand.SetCode _, SeatCommand.EraseUser _, SeatCommand.ImportUsers _ ->
                 Behaviour.ACCOUNT_MANAGEMENT.level();
             case SeatCommand.SignOut _ -> Behaviour.SIGN_OUT_EVERYWHERE.level();
@@ -87,6 +88,9 @@ final class CommandLevels {
                 list.isPlainHistory() ? Behaviour.HISTORY_IMPORTS : Behaviour.FULL_RESERVATION_IMPORTS;
             case NamesCommand _ -> Behaviour.ANONYMOUS_TOTALS;
             case AccountCommand _ -> Behaviour.ACCOUNT_REMOVAL;
+            case CredentialCommand.IssueKey _ -> Behaviour.CREDENTIAL_ORIGINS;
+            case CredentialCommand _ -> Behaviour.SECOND_FACTORS;
+            case PrivacyCommand.EndSession end when end.until().isPresent() -> Behaviour.SESSION_REVOCATION;
             case PrivacyCommand.RenewCalendar _, PrivacyCommand.EndSession _ -> Behaviour.INDIVIDUAL_REVOCATION;
             case PrivacyCommand.NoteExport _ -> Behaviour.AUDITED_EXPORTS;
             case PrivacyCommand.SetTerms _, PrivacyCommand.AcceptTerms _ -> Behaviour.TERMS_OF_USE;

@@ -10,8 +10,17 @@ public sealed interface PrivacyCommand extends SeatCommand.OfFeature {
     /** Gives the user's calendar a new secret address, which invalidates the old one. */
     record RenewCalendar(UserId user) implements PrivacyCommand {}
 
-    /** Revokes the session that began at {@code signIn}, and nothing else. */
-    record EndSession(UserId user, Instant signIn) implements PrivacyCommand {}
+    /**
+     * Revokes the session that began at {@code signIn}, and nothing else.
+     *
+     * @param until when the session's last token has expired. Empty below level 4, where only sessions of a day can end
+     */
+    record EndSession(UserId user, Instant signIn, Optional<Instant> until) implements PrivacyCommand {
+
+        public EndSession(UserId user, Instant signIn) {
+            this(user, signIn, Optional.empty());
+        }
+    }
 
     /**
      * Records in the audit log that the actor is exporting personal data.

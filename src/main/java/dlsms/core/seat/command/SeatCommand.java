@@ -58,6 +58,7 @@ public sealed interface SeatCommand {
                     NamesCommand,
                     AccountCommand,
                     PrivacyCommand,
+                    CredentialCommand,
                     LendingCommand,
                     DrawCommand {}
 
@@ -363,11 +364,19 @@ public sealed interface SeatCommand {
     record ChangeUser(UserId user, UserChange change) implements SeatCommand, ForStaff, OfAccount {}
 
     /**
-     * Sets a user's password.
+     * Sets a password, and signs the user out everywhere.
      *
-     * @param passwordHash the bcrypt hash of the password
+     * @param proof the stored hash of the password or code that the user has entered, or {@link #BY_EMAIL}. Empty for
+     *     staff, and below level 4
      */
-    record SetPassword(UserId user, String passwordHash) implements SeatCommand, OfAccount {}
+    record SetPassword(UserId user, String passwordHash, String proof) implements SeatCommand, OfAccount {
+
+        public static final String BY_EMAIL = "email";
+
+        public SetPassword(UserId user, String passwordHash) {
+            this(user, passwordHash, "");
+        }
+    }
 
     /** Issues a one-time code with which the user can set a password, valid for the given number of days. */
     record SetCode(UserId user, String codeHash, int days) implements SeatCommand, ForStaff, OfAccount {}

@@ -7,6 +7,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.VersionedField;
 import java.util.Collections;
@@ -152,6 +153,22 @@ public record UserChange(
                         forgive ? before.history().forgiven() : before.history(),
                         unlink ? List.of() : before.identities(),
                         before.subscriptions()));
+    }
+
+    /** Returns whether the change gives the user other rights, or affects who can sign in to the account. */
+    public boolean changesAccess(User user) {
+        User after = of(user);
+        Rights before = Rights.of(user.role(), user.assignment());
+        Rights next = Rights.of(after.role(), after.assignment());
+        return !before.include(next)
+                || !next.include(before)
+                || unlink
+                || user.standing().blocked() && !after.standing().blocked()
+                || !after.studentId().equals(user.studentId())
+                || !after.standing()
+                        .profile()
+                        .get(ProfileField.EMAIL)
+                        .equals(user.standing().profile().get(ProfileField.EMAIL));
     }
 
     /** Returns whether the change blocks the user or sets a role other than staff. */

@@ -25,6 +25,7 @@ import dlsms.core.seat.Webhook;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.StableHash;
@@ -165,6 +166,7 @@ final class StateHash {
                 .forEach(field -> hash.add(field.name()).add(standing.profile().get(field)));
         AccountFlag.ADDED.stream().filter(standing::has).forEach(flag -> hash.add(flag.name()));
         standing.code().ifPresent(code -> hash.add(code.hash()).add(Micros.of(code.until())));
+        standing.code().filter(OneTimeCode::byFullStaff).ifPresent(code -> hash.add("by full staff"));
         count(standing.noShows()).forEach(moment -> hash.add(Micros.of(moment)));
         add(standing.pausedUntil());
         add(standing.signedOut());

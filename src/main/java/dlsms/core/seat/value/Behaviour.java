@@ -239,7 +239,15 @@ public enum Behaviour {
     /** An undo is not checked as a new reservation, and an exemption covers only its own seat and time. */
     CONTINUATION_CHECKS(Level.FOUR),
     /** A period follows the rules for groups, releases and daily quotas of every opening day that it touches. */
-    RULES_OF_EACH_DAY(Level.FOUR);
+    RULES_OF_EACH_DAY(Level.FOUR),
+    /** Any session can be ended alone, and an ended session never becomes valid again. */
+    SESSION_REVOCATION(Level.FOUR),
+    /** Keys are recorded, and a credential ends when its account gains rights that its issuer lacked. */
+    CREDENTIAL_ORIGINS(Level.FOUR),
+    /** An account with a local password can have an authenticator app as its second factor. */
+    SECOND_FACTORS(Level.FOUR),
+    /** The audit log shows the library's terms of use and links. */
+    AUDITED_LIBRARY_DETAILS(Level.FOUR);
 
     private final Level level;
 

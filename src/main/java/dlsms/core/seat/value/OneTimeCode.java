@@ -6,5 +6,11 @@ import java.time.Instant;
  * A code with which a user can set a password once.
  *
  * @param hash the hash of the code, keyed with the cluster's secret
+ * @param byFullStaff whether full staff issued it; needs level 4
  */
-public record OneTimeCode(String hash, Instant until) {}
+public record OneTimeCode(String hash, Instant until, boolean byFullStaff) {
+
+    public OneTimeCode(String hash, Instant until) {
+        this(hash, until, false);
+    }
+}

@@ -52,6 +52,16 @@ public record Rights(List<Permission> permissions, List<String> branches, boolea
                 && (everywhere || !others.everywhere && branches.containsAll(others.branches));
     }
 
+    /** Returns these rights without the permissions for accounts, secrets and the cluster. */
+    public Rights withoutAdministration() {
+        return new Rights(
+                permissions.stream()
+                        .filter(StaffRole.MANAGER.permissions()::contains)
+                        .toList(),
+                branches,
+                everywhere);
+    }
+
     /** Returns the role under which the log records the commands of somebody with these rights. */
     public Role role() {
         return Role.of(has(Permission.FULL), has(Permission.OPERATE));

@@ -7,9 +7,9 @@ import { personalData, saveData } from '../../personal-file.js';
 import { day, libraryNow, time } from '../../times.js';
 import { count, languageName, languages, say } from '../../words.js';
 import { bookFor } from '../reservations/booking.js';
-import { attempt, close, desk, glance, look, open, seatKind, seatNameOf } from '../desk.js';
+import { attempt, close, desk, glance, look, may, open, seatKind, seatNameOf } from '../desk.js';
 import { box, field, form, reason, select } from '../parts.js';
-import { mayChange, roleFields } from './roles.js';
+import { jobOf, mayChange, roleFields } from './roles.js';
 import { lentLists, loadLent } from '../loans/person-loans.js';
 import {
   checkIn, isFarAhead, isOpen, openReservation, roomAnswer, span, standing,
@@ -19,6 +19,7 @@ import {
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
 const shownMax = 6;
+const programsMax = 1_000;
 
 /** @param {User} user */
 const post = (user, /** @type {string} */ what, body = {}) =>
@@ -30,6 +31,8 @@ export function openPerson(user) {
   let reservations;
   /** @type {import('../loans/person-loans.js').Lent | undefined} */
   let lent;
+  /** @type {User[]} */
+  let programs = [];
   const isAdministrator = mayChange(user);
   open(() => form(user.name ?? '', html`
     <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${user.group
@@ -51,7 +54,8 @@ export function openPerson(user) {
             @click=${() => (each.user_id === user.id ? openReservation(each) : openMeeting(each))}>
             ${say('staff.change')}</button>`
           : nothing}</li>`)}</ul>` : html`<p class="small">${say('staff.no-seats-of')}</p>`}
-    ${lentLists(lent)}`,
+    ${lentLists(lent)}
+    ${programs.length ? issuedKeys(user, programs) : nothing}`,
   undefined, html`
     <button type="button" class="main" @click=${() => bookFor({ user })}>${say('staff.book')}</button>
     ${isAdministrator ? html`
@@ -59,6 +63,9 @@ export function openPerson(user) {
       <button type="button" @click=${() => code(user)}>${say('staff.code')}</button>
       <button type="button" @click=${() => saveStored(user)}>${say('staff.save-data')}</button>` : nothing}`));
   glance(async () => { lent = await loadLent(user); });
+  if (may('administer')) {
+    glance(async () => { programs = (await ask(`/v1/users?key_issuer=${user.id}&page_size=${programsMax}`)).users; });
+  }
   look(async () => {
     reservations = await reservationsOf(user);
   }).then(() => {
@@ -85,6 +92,44 @@ async function reservationsOf({ id }) {
  * @param {Reservation} invitation
  */
 const openMeeting = ({ id }) => attempt(async () => openReservation(await ask(`/v1/reservations/${id}`)));
+
+/**
+ * Lists the programs and devices for which a person has created a key that is still valid.
+ * @param {User} issuer
+ * @param {User[]} programs
+ */
+const issuedKeys = (issuer, programs) => html`
+  <h3>${say('staff.issued-keys')}</h3>
+  <ul class="seats-of issued-keys">${programs.map((each) => html`<li>
+    <span class="grow"><b>${each.name}</b> ${jobOf(each)}<br><small>${say('staff.key-until', {
+      day: day(new Date(Math.max(...(each.keys ?? []).filter((key) => key.issuer_id === issuer.id)
+        .map((key) => Date.parse(key.expire_time))))),
+    })}</small></span>
+    ${mayChange(each) ? html`<button type="button" class="quiet" @click=${() => revokeKeys(each)}>
+      ${say('staff.revoke-keys')}</button>` : nothing}</li>`)}</ul>`;
+
+/** @param {User} program */
+const revokeKeys = (program) => open(() => form(say('staff.revoke-keys'), html`
+  <p>${say('staff.revoke-keys-what', { name: program.name ?? '' })}</p>`, {
+  text: say('staff.revoke-keys'),
+  said: say('staff.said-revoked', { name: program.name ?? '' }),
+  send: async () => {
+    await post(program, 'signOut');
+    close();
+  },
+}));
+
+/** @param {User} user */
+const removeSecondFactor = (user) => open(() => form(say('staff.remove-factor'), html`
+  <p>${say('staff.remove-factor-what', { name: user.name ?? '' })}</p>`, {
+  text: say('staff.remove-factor'),
+  said: say('staff.said-changed', { name: user.name ?? '' }),
+  send: async () => {
+    await post(user, 'removeSecondFactor');
+    close();
+    desk.page?.enter?.();
+  },
+}));
 
 /** @param {User} user */
 const localSuspensions = (user) => user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()) ?? [];
@@ -160,6 +205,8 @@ function edit(user) {
   }, html`
     <button type="button" @click=${() => attempt(async () => { await post(user, 'signOut'); },
       say('staff.said-signed-out', { name: user.name ?? '' }))}>${say('staff.sign-out-user')}</button>
+    ${user.second_factor && !isOwn && may('operate') ? html`
+      <button type="button" @click=${() => removeSecondFactor(user)}>${say('staff.remove-factor')}</button>` : nothing}
     <button type="button" class="danger" @click=${() => erase(user)}>${say('staff.erase')}</button>`));
 }
 

@@ -48,6 +48,8 @@ export function roleFields(user = {}) {
       ${select(say('staff.role'), 'role', choices.map((id) => ({ id, text: roleName(id) })), role,
         (event) => { role = value(event); show(); })}
       <p class="small">${say(/** @type {'staff.may-desk'} */ (`staff.may-${role.toLowerCase()}`))}</p>
+      ${user.role === 'STUDENT' && ['OPERATOR', 'STAFF'].includes(role)
+        ? html`<p class="small">${say('staff.promotion-ends')}</p>` : nothing}
       ${inBranches.includes(role) ? branches() : nothing}`,
     /** @param {Record<string, string>} values */
     changes: (values) => ({

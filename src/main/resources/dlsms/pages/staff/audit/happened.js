@@ -30,11 +30,11 @@ export const kinds = {
 /** The fields omitted from change lists, because they never change or another field covers them. */
 export const unlisted = [
   'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason', 'more_closures',
-  'other_names', 'report', 'reported_until',
+  'other_names', 'report', 'reported_until', 'keys',
 ];
 
 /** The events whose changed fields are listed. */
-const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'OpeningHoursSet'];
+const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'OpeningHoursSet', 'TermsSet'];
 
 /** The fields whose values are not human-readable. The page only says that they changed. */
 const opaque = ['plan', 'plan_x', 'messages'];
@@ -118,6 +118,9 @@ function sentenceFor(event, before, after) {
   }
   if (event === 'PlaceChanged' && !(after.branch ?? before.branch)) {
     return ['LibraryChanged'];
+  }
+  if (event === 'OperationExecuted' && after.text === 'download of a backup') {
+    return ['BackupDownloaded'];
   }
   if (event === 'NamesKept' && !after.days) {
     return ['NamesKeptForEver'];
@@ -232,7 +235,8 @@ function fieldsChanged(before, after, said, placeName) {
       if (name === 'week' || name === 'special_days') {
         return daysChanged(before[name], after[name]);
       }
-      const from = before[name] && typeof before[name] !== 'boolean' ? `${inWords(name, before)} → ` : '';
+      const hasOld = before[name] && typeof before[name] !== 'boolean' && name !== 'terms_text';
+      const from = hasOld ? `${inWords(name, before)} → ` : '';
       const value = opaque.includes(name) ? say('did.changed') : from + inWords(name, after);
       return title ? [say('did.value', { name: title, value })] : [];
     });

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
+import { idleMinutes } from '../../session.js';
 import { count, say } from '../../words.js';
 import { attempt, desk, look } from '../desk.js';
 import { keepNames } from '../privacy/keep-names.js';
@@ -11,6 +12,23 @@ import { diagnose, diagnosis } from './doctor.js';
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
 const everyMillis = 5_000;
+
+/**
+ * In a strict installation, asks for the password first, because a link would save the refusal as the backup.
+ * @param {MouseEvent} event
+ */
+function beforeBackup(event) {
+  if (idleMinutes()) {
+    event.preventDefault();
+    const link = /** @type {HTMLElement} */ (/** @type {HTMLElement} */ (event.currentTarget).cloneNode());
+    attempt(async () => {
+      if (!(await ask('/v1/sessions/current')).needs_recent_sign_in
+          || await (await import('../../credentials.js')).signInAgain()) {
+        link.click();
+      }
+    });
+  }
+}
 
 const state = {
   /** @type {Schemas['Node'] | undefined} */
@@ -35,7 +53,8 @@ export const cluster = {
   enter: () => { refresh(); diagnose(); },
   view: () => html`
     <div class="title"><h1>${say('staff.cluster')}</h1>
-      <a class="button" href="/v1/node/backup" download="dlsms.backup">${say('staff.backup')}</a></div>
+      <a class="button" href="/v1/node/backup" download="dlsms.backup" @click=${beforeBackup}>${say('staff.backup')}</a>
+    </div>
     ${state.node ? summary(state.node) : nothing}${diagnosis()}
     ${state.node ? html`${table(state.node)}${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
 };

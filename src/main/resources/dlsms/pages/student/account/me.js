@@ -4,7 +4,7 @@ import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { copyable } from '../../copy.js';
 import { brand, links, loadLibrary } from '../../library.js';
-import { leaveUniversity, staysSignedIn } from '../../session.js';
+import { isFromUniversity, leaveUniversity, newPassword, signInWays, staysSignedIn } from '../../session.js';
 import { clock, day, libraryNow, time } from '../../times.js';
 import { count, language, languages, say, speak } from '../../words.js';
 import { messages, writeIn } from '../messages/messages.js';
@@ -43,11 +43,28 @@ function setPassword(event) {
     }
     // Setting a password has ended all sessions, including this one.
     const session = { student_id: page.user?.student_id, password: body.password, cookie: true };
-    await ask('/v1/sessions', { verb: 'POST', body: { ...session, stay_signed_in: staysSignedIn() || undefined } });
+    await ask('/v1/sessions', { verb: 'POST', body: { ...session, stay_signed_in: staysSignedIn() || undefined } })
+      .catch((error) => {
+        error.message = `${say('me.password-set')} ${error.message}`;
+        throw error;
+      });
     page.said = say('me.password-set');
     form.reset();
   });
 }
+
+const addSecondFactor = () => attempt(async () => {
+  const dialogs = await import('../../credentials.js').catch(() => { throw new Problem(0, {}); });
+  if (await dialogs.addSecondFactor(page.user?.student_id ?? '')) {
+    page.user = (await ask('/v1/sessions/current')).user;
+    page.said = say('me.factor-on');
+  }
+});
+
+const removeSecondFactor = () => attempt(async () => {
+  await ask('/v1/users/me:removeSecondFactor', { verb: 'POST', body: {} });
+  signedOut();
+});
 
 /**
  * Switches the UI language, and tries to save it as the user's email language.
@@ -105,6 +122,9 @@ export function meTab() {
     loadLibrary(show);
   }
   const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (page.user ?? {});
+  const ways = page.asOf ? undefined : signInWays(show);
+  const password = newPassword(ways);
+  const hasNoPassword = isFromUniversity() || (ways?.directory && user.linked_services?.length);
   const misses = user.no_show_times?.length ?? 0;
   const pause = user.paused_until_time && time(user.paused_until_time);
   const branch = page.branches.find((each) => each.id === page.branch);
@@ -148,11 +168,20 @@ export function meTab() {
           <input name="user" type="hidden" autocomplete="username" value=${user.student_id ?? ''} disabled>
           <label>${say('me.old-password')}
             <input name="old_password" type="password" autocomplete="current-password" required></label>
-          <label>${say('me.new-password')}
-            <input name="password" type="password" autocomplete="new-password" minlength="8" required></label>
+          <label>${password.label}
+            <input name="password" type="password" autocomplete="new-password" minlength=${password.min} required>
+          </label>
+          <p class="small">${say('me.signs-out')}</p>
           <button class="main">${say('me.set-password')}</button>
         </form>
       </details>
+      ${hasNoPassword && !user.second_factor ? nothing : html`
+        <details class="card second-factor">
+          <summary>${say('me.factor')}</summary>
+          <p>${say(user.second_factor ? 'me.factor-on' : 'me.factor-off')} ${say('me.signs-out')}</p>
+          <p><button @click=${user.second_factor ? removeSecondFactor : addSecondFactor}>
+            ${say(user.second_factor ? 'me.factor-remove' : 'me.factor-add')}</button></p>
+        </details>`}
       <details class="card subscription" @toggle=${showCalendar}>
         <summary>${say('me.calendar')}</summary>
         <p>${say('me.calendar-how')}</p>

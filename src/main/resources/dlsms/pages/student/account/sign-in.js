@@ -3,7 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../api.js';
 import { brand, languageButtons, links } from '../../library.js';
-import { comeBackTo, linkForm, needsLink, signInWays, signInWith, universityLinks } from '../../session.js';
+import {
+  comeBackTo, linkForm, needsLink, newPassword, signInWays, signInWith, universityLinks,
+} from '../../session.js';
 import { say } from '../../words.js';
 import { enter } from '../data.js';
 import { attempt, lazily, page, show } from '../page.js';
@@ -98,8 +100,8 @@ const withPassword = (here) => html`
         <label>${say('enter.name')} <input name="name" autocomplete="name" required></label>` : nothing}
       ${way === 'code' ? html`
         <label>${say('enter.code')} <input name="code" autocomplete="one-time-code" required></label>` : nothing}
-      <label>${way === 'password' ? say('enter.password') : say('me.new-password')}
-        <input name="password" type="password" required minlength=${way === 'password' ? 1 : 8}
+      <label>${way === 'password' ? say('enter.password') : newPassword(here).label}
+        <input name="password" type="password" required minlength=${way === 'password' ? 1 : newPassword(here).min}
           autocomplete=${way === 'password' ? 'current-password' : 'new-password'}></label>
       ${here.university ? nothing : stayBox(here)}
       <button class="main wide">${say(ways[way].button)}</button>

@@ -125,7 +125,7 @@ const facts = ({ account, ...data }) => [
   [tell('password'), tell(data.has_password ? 'password-hash' : 'password-none')],
   [tell('code'), at(data.code_expire_time)],
   [tell('signed-out'), at(data.sign_out_time)],
-  [tell('ended-sessions'), (data.ended_session_times ?? []).map((each) => at(each)).join('; ')],
+  [tell('signed-out-sessions'), (data.ended_session_times ?? []).map((each) => at(each)).join('; ')],
 ];
 
 /** @param {PersonalData['keeping']} periods */

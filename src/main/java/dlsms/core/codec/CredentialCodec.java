@@ -1,0 +1,117 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.AccountSecurity;
+import dlsms.core.seat.IssuedKey;
+import dlsms.core.seat.RevokedSessions;
+import dlsms.core.seat.SecondFactor;
+import dlsms.core.seat.command.CredentialCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.Command;
+import dlsms.wire.command.EndSession;
+import dlsms.wire.command.IssueKey;
+import dlsms.wire.command.SecondFactorCode;
+import java.util.Optional;
+
+/** Encodes and decodes what is known about an account's credentials, and the commands that change it. */
+final class CredentialCodec {
+
+    private CredentialCodec() {}
+
+    static dlsms.wire.command.AccountSecurity encode(AccountSecurity security) {
+        RevokedSessions revoked = security.revoked();
+        var record = dlsms.wire.command.AccountSecurity.newBuilder()
+                .setAllRevokedUntil(Micros.of(revoked.allUntil()))
+                .setUniversityRevokedUntil(Micros.of(revoked.universityUntil()))
+                .setStayingRevokedUntil(Micros.of(revoked.stayingUntil()))
+                .setKnownToAdministrator(security.knownToAdministrator())
+                .setRenamedByAdministrator(security.renamedByAdministrator());
+        revoked.sessions()
+                .forEach(each -> record.addRevokedSessions(EndSession.newBuilder()
+                        .setSignIn(Micros.of(each.signIn()))
+                        .setUntil(Micros.of(each.until()))));
+        security.keys()
+                .forEach(key -> record.addKeysBuilder()
+                        .setKind(key.kind())
+                        .setIssuerId(key.issuer().value())
+                        .setCreated(Micros.of(key.created()))
+                        .setUntil(Micros.of(key.until())));
+        security.secondFactor()
+                .ifPresent(factor -> record.getSecondFactorBuilder()
+                        .setSeed(factor.seed())
+                        .setLastStep(factor.lastStep())
+                        .setFailures(factor.failures())
+                        .setLockedUntil(Micros.of(factor.lockedUntil())));
+        return record.build();
+    }
+
+    static AccountSecurity decode(dlsms.wire.command.AccountSecurity record) {
+        return new AccountSecurity(
+                new RevokedSessions(
+                        record.getRevokedSessionsList().stream()
+                                .map(each -> new RevokedSessions.Session(
+                                        Micros.toInstant(each.getSignIn()), Micros.toInstant(each.getUntil())))
+                                .toList(),
+                        Micros.toInstant(record.getAllRevokedUntil()),
+                        Micros.toInstant(record.getUniversityRevokedUntil()),
+                        Micros.toInstant(record.getStayingRevokedUntil())),
+                record.getKnownToAdministrator(),
+                record.getRenamedByAdministrator(),
+                record.getKeysList().stream()
+                        .map(key -> new IssuedKey(
+                                key.getKind(),
+                                new UserId(key.getIssuerId()),
+                                Micros.toInstant(key.getCreated()),
+                                Micros.toInstant(key.getUntil())))
+                        .toList(),
+                Optional.of(record.getSecondFactor())
+                        .filter(any -> record.hasSecondFactor())
+                        .map(factor -> new SecondFactor(
+                                factor.getSeed(),
+                                factor.getLastStep(),
+                                factor.getFailures(),
+                                Micros.toInstant(factor.getLockedUntil()))));
+    }
+
+    static Command.Builder put(Command.Builder target, CredentialCommand command) {
+        int user = command.user().value();
+        return switch (command) {
+            case CredentialCommand.IssueKey key ->
+                target.setIssueKey(IssueKey.newBuilder()
+                        .setUserId(user)
+                        .setKind(key.kind())
+                        .setIssuerId(key.issuer().value())
+                        .setDays(key.days()));
+            case CredentialCommand.AddSecondFactor add -> target.setAddSecondFactor(code(user, add.seed(), add.step()));
+            case CredentialCommand.UseSecondFactor use -> target.setUseSecondFactor(code(user, use.seed(), use.step()));
+            case CredentialCommand.RemoveSecondFactor _ -> target.setRemoveSecondFactor(user);
+        };
+    }
+
+    private static SecondFactorCode.Builder code(int user, String seed, long step) {
+        return SecondFactorCode.newBuilder().setUserId(user).setSeed(seed).setStep(step);
+    }
+
+    static CredentialCommand decode(IssueKey key) {
+        return new CredentialCommand.IssueKey(
+                new UserId(key.getUserId()), key.getKind(), new UserId(key.getIssuerId()), key.getDays());
+    }
+
+    static CredentialCommand decodeAdd(SecondFactorCode code) {
+        return new CredentialCommand.AddSecondFactor(new UserId(code.getUserId()), code.getSeed(), code.getStep());
+    }
+
+    static CredentialCommand decodeUse(SecondFactorCode code) {
+        return new CredentialCommand.UseSecondFactor(new UserId(code.getUserId()), code.getSeed(), code.getStep());
+    }
+
+    static String describe(CredentialCommand command) {
+        return switch (command) {
+                    case CredentialCommand.IssueKey _ -> "issue a key for user ";
+                    case CredentialCommand.AddSecondFactor _ -> "add a second factor for user ";
+                    case CredentialCommand.UseSecondFactor _ -> "check the second factor of user ";
+                    case CredentialCommand.RemoveSecondFactor _ -> "remove the second factor of user ";
+                }
+                + command.user();
+    }
+}

@@ -1,0 +1,86 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.StableHash;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The sessions of one user that have ended for good, from level 4 on. A session is identified by the microsecond of its
+ * sign-in.
+ *
+ * @param sessions the sessions that were ended individually, in the order of their sign-in
+ * @param allUntil every session that began until then has ended
+ * @param universityUntil every session that began through the university until then has ended
+ * @param stayingUntil every session that stays signed in and began until then has ended
+ */
+public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant universityUntil, Instant stayingUntil) {
+
+    public static final RevokedSessions NONE =
+            new RevokedSessions(List.of(), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
+
+    /** The maximum number of entries. Beyond it the oldest one is dropped, and all sessions before it end too. */
+    public static final int SESSIONS_MAX = 500;
+
+    /** @param until when the last token of the session has expired */
+    public record Session(Instant signIn, Instant until) {}
+
+    public RevokedSessions {
+        sessions = List.copyOf(sessions);
+    }
+
+    /** Adds a session, and drops those whose tokens have expired. */
+    public RevokedSessions with(Session ended, Instant now) {
+        return and(new RevokedSessions(List.of(ended), allUntil, universityUntil, stayingUntil), now);
+    }
+
+    public RevokedSessions withUniversityUntil(Instant moment) {
+        return new RevokedSessions(sessions, allUntil, later(universityUntil, moment), stayingUntil);
+    }
+
+    public RevokedSessions withStayingUntil(Instant moment) {
+        return new RevokedSessions(sessions, allUntil, universityUntil, later(stayingUntil, moment));
+    }
+
+    /** Returns the sessions that have ended in either record. */
+    public RevokedSessions and(RevokedSessions other, Instant now) {
+        var ends = new TreeMap<Instant, Instant>();
+        Stream.concat(sessions.stream(), other.sessions.stream())
+                .filter(each -> now.isBefore(each.until()))
+                .forEach(each -> ends.merge(each.signIn(), each.until(), RevokedSessions::later));
+        Instant all = later(allUntil, other.allUntil);
+        while (ends.size() > SESSIONS_MAX) {
+            all = later(all, ends.pollFirstEntry().getKey());
+        }
+        return new RevokedSessions(
+                ends.entrySet().stream()
+                        .map(each -> new Session(each.getKey(), each.getValue()))
+                        .toList(),
+                all,
+                later(universityUntil, other.universityUntil),
+                later(stayingUntil, other.stayingUntil));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    public boolean contains(Instant signIn, boolean byUniversity, boolean staysSignedIn) {
+        if (!signIn.isAfter(allUntil)
+                || byUniversity && !signIn.isAfter(universityUntil)
+                || staysSignedIn && !signIn.isAfter(stayingUntil)) {
+            return true;
+        }
+        return Collections.binarySearch(sessions, new Session(signIn, signIn), Comparator.comparing(Session::signIn))
+                >= 0;
+    }
+
+    void hashInto(StableHash hash) {
+        sessions.forEach(each -> hash.add(Micros.of(each.signIn())).add(Micros.of(each.until())));
+        hash.add(Micros.of(allUntil)).add(Micros.of(universityUntil)).add(Micros.of(stayingUntil));
+    }
+}

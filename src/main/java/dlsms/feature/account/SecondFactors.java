@@ -1,0 +1,152 @@
+package dlsms.feature.account;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SecondFactor;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.CredentialCommand;
+import dlsms.core.seat.value.Behaviour;
+import dlsms.core.seat.value.Rights;
+import dlsms.integration.auth.Authenticators;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.OwnerMails;
+import dlsms.service.Result;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Sets up, checks and removes the authenticator apps of accounts with a local password. Thread-safe. */
+public final class SecondFactors {
+
+    private static final String MAIL = "second-factor-changed";
+
+    /** Limits the size of the QR code. */
+    private static final int LIBRARY_NAME_CHARS_MAX = 40;
+
+    private static final int SETUP_ID_CHARS_MAX = 100;
+
+    private final Gateway gateway;
+    private final Authenticators apps;
+    private final OwnerMails mails;
+    private final boolean isRequiredOfStaff;
+
+    SecondFactors(Gateway gateway, OwnerMails mails, boolean isRequiredOfStaff) {
+        this.gateway = gateway;
+        this.apps = new Authenticators(gateway::secretsFor);
+        this.mails = mails;
+        this.isRequiredOfStaff = isRequiredOfStaff;
+    }
+
+    /**
+     * What a user has sent with their password.
+     *
+     * @param setupId the seed of an app to add, or empty
+     */
+    public record Entered(String code, String setupId) {
+
+        public static final Entered NOTHING = new Entered("", "");
+
+        @Override
+        public String toString() {
+            return "Entered()";
+        }
+    }
+
+    /** Creates a secret for a user whose password was checked. */
+    CompletableFuture<Result<Authenticators.Setup>> begin(Call call, User user) {
+        return Inputs.check(
+                        gateway.tooNew(Behaviour.SECOND_FACTORS),
+                        refusedIf(user.passwordHash().isEmpty(), Refusal.NO_LOCAL_PASSWORD),
+                        refusedIf(user.security().secondFactor().isPresent(), Refusal.SECOND_FACTOR_EXISTS))
+                .then(valid -> gateway.read(
+                        call,
+                        state -> state.places()
+                                .details()
+                                .get(Scope.ALL)
+                                .map(PlaceDetails::name)
+                                .orElse("")))
+                .thenApply(result -> result.map(name ->
+                        apps.create(user, name.isEmpty() || name.length() > LIBRARY_NAME_CHARS_MAX ? "DL-SMS" : name)));
+    }
+
+    /** Checks or adds the second factor of a user whose password was checked. Returns the account as it is then. */
+    CompletableFuture<Result<User>> check(Call call, User user, Entered entered) {
+        if (!entered.setupId().isEmpty()) {
+            return add(call, user, entered);
+        }
+        return user.security()
+                .secondFactor()
+                .map(factor -> use(call, user, factor, entered.code()))
+                .orElseGet(() -> CompletableFuture.completedFuture(Result.ok(user)));
+    }
+
+    /** Refuses staff without a second factor in a strict installation. */
+    Result<User> required(User user) {
+        boolean isMissing = isRequiredOfStaff
+                && user.isPrivileged()
+                && user.security().secondFactor().isEmpty()
+                && gateway.has(Behaviour.SECOND_FACTORS);
+        return Inputs.check(refusedIf(isMissing, Refusal.SECOND_FACTOR_MISSING)).map(valid -> user);
+    }
+
+    private CompletableFuture<Result<User>> add(Call call, User user, Entered entered) {
+        long step = entered.setupId().length() > SETUP_ID_CHARS_MAX
+                ? 0
+                : apps.step(user.id(), entered.setupId(), entered.code(), gateway.now());
+        return Inputs.check(refusedIf(step == 0, Refusal.SECOND_FACTOR_WRONG))
+                .then(valid -> gateway.change(
+                        attempt(call, user, entered.code()),
+                        new CredentialCommand.AddSecondFactor(user.id(), entered.setupId(), step),
+                        User.class))
+                .thenApply(this::mailed);
+    }
+
+    /**
+     * Every code goes through the log, so that no answer reveals a right one without a wrong one being counted. The
+     * request id is ignored, because a retry would accept the code again.
+     */
+    private CompletableFuture<Result<User>> use(Call call, User user, SecondFactor factor, String code) {
+        if (code.isBlank()) {
+            return CompletableFuture.completedFuture(
+                    Result.failed(new Failure.Rejected(Refusal.SECOND_FACTOR_NEEDED.rejected())));
+        }
+        long step = apps.step(user.id(), factor.seed(), code, gateway.now());
+        return gateway.change(
+                        attempt(call.as(""), user, code),
+                        new CredentialCommand.UseSecondFactor(user.id(), factor.seed(), step),
+                        User.class)
+                .thenApply(result -> result.map(changed -> user)); // a newer password must end the session
+    }
+
+    /** The request id depends on the code, or else all guesses that share an id would count as one. */
+    private static Call attempt(Call call, User user, String code) {
+        Call own = call.by(Actor.of(user).with(Rights.NONE));
+        return call.requestId().isEmpty() ? own.as(UUID.randomUUID().toString()) : own.part("second factor " + code);
+    }
+
+    /** Removes a second factor. Its owner needs a current code. */
+    CompletableFuture<Result<User>> remove(Call call, User user, String code) {
+        return (call.actor().user().equals(user.id())
+                        ? check(call, user, new Entered(code, ""))
+                        : CompletableFuture.completedFuture(Result.ok(user)))
+                .thenCompose(result -> result.then(checked ->
+                        gateway.change(call, new CredentialCommand.RemoveSecondFactor(user.id()), User.class)))
+                .thenApply(result -> user.security().secondFactor().isPresent() ? mailed(result) : result);
+    }
+
+    private Result<User> mailed(Result<User> changed) {
+        if (changed instanceof Result.Ok<User>(User user, Result.Basis basis) && !basis.replayed()) {
+            mails.send(user, MAIL);
+        }
+        return changed;
+    }
+
+    private static Optional<Failure> refusedIf(boolean isRefused, Refusal why) {
+        return isRefused ? Optional.of(new Failure.Rejected(why.rejected())) : Optional.empty();
+    }
+}

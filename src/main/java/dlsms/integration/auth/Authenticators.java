@@ -1,0 +1,109 @@
+package dlsms.integration.auth;
+
+import com.eatthepath.otp.HmacOneTimePasswordGenerator;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.TypedText;
+import dlsms.core.seat.value.UserId;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.InvalidKeyException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.util.encoders.Base32;
+
+/**
+ * Creates the secrets of authenticator apps and checks their codes (RFC 6238 with SHA-1, six digits and 30 seconds). A
+ * secret is derived from the cluster's secret and a random seed, so the log and the events contain none. Thread-safe.
+ */
+public final class Authenticators {
+
+    private static final int STEP_SECONDS = 30;
+    private static final int SECRET_BYTES = 20;
+    private static final int SEED_BYTES = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final Function<UserId, List<byte[]>> secrets;
+
+    /** @param secrets returns the cluster's secret, followed by those from before a restore that count for the user */
+    public Authenticators(Function<UserId, List<byte[]>> secrets) {
+        this.secrets = secrets;
+    }
+
+    /**
+     * What an app needs.
+     *
+     * @param secret in Base32, for typing
+     * @param uri the {@code otpauth} URI, for scanning
+     */
+    public record Setup(String seed, String secret, String uri) {
+
+        @Override
+        public String toString() {
+            return "Setup()";
+        }
+    }
+
+    /** @param library the name under which the app lists the account */
+    public Setup create(User user, String library) {
+        byte[] random = new byte[SEED_BYTES];
+        RANDOM.nextBytes(random);
+        String seed =
+                prefix(secrets.apply(user.id()).getFirst()) + HexFormat.of().formatHex(random);
+        String secret = Base32.toBase32String(secret(user.id(), seed).orElseThrow());
+        String issuer = encoded(library);
+        return new Setup(
+                seed,
+                secret,
+                "otpauth://totp/" + issuer + ":" + encoded(user.studentId()) + "?secret=" + secret + "&issuer="
+                        + issuer);
+    }
+
+    // Apps split the label at its first colon, even an encoded one.
+    private static String encoded(String text) {
+        return URLEncoder.encode(text.replace(':', ' '), StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Returns the time step of a code, or 0 if it is wrong. The app's clock may be one step ahead or behind. */
+    public long step(UserId user, String seed, String typed, Instant now) {
+        byte[] digits = TypedText.clean(typed).replace(" ", "").getBytes(StandardCharsets.UTF_8);
+        long current = now.getEpochSecond() / STEP_SECONDS;
+        return secret(user, seed).stream()
+                .flatMapToLong(secret -> LongStream.rangeClosed(current - 1, current + 1)
+                        .filter(step -> MessageDigest.isEqual(code(secret, step), digits)))
+                .max()
+                .orElse(0);
+    }
+
+    private static byte[] code(byte[] secret, long step) {
+        var generator = new HmacOneTimePasswordGenerator();
+        try {
+            return generator
+                    .generateOneTimePasswordString(
+                            new SecretKeySpec(secret, generator.getAlgorithm()), step, Locale.ROOT)
+                    .getBytes(StandardCharsets.US_ASCII);
+        } catch (InvalidKeyException e) {
+            throw new IllegalStateException("HMAC takes a key of any length", e);
+        }
+    }
+
+    /** Returns empty if the seed was made with a secret that the cluster no longer has. */
+    private Optional<byte[]> secret(UserId user, String seed) {
+        return secrets.apply(user).stream()
+                .filter(secret -> seed.startsWith(prefix(secret)))
+                .findFirst()
+                .map(secret -> Arrays.copyOf(Hmac.of(secret, "second factor\n" + user + "\n" + seed), SECRET_BYTES));
+    }
+
+    private static String prefix(byte[] secret) {
+        return TokenKeys.Key.printOf(secret) + "-";
+    }
+}

@@ -1,0 +1,45 @@
+package dlsms.integration.auth;
+
+import com.google.zxing.WriterException;
+import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
+import com.google.zxing.qrcode.encoder.ByteMatrix;
+import com.google.zxing.qrcode.encoder.Encoder;
+
+/** Draws the QR codes of desks, screens and authenticator apps. */
+public final class QrCodes {
+
+    /** The width of the quiet zone, the blank margin around a QR code. */
+    private static final int QUIET_ZONE = 4;
+
+    private QrCodes() {}
+
+    /** Returns the SVG image of an address. */
+    public static String svg(String address) {
+        ByteMatrix modules = modules(address);
+        int size = modules.getWidth() + 2 * QUIET_ZONE;
+        var dark = new StringBuilder();
+        for (int y = 0; y < modules.getHeight(); y++) {
+            for (int x = 0; x < modules.getWidth(); x++) {
+                if (modules.get(x, y) == 1) {
+                    dark.append('M')
+                            .append(x + QUIET_ZONE)
+                            .append(' ')
+                            .append(y + QUIET_ZONE)
+                            .append("h1v1h-1z");
+                }
+            }
+        }
+        return "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + size + " " + size
+                + "\" shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"M0 0h" + size + "v" + size
+                + "H0z\"/><path d=\""
+                + dark + "\"/></svg>";
+    }
+
+    private static ByteMatrix modules(String address) {
+        try {
+            return Encoder.encode(address, ErrorCorrectionLevel.M).getMatrix();
+        } catch (WriterException e) {
+            throw new IllegalStateException("an address fits", e);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dlsms.integration.auth;
+
+import com.nulabinc.zxcvbn.Zxcvbn;
+import dlsms.core.seat.value.TypedText;
+import java.time.Duration;
+import java.util.List;
+
+/** The limits of a strict installation ({@code --strict}). */
+public final class StrictMode {
+
+    public static final int PASSWORD_CHARS_MIN = 12;
+
+    /** How long a session of staff lasts without activity. */
+    public static final Duration IDLE_MAX = Duration.ofMinutes(30);
+
+    /** How long after a sign-in staff may download a backup, create a credential or change a role. */
+    public static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
+
+    /** The lifetime of a code that staff create for one user. */
+    public static final int CODE_DAYS = 1;
+
+    /** The lifetime of the codes from an import, which have to be handed out first. */
+    public static final int IMPORT_CODE_DAYS = 7;
+
+    /** The score that zxcvbn gives to a password that takes more than 100 million guesses. */
+    private static final int SCORE_MIN = 3;
+
+    private StrictMode() {}
+
+    /** Loads the lists of common passwords and words on first use. */
+    private static final class Estimator {
+        static final Zxcvbn ZXCVBN = new Zxcvbn();
+    }
+
+    /** Returns whether a password is long enough and hard to guess. The first call takes about half a second. */
+    public static boolean isStrong(String password, String studentId) {
+        String clean = TypedText.clean(password);
+        return clean.codePointCount(0, clean.length()) >= PASSWORD_CHARS_MIN
+                && Estimator.ZXCVBN.measure(clean, List.of(studentId)).getScore() >= SCORE_MIN;
+    }
+}

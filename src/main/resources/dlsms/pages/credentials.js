@@ -1,0 +1,144 @@
+/** The dialogs that ask for a code from the authenticator app, set up that app, or ask for the password again. */
+
+import { ask, Problem } from './api.js';
+import { html, nothing, render } from './lib/lit-html.js';
+import { isFromUniversity, leaveUniversity, sessionEnds, staysSignedIn } from './session.js';
+import { closeDialog, openDialog } from './staff/dialog.js';
+import { loadStyle } from './style.js';
+import { loadTexts, say } from './words.js';
+
+/** @typedef {NonNullable<Parameters<typeof ask>[1]>} Request */
+
+const [tell] = await Promise.all([loadTexts('account'), loadStyle('/terms.css')]);
+
+/**
+ * Shows a form until its input is accepted. Returns the result, or undefined if the user cancels.
+ * @param {string} title
+ * @param {unknown} fields
+ * @param {(values: Record<string, any>) => Promise<any>} send
+ * @returns {Promise<any>}
+ */
+const showForm = (title, fields, send, button = tell('factor.continue')) => new Promise((resolve) => {
+  const dialog = Object.assign(document.createElement('dialog'), { className: 'terms credentials' });
+  const end = (/** @type {unknown} */ result) => {
+    resolve(result);
+    closeDialog(dialog);
+    dialog.remove();
+  };
+  const cancel = () => end(undefined);
+  const submit = async (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    if (dialog.hasAttribute('aria-busy')) {
+      return;
+    }
+    dialog.setAttribute('aria-busy', 'true');
+    draw('');
+    try {
+      end(await send(Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)))));
+    } catch (error) {
+      if (!(error instanceof Problem)) {
+        throw error;
+      }
+      draw(error.reason === 'CREDENTIALS_WRONG' ? say('me.old-wrong') : error.message);
+      dialog.querySelector('input')?.select();
+    } finally {
+      dialog.removeAttribute('aria-busy');
+    }
+  };
+  const draw = (/** @type {string} */ problem) => render(html`
+    <form @submit=${submit}>
+      <h2 id="credentials-title">${title}</h2>
+      ${fields}
+      ${problem ? html`<p class="alert" role="alert">${problem}</p>` : nothing}
+      <button class="main wide">${button}</button>
+      <button class="quiet wide" type="button" @click=${cancel}>${tell('factor.cancel')}</button>
+    </form>`, dialog);
+  dialog.setAttribute('aria-labelledby', 'credentials-title');
+  dialog.addEventListener('cancel', cancel);
+  dialog.addEventListener('close', cancel);
+  dialog.addEventListener('keydown', (event) => event.stopPropagation()); // the page has its own use for Escape
+  draw('');
+  document.body.append(dialog);
+  openDialog(dialog);
+  dialog.querySelector('input')?.focus({ preventScroll: true });
+});
+
+const codeField = () => html`
+  <label class="field">${tell('factor.code')}
+    <input name="second_factor_code" dir="ltr" inputmode="numeric" autocomplete="one-time-code" required></label>`;
+
+const passwordField = () => html`
+  <label class="field">${say('enter.password')}
+    <input name="password" type="password" autocomplete="current-password" required></label>`;
+
+/**
+ * Sets up an authenticator app, and returns the session that begins with its first code.
+ * @param {Request} request a sign-in with an ID and a password
+ * @param {string} lead
+ */
+async function setUp(request, lead) {
+  const { student_id: id, password, cookie, stay_signed_in: stays } = /** @type {any} */ (request.body);
+  const body = { student_id: id, password };
+  const setup = await ask('/v1/sessions:beginSecondFactor', { ...request, body });
+  return showForm(tell('factor.set-up'), html`
+    <p>${lead}</p>
+    <img alt=${tell('factor.picture')} src="data:image/svg+xml,${encodeURIComponent(setup.qr_code)}">
+    <p>${tell('factor.secret')} <code dir="ltr">${setup.secret.match(/.{4}/g).join(' ')}</code></p>
+    ${codeField()}`,
+  (values) => ask('/v1/sessions', {
+    ...request, body: { ...body, ...values, cookie, stay_signed_in: stays, second_factor_setup_id: setup.setup_id },
+  }));
+}
+
+/** Asks for the password of the signed-in user, and returns whether a new session has begun. */
+export async function signInAgain() {
+  if (isFromUniversity()) {
+    await showForm(tell('again.title'), html`<p>${tell('again.university')}</p>`, async () => {
+      await ask('/v1/sessions/current', { verb: 'DELETE' });
+      sessionEnds();
+      leaveUniversity();
+    }, say('sign-out'));
+    return false;
+  }
+  const { user } = await ask('/v1/sessions/current');
+  return Boolean(await showForm(tell('again.title'), html`<p>${tell('again.password')}</p>${passwordField()}`,
+    (values) => ask('/v1/sessions', { verb: 'POST', body: { student_id: user.student_id, ...values, cookie: true } })));
+}
+
+/**
+ * Asks for what a refused request lacks, and returns its response. Throws the refusal if the user cancels.
+ * @param {Problem} refusal
+ * @param {string} path
+ * @param {Request} request
+ */
+export async function complete(refusal, path, request) {
+  let response;
+  if (refusal.reason === 'SIGN_IN_AGAIN') {
+    response = await signInAgain() && await ask(path, request);
+  } else if (refusal.reason === 'SECOND_FACTOR_MISSING') {
+    response = await setUp(request, tell('factor.required'));
+    if (path.endsWith(':redeem')) { // the code is used up, also if the user has cancelled
+      refusal.message = `${say('me.password-set')} ${refusal.message}`;
+    }
+  } else {
+    response = await showForm(tell('factor.title'), html`${codeField()}<p class="small">${tell('factor.lost')}</p>`,
+      (values) => ask(path, { ...request, body: { ...request.body, ...values } }));
+  }
+  if (!response) {
+    throw refusal;
+  }
+  return response;
+}
+
+/**
+ * Lets the signed-in user add an authenticator app. Returns whether they did.
+ * @param {string} id
+ */
+export async function addSecondFactor(id) {
+  const body = { student_id: id, cookie: true, stay_signed_in: staysSignedIn() || undefined };
+  let session;
+  await showForm(tell('factor.set-up'), html`<p>${tell('again.password')}</p>${passwordField()}`, async (values) => {
+    session = await setUp({ verb: 'POST', body: { ...body, ...values } }, tell('factor.how'));
+  });
+  return Boolean(session);
+}

@@ -1,0 +1,314 @@
+package dlsms.feature.account;
+
+import static dlsms.feature.account.SignIns.state;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dlsms.core.seat.value.Assignment;
+import dlsms.core.seat.value.StaffRole;
+import dlsms.http.JsonCalls;
+import dlsms.http.LogWatch;
+import dlsms.http.OnOneNode;
+import dlsms.http.WebNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a credential never gains rights, and that issuing one is recorded. */
+class CredentialsTest extends OnOneNode {
+
+    private static final String ADMINISTRATOR = "{'staff_of':{'role':'ADMINISTRATOR'}}";
+    private static final String OFFICE_KEY = "{'name':'office','staff_of':{'role':'ADMINISTRATOR'}}";
+
+    private SignIns signIns;
+    private JsonCalls staff;
+    private JsonCalls administrator;
+
+    @BeforeEach
+    void addAdministrator() {
+        signIns = new SignIns(node);
+        staff = signIns.staff();
+        signIns.add("admin", ADMINISTRATOR);
+        administrator = signIns.session("admin", "");
+    }
+
+    private void promote(String id) {
+        staff.ok("PATCH /v1/users/student:" + id, "{'role':'STAFF'}");
+    }
+
+    private String redeem(String id, String code) {
+        return signIns.anybody().outcome("POST /v1/sessions:redeem", SignIns.redemption(id, code));
+    }
+
+    private String importedCode(JsonCalls importer, String id) {
+        return importer.ok("POST /v1/users:import", SignIns.imported("student_id,name\n" + id + ",New\n"))
+                .getAsJsonArray("new_accounts")
+                .get(0)
+                .getAsJsonObject()
+                .get("code")
+                .getAsString();
+    }
+
+    @Test
+    void promotionEndsTheCodesOfAdministratorsOnly() {
+        String ofAdministrator = importedCode(administrator, "L1");
+        String ofStaff = importedCode(staff, "L2");
+        String forDesk = importedCode(administrator, "L3");
+        promote("L1");
+        promote("L2");
+        staff.ok("PATCH /v1/users/student:L3", "{'staff_of':{'role':'DESK','all_branches':true}}");
+
+        assertThat(redeem("L1", ofAdministrator)).isEqualTo("CREDENTIALS_WRONG");
+        assertThat(redeem("L2", ofStaff)).isEqualTo("OK");
+        assertThat(redeem("L3", forDesk)).isEqualTo("OK");
+    }
+
+    @Test
+    void promotionEndsAPasswordThatCameFromAnAdministratorEvenIfItWasChangedSince() {
+        redeem("L1", importedCode(administrator, "L1"));
+        signIns.session("L1", "")
+                .ok(
+                        "POST /v1/users/me:setPassword",
+                        "{'old_password':'%1$s','password':'%1$s'}".formatted(SignIns.PASSWORD));
+        JsonCalls session = signIns.session("L1", "");
+
+        promote("L1");
+
+        assertThat(state(session)).isEqualTo("TOKEN_EXPIRED");
+        assertThat(signIns.outcome("L1", "")).isEqualTo("CREDENTIALS_WRONG");
+        assertThat(redeem("L1", SignIns.code(staff, "L1"))).isEqualTo("OK");
+    }
+
+    @Test
+    void promotionKeepsAPasswordThatOnlyItsOwnerKnows() {
+        signIns.add("L1", "{}");
+        JsonCalls session = signIns.session("L1", "");
+        SignIns.code(administrator, "L1");
+
+        promote("L1");
+
+        assertThat(session.outcome("GET /v1/node", "")).isEqualTo("OK");
+    }
+
+    @Test
+    void promotionUnlinksAnAccountThatAnAdministratorRenamed() {
+        String ofIntruder = signIns.byUniversity("intruder", "S9", Optional.empty());
+        JsonCalls session = signIns.of(signIns.anybody().ok("POST /v1/sessions", ofIntruder));
+        administrator.ok("PATCH /v1/users/student:S9", "{'student_id':'L1'}");
+
+        promote("L1");
+
+        assertThat(state(session)).isEqualTo("TOKEN_EXPIRED");
+        assertThat(signIns.of(signIns.anybody().ok("POST /v1/sessions", ofIntruder))
+                        .outcome("GET /v1/node", ""))
+                .isEqualTo("NOT_ALLOWED");
+    }
+
+    @Test
+    void programsAndPeopleDoNotTurnIntoEachOther() {
+        administrator.ok("POST /v1/apiKeys", "{'name':'app'}");
+
+        assertThat(administrator.outcome("PATCH /v1/users/student:api:app", "{'student_id':'L1'}"))
+                .isEqualTo("ACCOUNT_KIND_FIXED");
+        assertThat(staff.outcome("PATCH /v1/users/1", "{'student_id':'api:other'}"))
+                .isEqualTo("ACCOUNT_KIND_FIXED");
+        assertThat(administrator.outcome("POST /v1/users/student:api:app:createCode", "{}"))
+                .isEqualTo("ACCOUNT_KIND_FIXED");
+    }
+
+    @Test
+    void keyOfAnAdministratorEndsWhenItsProgramBecomesStaff() {
+        JsonCalls earlier = signIns.of(administrator.ok("POST /v1/apiKeys", "{'name':'app'}"));
+
+        JsonCalls later = signIns.of(staff.ok("POST /v1/apiKeys", "{'name':'app','role':'STAFF'}"));
+
+        assertThat(state(earlier)).isEqualTo("TOKEN_EXPIRED");
+        assertThat(later.outcome("GET /v1/node", "")).isEqualTo("OK");
+    }
+
+    @Test
+    void keysDoNotRestoreTheRightsOfTheirIssuer() {
+        JsonCalls first = signIns.of(administrator.ok("POST /v1/apiKeys", OFFICE_KEY));
+        JsonCalls second = signIns.of(first.ok("POST /v1/apiKeys", OFFICE_KEY.replace("office", "second")));
+
+        staff.ok("PATCH /v1/users/student:admin", "{'blocked':true}");
+        assertThat(List.of(first, second))
+                .allSatisfy(key -> assertThat(key.outcome("PATCH /v1/users/1", ADMINISTRATOR))
+                        .isEqualTo("NOT_ALLOWED"));
+
+        staff.ok("PATCH /v1/users/student:admin", "{'staff_of':{}}");
+        assertThat(second.outcome("PATCH /v1/users/student:admin", "{'blocked':false}"))
+                .isEqualTo("NOT_ALLOWED");
+        staff.ok("PATCH /v1/users/student:admin", "{'blocked':false}");
+        assertThat(second.outcome("PATCH /v1/users/student:admin", ADMINISTRATOR))
+                .isEqualTo("OWN_ACCOUNT");
+    }
+
+    @Test
+    void keyOfAnErasedIssuerServesPeopleButAdministersNothing() {
+        signIns.add("L1", "{'role':'STAFF'}");
+        JsonCalls issuer = signIns.session("L1", "");
+        List<JsonCalls> keys = Stream.of(OFFICE_KEY, "{'name':'portal','role':'STAFF'}")
+                .map(key -> signIns.of(issuer.ok("POST /v1/apiKeys", key)))
+                .toList();
+        staff.ok("POST /v1/users/student:L1:erase", "{}");
+        Instant start = node.one.clock.now().plus(Duration.ofHours(1));
+        String forAlice =
+                "{'seat_id':1,'user':'1','start_time':'%s','end_time':'%s'}".formatted(start, start.plusSeconds(3_600));
+
+        for (JsonCalls key : keys) {
+            key.ok(
+                    "POST /v1/reservations/"
+                            + key.ok("POST /v1/reservations", forAlice).get("id") + ":cancel",
+                    "{}");
+            assertThat(key.outcome("POST /v1/users/1:createCode", "{}")).isEqualTo("NOT_ALLOWED");
+            assertThat(key.outcome("POST /v1/users/1:erase", "{}")).isEqualTo("NOT_ALLOWED");
+        }
+    }
+
+    @Test
+    void retryGivesAnAdministratorNoKeyOfAPromotedProgram() {
+        Supplier<JsonObject> create = () -> JsonParser.parseString(node.send(WebNode.post(
+                                administrator.request("/v1/apiKeys").header("Idempotency-Key", "same"),
+                                "{\"name\":\"app\"}"))
+                        .body())
+                .getAsJsonObject();
+        create.get();
+        promote("api:app");
+
+        assertThat(signIns.of(create.get()).outcome("GET /v1/node", "")).isIn("NOT_ALLOWED", "TOKEN_EXPIRED");
+    }
+
+    @Test
+    void staffSeeTheKeysThatAPersonHasIssuedUntilTheyAreRevoked() {
+        signIns.of(administrator.ok("POST /v1/apiKeys", OFFICE_KEY))
+                .ok("POST /v1/deviceKeys", "{'name':'gate','kind':'GATE','branch':'Main Library'}");
+        staff.ok("POST /v1/apiKeys", "{'name':'other'}");
+        assertThat(programsOf("admin")).containsExactly("api:office", "api:gate");
+
+        staff.ok("POST /v1/users/student:api:office:signOut", "{}");
+
+        assertThat(programsOf("admin")).containsExactly("api:gate");
+    }
+
+    private List<String> programsOf(String id) {
+        return staff.get("/v1/users?key_issuer=student:" + id).getAsJsonArray("users").asList().stream()
+                .map(user -> user.getAsJsonObject().get("student_id").getAsString())
+                .toList();
+    }
+
+    @Test
+    void staffFromTheUniversityCannotGiveThemselvesAPassword() {
+        var role = new Assignment(StaffRole.ADMINISTRATOR, List.of(), true);
+        JsonCalls own = signIns.of(
+                signIns.anybody().ok("POST /v1/sessions", signIns.byUniversity("u", "U1", Optional.of(role))));
+        JsonCalls key = signIns.of(own.ok("POST /v1/apiKeys", OFFICE_KEY));
+
+        assertThat(own.outcome("POST /v1/users/me:createCode", "{}")).isEqualTo("OWN_ACCOUNT");
+        assertThat(key.outcome("POST /v1/users/student:U1:createCode", "{}")).isEqualTo("OWN_ACCOUNT");
+        assertThat(key.outcome("POST /v1/users/student:U1:setPassword", "{'password':'my own password'}"))
+                .isEqualTo("OWN_ACCOUNT");
+        staff.ok("PATCH /v1/users/student:U1", "{'staff_of':{}}");
+        assertThat(key.outcome("POST /v1/users/student:U1:createCode", "{}")).isEqualTo("OWN_ACCOUNT");
+        assertThat(redeem("U1", SignIns.code(staff, "U1"))).isEqualTo("OK");
+    }
+
+    @Test
+    void importDoesNotTakeTheCardOfAnAccountThatTheImporterMayNotChange() {
+        signIns.add("L1", "{'role':'STAFF','card':'777'}");
+
+        administrator.outcome("POST /v1/users:import", SignIns.imported("student_id,name,card\nS9,New,777\n"));
+
+        assertThat(staff.get("/v1/users/student:L1").get("card").getAsString()).isEqualTo("777");
+    }
+
+    @Test
+    void trialReservationNamesNobodyWhomTheDeskKnowsOnlyByNumber() {
+        JsonCalls desk = JsonCalls.account(node, "desk", "{'staff_of':{'role':'DESK','all_branches':true}}");
+        Instant start = node.one.clock.now().plus(Duration.ofHours(1));
+        String trial = "{'seat_id':1,'validate_only':true,'start_time':'%s','end_time':'%s','user':'%%s'}"
+                .formatted(start, start.plusSeconds(3_600));
+
+        assertThat(desk.ok("POST /v1/reservations", trial.formatted("1")).toString())
+                .doesNotContain("S2021001", "Alice");
+        assertThat(desk.ok("POST /v1/reservations", trial.formatted("student:S2021001"))
+                        .toString())
+                .contains("Alice");
+        try (var log = new LogWatch()) {
+            desk.get("/v1/users?query=S2021001");
+            log.await("event=person-looked-up", "user=1 by=" + desk.id());
+        }
+    }
+
+    @Test
+    void auditLogHasEachKeyEachBackupAndTheTextOfTheTerms() {
+        administrator.ok("POST /v1/apiKeys", "{'name':'app'}");
+        administrator.ok("POST /v1/apiKeys", "{'name':'app'}");
+        administrator.ok("POST /v1/terms:set", "{'text':'Be quiet.'}");
+        administrator.ok("PATCH /v1/library", "{'privacy_url':'https://privacy.example.org/'}");
+        node.open(staff.request("/v1/node/backup"));
+
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(staff.get("/v1/auditEntries?page_size=5")
+                                .getAsJsonArray("entries")
+                                .asList())
+                        .extracting(
+                                entry -> entry.getAsJsonObject().get("event").getAsString() + " "
+                                        + entry.getAsJsonObject().get("text").getAsString())
+                        .satisfiesExactly(
+                                entry -> assertThat(entry).contains("download of a backup"),
+                                entry -> assertThat(entry)
+                                        .contains("privacy_url: nothing → https://privacy.example.org/"),
+                                entry -> assertThat(entry).contains("terms_version: 1", "terms_text: Be quiet."),
+                                entry -> assertThat(entry).startsWith("AccessKeyIssued"),
+                                entry -> assertThat(entry).startsWith("AccessKeyIssued")));
+    }
+
+    @Test
+    void nodeLogsSignInsAndRefusedCalls() {
+        try (var log = new LogWatch()) {
+            signIns.session("admin", "").outcome("GET /v1/node", "");
+
+            log.await("event=signed-in", "user=" + administrator.id() + " with=password");
+            log.await("event=call-refused", "reason=NOT_ALLOWED user=" + administrator.id());
+        }
+    }
+
+    @Test
+    void ownerIsEmailedAboutANewPasswordAndANewAddress() {
+        signIns.add("S9", "{'email':'old@uni.example'}");
+        redeem("S9", SignIns.code(staff, "S9"));
+        assertThat(node.one.ownerMails.remove("old@uni.example")).isEqualTo("password-changed");
+
+        administrator.ok("PATCH /v1/users/student:S9", "{'email':'new@uni.example'}");
+
+        assertThat(node.one.ownerMails).containsOnly(Map.entry("old@uni.example", "address-changed"));
+    }
+
+    @Test
+    void importedStudentGetsAFirstPasswordByEmailAddress() {
+        staff.ok("POST /v1/users:import", SignIns.imported("student_id,name,email\nS9,New,s9@uni.example\n"));
+
+        signIns.anybody().ok("POST /v1/users:requestPasswordReset", "{'student_id':'S9@uni.example'}");
+
+        assertThat(redeem("s9@uni.example", node.one.ownerMails.get("s9@uni.example")))
+                .isEqualTo("OK");
+        assertThat(signIns.outcome("S9", "")).isEqualTo("OK");
+    }
+
+    @Test
+    void personalDataIsNotStoredByBrowsers() {
+        assertThat(administrator.send("GET /v1/users/me", "").headers().firstValue("Cache-Control"))
+                .contains("no-store");
+        assertThat(administrator.send("GET /v1/branches", "").headers().firstValue("Cache-Control"))
+                .contains("private, no-cache");
+    }
+}

@@ -1,0 +1,115 @@
+package dlsms.feature.account;
+
+import static dlsms.feature.account.SignIns.state;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.EndedSessions;
+import dlsms.core.seat.RevokedSessions;
+import dlsms.http.JsonCalls;
+import dlsms.http.OnOneNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a session ends on the server, alone and for good. */
+class SignOutTest extends OnOneNode {
+
+    private static final String STAYING = ",'stay_signed_in':true";
+    private static final String DESK = "{'staff_of':{'role':'DESK','all_branches':true}}";
+
+    private SignIns signIns;
+
+    @BeforeEach
+    void addStudent() {
+        signIns = new SignIns(node);
+        signIns.add("S9", "{}");
+    }
+
+    private static void signOut(JsonCalls session) {
+        session.ok("DELETE /v1/sessions/current", "");
+    }
+
+    private void change(String id, String change) {
+        signIns.staff().ok("PATCH /v1/users/student:" + id, change);
+    }
+
+    @Test
+    void signingOutEndsEveryTokenOfTheSessionAndNoOther() {
+        JsonCalls other = signIns.session("S9", "");
+        JsonCalls staying = signIns.session("S9", STAYING);
+        String renewal = "{'renew_token':'%s'}".formatted(staying.token());
+        JsonCalls renewed = signIns.of(signIns.anybody().ok("POST /v1/sessions", renewal));
+
+        signOut(renewed);
+        for (int more = 0; more < 2 * EndedSessions.SESSIONS_MAX; more++) {
+            signOut(signIns.session("S9", ""));
+        }
+        assertThat(state(other)).isEqualTo("OK");
+        node.one.clock.forward(Duration.ofDays(29));
+        signOut(signIns.session("S9", ""));
+
+        assertThat(state(staying)).isEqualTo("TOKEN_EXPIRED");
+        assertThat(signIns.anybody().outcome("POST /v1/sessions", renewal)).isEqualTo("TOKEN_EXPIRED");
+    }
+
+    @Test
+    void sessionsBeyondTheLimitStayEnded() {
+        Instant first = node.one.clock.now();
+        RevokedSessions revoked = RevokedSessions.NONE;
+        for (int number = 0; number <= RevokedSessions.SESSIONS_MAX; number++) {
+            revoked = revoked.with(
+                    new RevokedSessions.Session(first.plusSeconds(number), first.plusSeconds(number == 0 ? 9_999 : 10)),
+                    first);
+        }
+
+        revoked = revoked.and(RevokedSessions.NONE, first.plusSeconds(20));
+
+        assertThat(revoked.sessions()).isEmpty();
+        assertThat(revoked.contains(first, false, false)).isTrue();
+        assertThat(revoked.contains(first.plusMillis(1), false, false)).isFalse();
+    }
+
+    @Test
+    void keyOutlastsASignOutButNotARevocationInItsFirstSecond() {
+        node.one.clock.stopAt(node.one.clock.now().plusSeconds(1));
+        for (int round = 0; round < 2; round++) {
+            JsonCalls key = signIns.of(signIns.staff().ok("POST /v1/apiKeys", "{'name':'app'}"));
+            signOut(key);
+            assertThat(state(key)).isEqualTo("OK");
+
+            signIns.staff().ok("POST /v1/users/student:api:app:signOut", "{}");
+
+            assertThat(state(key)).isEqualTo("TOKEN_EXPIRED");
+        }
+    }
+
+    @Test
+    void sessionThatAPromotionEndedStaysEndedAfterTheDemotion() {
+        JsonCalls staying = signIns.session("S9", STAYING);
+        node.one.clock.forward(Duration.ofDays(2));
+        JsonCalls recent = signIns.session("S9", STAYING);
+        change("S9", DESK);
+        assertThat(state(staying)).isEqualTo("TOKEN_EXPIRED");
+
+        change("S9", "{'staff_of':{}}");
+
+        assertThat(state(staying)).isEqualTo("TOKEN_EXPIRED");
+        assertThat(state(recent)).isEqualTo("OK");
+    }
+
+    @Test
+    void cookieEndsWithTheBrowserUnlessTheSessionStaysSignedIn() {
+        assertThat(cookies(",'cookie':true")).singleElement().asString().doesNotContain("Max-Age", "Expires");
+        assertThat(cookies(",'cookie':true" + STAYING))
+                .allSatisfy(cookie -> assertThat(cookie).contains("Max-Age"));
+    }
+
+    private List<String> cookies(String more) {
+        return signIns.anybody()
+                .send("POST /v1/sessions", SignIns.withPassword("S9", more))
+                .headers()
+                .allValues("Set-Cookie");
+    }
+}

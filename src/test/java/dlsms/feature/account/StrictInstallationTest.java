@@ -1,0 +1,273 @@
+package dlsms.feature.account;
+
+import static dlsms.feature.account.SignIns.state;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
+import com.google.gson.JsonObject;
+import dlsms.core.seat.SecondFactor;
+import dlsms.http.JsonCalls;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.StrictMode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.InvalidKeyException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.util.encoders.Base32;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the limits of {@code --strict} and the second factor. {@link SecondFactorIT} uses a real authenticator. */
+class StrictInstallationTest {
+
+    private WebNode node;
+    private SignIns signIns;
+    private final Map<String, String> secrets = new TreeMap<>();
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        node = WebNode.of(
+                folder,
+                0,
+                new Access.SignIn(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        PasswordUse.KNOWN,
+                        true));
+        signIns = new SignIns(node);
+        signIns.add("L1", "{'role':'STAFF','email':'l1@uni.example'}");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private JsonCalls setUpApp(String id) {
+        JsonObject setup = signIns.anybody().ok("POST /v1/sessions:beginSecondFactor", SignIns.withPassword(id, ""));
+        secrets.put(id, setup.get("secret").getAsString());
+        return signIns.session(
+                id,
+                nextCode(id) + ",'second_factor_setup_id':'"
+                        + setup.get("setup_id").getAsString() + "'");
+    }
+
+    /** Waits for the app's next code, and returns it as a further field of a request. */
+    private String nextCode(String id) {
+        node.one.clock.forward(Duration.ofSeconds(30));
+        try {
+            var key = new SecretKeySpec(Base32.decode(secrets.get(id)), "HmacSHA1");
+            return field(
+                    new TimeBasedOneTimePasswordGenerator().generateOneTimePasswordString(key, node.one.clock.now()));
+        } catch (InvalidKeyException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static String field(String code) {
+        return ",'second_factor_code':'" + code + "'";
+    }
+
+    @Test
+    void staffSignInOnlyWithACodeThatWorksOnce() {
+        assertThat(signIns.outcome("L1", "")).isEqualTo("SECOND_FACTOR_MISSING");
+        assertThat(state(setUpApp("L1"))).isEqualTo("OK");
+        assertThat(node.one.ownerMails).containsEntry("l1@uni.example", "second-factor-changed");
+
+        assertThat(signIns.outcome("L1", "")).isEqualTo("SECOND_FACTOR_NEEDED");
+        assertThat(signIns.anybody().outcome("POST /v1/sessions:beginSecondFactor", SignIns.withPassword("L1", "")))
+                .isEqualTo("SECOND_FACTOR_EXISTS");
+        String code = nextCode("L1");
+        assertThat(signIns.outcome("L1", code)).isEqualTo("OK");
+        assertThat(signIns.outcome("L1", code)).isEqualTo("SECOND_FACTOR_WRONG");
+    }
+
+    @Test
+    void sessionFromBeforeTheAppCannotChangeThePassword() {
+        signIns.add("S9", "{}");
+        JsonCalls earlier = signIns.session("S9", "");
+        setUpApp("S9");
+        String change = "{'old_password':'%s','password':'walrus pencil rarely nine'}".formatted(SignIns.PASSWORD);
+
+        assertThat(earlier.outcome("POST /v1/users/me:setPassword", change)).isEqualTo("TOKEN_EXPIRED");
+    }
+
+    @Test
+    void operatorLearnsNoNameByRemovingASecondFactor() {
+        JsonCalls operator = signIns.of(signIns.staff().ok("POST /v1/apiKeys", "{'name':'app','role':'OPERATOR'}"));
+
+        assertThat(operator.ok("POST /v1/users/1:removeSecondFactor", "{}").toString())
+                .doesNotContain("Alice", "S2021001");
+    }
+
+    @Test
+    void repeatedRequestDoesNotUseACodeAgain() {
+        setUpApp("L1");
+        String body = SignIns.withPassword("L1", nextCode("L1")).replace('\'', '"');
+        var request = WebNode.post(node.request("/v1/sessions").header("Idempotency-Key", "same"), body);
+
+        assertThat(node.send(request).statusCode()).isEqualTo(200);
+        assertThat(node.send(request).body()).contains("SECOND_FACTOR_WRONG");
+    }
+
+    @Test
+    void guessesAreLimitedEvenIfTheyShareARequestId() {
+        setUpApp("L1");
+        for (int guess = 0; guess < SecondFactor.FAILURES_MAX; guess++) {
+            String body = SignIns.withPassword("L1", field("wrong" + guess)).replace('\'', '"');
+            node.send(WebNode.post(node.request("/v1/sessions").header("Idempotency-Key", "same"), body));
+        }
+
+        assertThat(signIns.outcome("L1", nextCode("L1"))).isEqualTo("SECOND_FACTOR_LOCKED");
+        node.one.clock.forward(Duration.ofSeconds(30));
+        assertThat(signIns.outcome("L1", field("wrong"))).isEqualTo("SECOND_FACTOR_WRONG");
+        node.one.clock.forward(Duration.ofMinutes(1));
+        assertThat(signIns.outcome("L1", nextCode("L1"))).isEqualTo("SECOND_FACTOR_LOCKED");
+        assertThat(signIns.outcome("L1", nextCode("L1"))).isEqualTo("OK");
+    }
+
+    @Test
+    void neitherACodeNorTheOriginalApiBypassesTheSecondFactor() {
+        signIns.add("S9", "{}");
+        JsonCalls earlier = signIns.session("S9", "");
+        setUpApp("S9");
+        assertThat(state(earlier)).isEqualTo("TOKEN_EXPIRED");
+        String code = ",'code':'" + SignIns.code(signIns.staff(), "S9") + "'";
+
+        assertThat(signIns.anybody()
+                        .send("POST /auth/login", SignIns.withPassword("S9", ""))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignIns.withPassword("S9", code)))
+                .isEqualTo("SECOND_FACTOR_NEEDED");
+        assertThat(signIns.anybody()
+                        .outcome("POST /v1/sessions:redeem", SignIns.withPassword("S9", code + nextCode("S9"))))
+                .isEqualTo("OK");
+    }
+
+    @Test
+    void onlyFullStaffOrTheOwnerWithACodeRemoveASecondFactor() {
+        signIns.add("S9", "{}");
+        signIns.add("admin", "{'staff_of':{'role':'ADMINISTRATOR'}}");
+        JsonCalls owner = setUpApp("S9");
+        String remove = "POST /v1/users/" + owner.id() + ":removeSecondFactor";
+
+        assertThat(setUpApp("admin").outcome(remove, "{}")).isEqualTo("NOT_ALLOWED");
+        assertThat(owner.outcome(remove, "{}")).isEqualTo("SECOND_FACTOR_NEEDED");
+        owner.ok(remove, "{" + nextCode("S9").substring(1) + "}");
+        owner = setUpApp("S9");
+        setUpApp("L1").ok(remove, "{}");
+
+        assertThat(state(owner)).isEqualTo("TOKEN_EXPIRED");
+        assertThat(signIns.outcome("S9", "")).isEqualTo("OK");
+    }
+
+    @Test
+    void sessionFromBeforeAPromotionHasNoRights() {
+        signIns.add("S9", "{}");
+        JsonCalls session = signIns.session("S9", "");
+
+        signIns.staff().ok("PATCH /v1/users/student:S9", "{'role':'STAFF'}");
+
+        assertThat(session.outcome("GET /v1/users", "")).isEqualTo("SIGN_IN_AGAIN");
+    }
+
+    @Test
+    void sessionOfStaffEndsWhenIdleAlthoughItsPagePolls() {
+        String cookie = "dlsms_session=" + setUpApp("L1").token();
+        node.one.clock.forward(Duration.ofMinutes(20));
+        assertThat(renewed(cookie, "/v1/branches")).isEmpty();
+        String next = renewed(cookie, "/v1/sessions/current").orElseThrow();
+
+        node.one.clock.forward(Duration.ofMinutes(20));
+        assertThat(status(cookie)).isEqualTo(401);
+        assertThat(status(next)).isEqualTo(200);
+        node.one.clock.forward(Duration.ofMinutes(11));
+        assertThat(status(next)).isEqualTo(401);
+    }
+
+    private Optional<String> renewed(String cookie, String path) {
+        return node.send(node.request(path).header("Cookie", cookie))
+                .headers()
+                .firstValue("Set-Cookie")
+                .map(header -> header.split(";")[0]);
+    }
+
+    private int status(String cookie) {
+        return node.send(node.request("/v1/branches").header("Cookie", cookie)).statusCode();
+    }
+
+    @Test
+    void backupsCredentialsAndRolesNeedARecentSignInOfPeopleOnly() {
+        JsonCalls session = setUpApp("L1");
+        JsonCalls key = signIns.of(session.ok("POST /v1/apiKeys", "{'name':'app','role':'STAFF'}"));
+
+        node.one.clock.forward(StrictMode.RECENT_SIGN_IN.plusSeconds(1));
+
+        Map.of(
+                        "GET /v1/node/backup",
+                        "",
+                        "POST /v1/apiKeys",
+                        "{'name':'app'}",
+                        "POST /v1/deviceKeys",
+                        "{'name':'gate','kind':'GATE','branch':'Main Library'}",
+                        "POST /v1/users",
+                        SignIns.withPassword("L2", ",'name':'L2'"),
+                        "POST /v1/users/1:createCode",
+                        "{}",
+                        "POST /v1/users/1:setPassword",
+                        "{'password':'" + SignIns.PASSWORD + "'}",
+                        "POST /v1/users/1:removeSecondFactor",
+                        "{}",
+                        "POST /v1/users:import",
+                        SignIns.imported("student_id,name\nS9,New\n"),
+                        "PATCH /v1/users/2",
+                        "{'email':'other@uni.example'}",
+                        "PATCH /v1/users/1",
+                        "{'role':'OPERATOR'}")
+                .forEach((call, body) ->
+                        assertThat(session.outcome(call, body)).as(call).isEqualTo("SIGN_IN_AGAIN"));
+        assertThat(session.outcome("PATCH /v1/users/1", "{'role':'STUDENT','name':'Alice'}"))
+                .isEqualTo("OK");
+        assertThat(key.outcome("PATCH /v1/users/1", "{'role':'OPERATOR'}")).isEqualTo("OK");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"12345678", "x7#Kq9!vB2z", "123456789012", "password1234", "qwertyuiopasdf", "librarian2027"})
+    void weakPasswordIsRefused(String password) {
+        String account = "{'student_id':'librarian','name':'L','password':'" + password + "'}";
+
+        assertThat(signIns.staff().outcome("POST /v1/users", account)).isEqualTo("PASSWORD_TOO_WEAK");
+    }
+
+    @Test
+    void codesAreShortLived() {
+        String forOne = SignIns.code(signIns.staff(), "S2021001");
+        String imported = signIns.staff()
+                .ok("POST /v1/users:import", SignIns.imported("student_id,name\nS9,New\n"))
+                .getAsJsonArray("new_accounts")
+                .get(0)
+                .getAsJsonObject()
+                .get("code")
+                .getAsString();
+
+        node.one.clock.forward(Duration.ofDays(StrictMode.CODE_DAYS));
+        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignIns.redemption("S2021001", forOne)))
+                .isEqualTo("CREDENTIALS_WRONG");
+        node.one.clock.forward(Duration.ofDays(StrictMode.IMPORT_CODE_DAYS - StrictMode.CODE_DAYS));
+        assertThat(signIns.anybody().outcome("POST /v1/sessions:redeem", SignIns.redemption("S9", imported)))
+                .isEqualTo("CREDENTIALS_WRONG");
+    }
+}
