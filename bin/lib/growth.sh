@@ -31,7 +31,7 @@ begin_alone() {
   await "the first server has a seat" on lib1 'dlsms seat add --branch "Main Library" --area "Reading Room"'
   via=(nsenter --target "$(<"$work/machines/lib1/pid")" --net)
   site=http://127.0.0.1:8080
-  token=$(register)
+  token=$(student_key)
   reservation=$(reserve 10)
   [[ -n $reservation ]] || wrong "the first server reserves nothing"
   via=()
