@@ -38,7 +38,10 @@ final class RestoreReport {
             }
         }
         list(lines, "lost accounts and devices", losses.missing());
-        list(lines, "accounts that have their earlier password, rights or block again", losses.reverted());
+        list(
+                lines,
+                "accounts that have their earlier password, second factor, rights or block again",
+                losses.reverted());
         list(lines, "webhooks that are disabled until they are added again", losses.webhooks());
         return String.join("\n", lines);
     }

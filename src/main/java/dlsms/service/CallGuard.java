@@ -241,12 +241,12 @@ public final class CallGuard {
 
     /** Keeps a key from administering anything that its issuer could not. Programs that serve people keep running. */
     private Rights limited(Rights rights, TokenStatus.Origin origin) {
-        if (origin.issuer().value() == 0 || !gateway.has(Behaviour.CREDENTIAL_ORIGINS)) {
-            return rights;
-        }
+        UserId issuer = origin.issuer();
         boolean isLimited = origin.byAdministrator() && rights.has(Permission.OPERATE)
-                || gateway.machine().roles().isBlockedOrErased(origin.issuer())
-                || gateway.machine().accounts().isRemoved(origin.issuer());
+                || issuer.value() != 0
+                        && gateway.has(Behaviour.CREDENTIAL_ORIGINS)
+                        && (gateway.machine().roles().isBlockedOrErased(issuer)
+                                || gateway.machine().accounts().isRemoved(issuer));
         return isLimited ? rights.withoutAdministration() : rights;
     }
 

@@ -114,12 +114,14 @@ public final class Inputs {
         return holds ? Optional.empty() : Optional.of(bad(field, problem));
     }
 
+    /** Parses a date with a year of four digits, which is all that a timestamp in a response can have. */
     public static Result<LocalDate> date(String field, String text) {
+        Result<LocalDate> refused = Result.failed(bad(field, "'" + text + "' is no date, such as 2026-12-25"));
         try {
-            return Result.ok(LocalDate.parse(text.strip()));
+            LocalDate date = LocalDate.parse(text.strip());
+            return date.getYear() >= 1 && date.getYear() <= 9_999 ? Result.ok(date) : refused;
         } catch (DateTimeParseException e) {
-            return Result.failed(
-                    Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, "'" + text + "' is no date, such as 2026-12-25"));
+            return refused;
         }
     }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an invalid request gets a client error that names the problem and its location. */
 class BadRequestsTest {
@@ -166,5 +167,14 @@ class BadRequestsTest {
         HttpResponse<String> response =
                 node.send(post(node.by(ALICE, "/v1/reservations"), body.formatted(day + " 23:00", day + "T24:00")));
         assertThat(response.body()).contains("T00:00:00Z\",\"status\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%2B999999999-12-31", "-999999999-01-01"})
+    void dateWithAnAbsurdYearIsRefused(String date) {
+        HttpResponse<String> response = node.send(node.by(ALICE, "/v1/branches/Main%20Library/draws/" + date));
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("is no date");
     }
 }

@@ -109,6 +109,25 @@ class RestoredKeysTest {
     }
 
     @Test
+    void keyEndsIfItsIssuerIsLost() throws IOException {
+        try (var node = start("old")) {
+            issueKeys(node, "app");
+        }
+        Path backup = backup("old");
+        try (var node = start("old")) {
+            String account = "{'student_id':'L1','password':'password123'%s}";
+            node.ok("POST /v1/users", account.formatted(",'name':'L1'"));
+            String issuer = node.field("token", "POST /v1/sessions", account.formatted(""));
+            assertThat(node.send(issuer, "POST /v1/apiKeys", "{'name':'app','role':'STAFF'}")
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+
+        assertThat(DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old"))))
+                .contains("stay withdrawn: api:app");
+    }
+
+    @Test
     void sessionThatCasHasEndedStaysEnded() throws IOException {
         Path backup = backup("old");
         Instant signIn = Instant.now().truncatedTo(ChronoUnit.SECONDS);

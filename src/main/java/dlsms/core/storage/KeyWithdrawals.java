@@ -4,6 +4,7 @@ import dlsms.core.codec.UserCodec;
 import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.AccountSecurity;
 import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.RevokedSessions;
 import dlsms.core.seat.SecondFactor;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Behaviour;
@@ -100,7 +101,17 @@ final class KeyWithdrawals {
     private boolean needsSignOut(User user, User later) {
         boolean isRestricted = !later.rights().include(user.rights())
                 || later.standing().blocked() && !user.standing().blocked();
-        return OwnIds.isProgram(user.studentId()) && isRestricted
+        // The number of an issuer whom the backup lacks will be given to somebody else.
+        boolean hasLostIssuer = later.security().keys().stream()
+                .map(key -> key.issuer().value())
+                .anyMatch(issuer -> issuer
+                        > backup.users().keySet().stream()
+                                .mapToInt(number -> number)
+                                .max()
+                                .orElse(0));
+        return OwnIds.isProgram(user.studentId()) && (isRestricted || hasLostIssuer)
+                || !has(Behaviour.SESSION_REVOCATION)
+                        && !later.security().revoked().equals(RevokedSessions.NONE)
                 || !has(Behaviour.INDIVIDUAL_REVOCATION)
                         && later.standing().access().calendarRenewals() > 0;
     }

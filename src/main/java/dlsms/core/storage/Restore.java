@@ -5,7 +5,6 @@ import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.ValueCodec;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Micros;
-import dlsms.engine.node.DiskException;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.Member;
@@ -61,7 +60,7 @@ public final class Restore {
      * @param isComplete whether a newer state of the same cluster was available; if not, the lists may lack entries
      * @param withdrawn the accounts of which keys were withdrawn
      * @param missing the accounts that were created after the backup
-     * @param reverted the accounts whose password, rights or block changed after the backup
+     * @param reverted the accounts whose password, second factor, rights or block changed after the backup
      * @param webhooks the names of the webhooks that were disabled
      */
     public record Losses(
