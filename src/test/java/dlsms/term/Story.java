@@ -106,6 +106,9 @@ final class Story {
     }
 
     String name(UserId user) {
+        if (user.value() > people.size()) {
+            return "a program (" + user + ")";
+        }
         return user.value() == 0 ? "the library" : people.get(user.value() - 1).name() + " (" + user + ")";
     }
 
