@@ -155,9 +155,11 @@ final class SeatChecks {
             run(library, step);
             int before = library.events.size();
             library.tick();
-            long done = library.events.stream()
+            List<SeatEvent.Changed> changes = library.events.stream()
                     .skip(before)
                     .flatMap(event -> event.changed().stream())
+                    .toList();
+            long done = changes.stream()
                     .filter(changed -> changed.record() instanceof Reservation
                             || changed.cause() == Cause.OFFER_OVER
                             || changed.cause() == Cause.OFFER_EXTENDED)
@@ -170,10 +172,10 @@ final class SeatChecks {
                     .filter(due -> !due.isAfter(library.now()))
                     .isPresent();
             // A stay that the tick has continued in the next reservation may be over too. The next tick ends it.
-            boolean hasContinued = library.events.stream()
-                    .skip(before)
-                    .flatMap(event -> event.changed().stream())
-                    .anyMatch(changed -> changed.cause() == Cause.CHECKED_IN);
+            boolean hasContinued = changes.stream()
+                    .anyMatch(changed -> changed.cause() == Cause.CHECKED_IN
+                            && changed.record() instanceof Reservation next
+                            && !next.slot().end().isAfter(library.now()));
             assertThat(done).isBetween(moreIsDue && !hasContinued ? max : 0L, (long) max);
         }
     }
