@@ -15,14 +15,14 @@ import java.util.List;
  */
 record Arrival(UserId user, Proof proof, Instant time, List<Reservation> known) {
 
-    /** Returns whether a gate entry counts even if it was before the check-in, which another member may have made. */
+    /** Returns whether a gate entry counts for a group room even if it precedes another member's check-in. */
     boolean isOfParty(RuleContext context, Reservation room) {
         return proof == Proof.GATE
                 && PartyPresence.isTracked(context, room)
                 && time.plus(Passage.STAY_MAX).isAfter(room.slot().start());
     }
 
-    /** Lists a member who has scanned a code as present. The account records a passage through a gate. */
+    /** Marks the user as present after a scan. Gate passages are recorded in the account instead. */
     Reservation withMember(RuleContext context, Reservation there) {
         return proof == Proof.GATE ? there : PartyPresence.with(context, there, user, true);
     }

@@ -66,7 +66,7 @@ final class RestoreRules {
     private static Optional<Reservation> restored(
             RuleContext context, Arrival arrival, Reservation missed, SeatRequest request) {
         Slot rest = request.slot();
-        // Below level 3 the rules for users did not apply.
+        // Below level 3, restoring a seat ignores the user's booking limits.
         RuleContext asker = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
                 ? context.by(missed.user())
                 : new RuleContext(context.state(), Actor.SYSTEM, context.now());

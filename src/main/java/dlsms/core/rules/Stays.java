@@ -79,7 +79,7 @@ final class Stays {
                 new Stay(before.details().stay().start(), Optional.of(context.now()), until, false));
     }
 
-    /** Interrupts a stay that staff move from a seat that its user reported earlier, because the user may have left. */
+    /** Marks a stay as interrupted if staff move it after its user reported the seat. The user may have left. */
     static Reservation movedAfterReport(RuleContext context, Reservation from, Reservation there) {
         boolean isInterrupted = context.has(Behaviour.SEAT_REPORTS)
                 && !context.actor().user().equals(from.user())

@@ -168,7 +168,7 @@ class SeatReportTest {
     }
 
     @Test
-    void leavingABrokenSeatBringsNoPenalty() {
+    void leavingABrokenSeatIncursNoPenalty() {
         campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
         reportsBroken(ann, DOCTORAL_DESK);
         campus.waitsUntil("08:05");

@@ -226,7 +226,7 @@ public enum Behaviour {
     BLOCKED_GUESTS_EXCLUDED(Level.FOUR),
     /** Closures, outages and changes of the time zone shorten or end draw entries, waitlist entries and offers. */
     DISPLACED_REQUESTS(Level.FOUR),
-    /** An interrupted stay brings no penalty, and a lost one returns its draw priority. */
+    /** An interrupted stay incurs no penalty, and a lost one returns its draw priority. */
     INTERRUPTED_STAYS_EXCUSED(Level.FOUR),
     /** A stay is in use while any member of its party is known to be there. */
     PARTY_PRESENCE(Level.FOUR),
