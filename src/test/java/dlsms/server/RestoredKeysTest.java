@@ -10,6 +10,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.UserId;
 import dlsms.core.statemachine.SeatAnswer;
 import dlsms.core.storage.RocksDatabase;
@@ -151,6 +152,29 @@ class RestoredKeysTest {
                         .endedSessions()
                         .signIns())
                 .containsExactly(signIn);
+    }
+
+    @Test
+    void signOutThatTheBackupsLevelCannotStoreEndsAllSessionsOfItsUser() throws IOException {
+        try (var node = OneNode.ofTheFirstLevel(folder.resolve("first"))) {
+            var raise = new SeatCommand.RaiseLevel(Level.THREE, 0);
+            node.gateway
+                    .propose(Call.bySystem("", Duration.ofMinutes(1)), raise, SeatAnswer::outcome)
+                    .join();
+        }
+        Path backup = backup("first");
+        var user = new UserId(1);
+        try (var node = OneNode.withSampleData(folder.resolve("first"))) {
+            Instant now = node.clock.now();
+            var signOut = new PrivacyCommand.EndSession(user, now, Optional.of(now.plus(Duration.ofDays(30))));
+            node.gateway
+                    .change(Call.bySystem("", Duration.ofMinutes(1)), signOut, User.class)
+                    .join();
+        }
+
+        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("first")));
+
+        assertThat(state("new").user(user).orElseThrow().standing().signedOut()).isPresent();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.core.seat.value.Assignment;
+import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.StaffRole;
 import dlsms.http.JsonCalls;
 import dlsms.http.LogWatch;
@@ -107,6 +108,25 @@ class CredentialsTest extends OnOneNode {
         promote("L1");
 
         assertThat(state(session)).isEqualTo("TOKEN_EXPIRED");
+        assertThat(signIns.of(signIns.anybody().ok("POST /v1/sessions", ofIntruder))
+                        .outcome("GET /v1/node", ""))
+                .isEqualTo("NOT_ALLOWED");
+    }
+
+    @Test
+    void onlyTheIdentityThatConfirmsANewIdStaysLinked() {
+        String ofIntruder = signIns.byUniversity("intruder", "S9", Optional.empty());
+        JsonCalls intruder = signIns.of(signIns.anybody().ok("POST /v1/sessions", ofIntruder));
+        administrator.ok("PATCH /v1/users/student:S9", "{'student_id':'L1'}");
+        String ofOwner = signIns.byUniversity(new ExternalIdentity("other", "owner"), "L1", Optional.empty());
+        signIns.anybody().ok("POST /v1/sessions", ofOwner);
+        assertThat(state(intruder)).isEqualTo("TOKEN_EXPIRED");
+
+        promote("L1");
+
+        assertThat(signIns.of(signIns.anybody().ok("POST /v1/sessions", ofOwner))
+                        .outcome("GET /v1/node", ""))
+                .isEqualTo("OK");
         assertThat(signIns.of(signIns.anybody().ok("POST /v1/sessions", ofIntruder))
                         .outcome("GET /v1/node", ""))
                 .isEqualTo("NOT_ALLOWED");

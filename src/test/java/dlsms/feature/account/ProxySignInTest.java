@@ -47,10 +47,10 @@ class ProxySignInTest {
     }
 
     private void start(String addresses, Optional<String> signOut) throws IOException {
-        node = WebNode.of(folder, 0, ways(addresses, signOut));
+        node = WebNode.of(folder, 0, ways(addresses, signOut, false));
     }
 
-    private static Access.SignIn ways(String addresses, Optional<String> signOut) {
+    private static Access.SignIn ways(String addresses, Optional<String> signOut, boolean isStrict) {
         var claims = UniversityClaims.parse(
                 SignInProxy.USUAL_ATTRIBUTES,
                 "--sso-attributes",
@@ -58,7 +58,7 @@ class ProxySignInTest {
         var proxy =
                 new SignInProxy(TrustedProxies.parse(addresses), List.of("another-" + SECRET, SECRET), claims, signOut);
         return new Access.SignIn(
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF, false);
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF, isStrict);
     }
 
     @AfterEach
@@ -108,6 +108,15 @@ class ProxySignInTest {
                 .containsIgnoringCase("set-cookie: dlsms_session=");
         assertThat(account("s2026001").get("name").getAsString()).isEqualTo("Zoë Grünwald 王");
         assertThat(account("s2026001").get("role").getAsString()).isEqualTo("STAFF");
+    }
+
+    @Test
+    void browserOfStaffWithAnIdleTimeoutIsMarkedToAskForThePasswordAgain() throws Exception {
+        node = WebNode.of(folder, 0, ways("127.0.0.1", Optional.empty(), true));
+
+        assertThat(signIn()).contains("signed-in").doesNotContainPattern("dlsms_left=\\w");
+        assertThat(signIn("eduPersonEntitlement: urn:mace:example.org:library\\;desk"))
+                .containsPattern("dlsms_left=\\w");
     }
 
     /** Apache's mod_headers sends "(null)" for a variable that is not set. */
@@ -176,7 +185,7 @@ class ProxySignInTest {
 
     @Test
     void signOutAvoidsTheNewRouteWhileOldNodesMayRun() throws Exception {
-        node = new WebNode(OneNode.ofTheFirstLevel(folder), 0, ways("127.0.0.1", Optional.of("/logout?to=")));
+        node = new WebNode(OneNode.ofTheFirstLevel(folder), 0, ways("127.0.0.1", Optional.of("/logout?to="), false));
         var left = node.send(node.request("/sign-out").header("Cookie", "dlsms_sso=yes"));
         assertThat(left.headers().firstValue("Location")).contains("/logout?to=%2F");
     }

@@ -36,7 +36,7 @@ class SecondFactorIT {
         List<String> options =
                 List.of("--strict", "--first-staff=librarian", "--first-staff-password-file=" + password);
         try (var cluster = RealCluster.start("SecondFactorIT", 3, options);
-                var browser = new Browser(1_000, 800)) {
+                var browser = new Browser(1_280, 800)) {
             RealNode leader = cluster.awaitLeader();
             List<RealNode> others =
                     cluster.nodes().stream().filter(node -> node != leader).toList();

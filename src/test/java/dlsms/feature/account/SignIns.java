@@ -50,13 +50,11 @@ record SignIns(WebNode node) {
 
     /** Returns the body of a sign-in of somebody whom the university has confirmed. */
     String byUniversity(String subject, String id, Optional<Assignment> role) {
-        var person = new Person(
-                        Optional.of(new ExternalIdentity("university", subject)),
-                        id,
-                        id,
-                        Optional.empty(),
-                        Optional.empty())
-                .assigned(role);
+        return byUniversity(new ExternalIdentity("university", subject), id, role);
+    }
+
+    String byUniversity(ExternalIdentity identity, String id, Optional<Assignment> role) {
+        var person = new Person(Optional.of(identity), id, id, Optional.empty(), Optional.empty()).assigned(role);
         String token = new Tokens(node.one.secrets(), node.one.clock::now)
                 .confirmations()
                 .issue(person)

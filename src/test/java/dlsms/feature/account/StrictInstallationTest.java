@@ -10,6 +10,9 @@ import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.StrictMode;
+import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.RefusedCall;
+import dlsms.wire.library.AddStaffRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.InvalidKeyException;
@@ -29,22 +32,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the limits of {@code --strict} and the second factor. {@link SecondFactorIT} uses a real authenticator. */
 class StrictInstallationTest {
 
+    private static final Access.SignIn STRICT = new Access.SignIn(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), PasswordUse.KNOWN, true);
+
     private WebNode node;
     private SignIns signIns;
     private final Map<String, String> secrets = new TreeMap<>();
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        node = WebNode.of(
-                folder,
-                0,
-                new Access.SignIn(
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        PasswordUse.KNOWN,
-                        true));
+        node = WebNode.of(folder, 0, STRICT);
         signIns = new SignIns(node);
         signIns.add("L1", "{'role':'STAFF','email':'l1@uni.example'}");
     }
@@ -241,6 +238,24 @@ class StrictInstallationTest {
         assertThat(session.outcome("PATCH /v1/users/1", "{'role':'STUDENT','name':'Alice'}"))
                 .isEqualTo("OK");
         assertThat(key.outcome("PATCH /v1/users/1", "{'role':'OPERATOR'}")).isEqualTo("OK");
+    }
+
+    @Test
+    void originalApiAddsStaffOnlyAfterARecentSignIn() {
+        String token = setUpApp("L1").token();
+        var request = AddStaffRequest.newBuilder()
+                .setStudentId("L2")
+                .setName("L2")
+                .setPassword(SignIns.PASSWORD)
+                .build();
+        node.one.clock.forward(StrictMode.RECENT_SIGN_IN.plusSeconds(1));
+
+        try (var grpc = Loopback.beside(node.one, STRICT)) {
+            assertThat(RefusedCall.of(() ->
+                                    grpc.nobody().withToken(token).operator().addStaff(request))
+                            .reason())
+                    .isEqualTo("SIGN_IN_AGAIN");
+        }
     }
 
     @ParameterizedTest

@@ -29,6 +29,14 @@ class CasSessionsTest {
     }
 
     @Test
+    void sessionNameKeepsFractionsAndHasTheReleasedFormatWithoutThem() {
+        var exact = new CasSessions.Named(ADA.user(), ADA.signIn().plusNanos(7_000));
+
+        assertThat(sessions.name(exact).flatMap(sessions::session)).contains(exact);
+        assertThat(sessions.name(ADA).orElseThrow()).startsWith("17-1772524800-");
+    }
+
+    @Test
     void forgedSessionNamesAreRejected() {
         String name = sessions.name(ADA).orElseThrow();
         String key = name.substring(name.lastIndexOf('-'));

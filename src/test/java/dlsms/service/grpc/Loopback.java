@@ -13,6 +13,7 @@ import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.TrustedProxies;
 import dlsms.service.OneNode;
+import dlsms.service.OwnerMails;
 import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -58,11 +59,15 @@ public final class Loopback implements AutoCloseable {
     private boolean ownsNode = true;
 
     private Loopback(OneNode one, boolean allowUnauthenticated) {
+        this(one, Access.SignIn.BY_PASSWORD, allowUnauthenticated);
+    }
+
+    private Loopback(OneNode one, Access.SignIn ways, boolean allowUnauthenticated) {
         this.one = one;
         tokens = new Tokens(one.secrets(), one.clock::now);
         backups = new Backups(one.useCases.gateway(), this::open);
         var gate = new Gate(TrustedProxies.parse(TrustedProxies.USUAL), Long.MAX_VALUE);
-        var access = Access.of(one.gateway, tokens, passwords, allowUnauthenticated);
+        var access = Access.of(one.gateway, tokens, passwords, ways, OwnerMails.NONE, allowUnauthenticated);
         feed = new SeatFeed(one.gateway);
         api = WholeApi.of(one, backups, access, gate, feed);
         server = started(api, io);
@@ -117,7 +122,11 @@ public final class Loopback implements AutoCloseable {
 
     /** Opens a gRPC port for an existing node, which the caller remains responsible for closing. */
     public static Loopback beside(OneNode one) {
-        var beside = new Loopback(one, false);
+        return beside(one, Access.SignIn.BY_PASSWORD);
+    }
+
+    public static Loopback beside(OneNode one, Access.SignIn ways) {
+        var beside = new Loopback(one, ways, false);
         beside.ownsNode = false;
         return beside;
     }
