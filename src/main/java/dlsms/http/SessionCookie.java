@@ -115,7 +115,8 @@ final class SessionCookie {
             case CreateSessionRequest signIn -> context.put(WANTED, signIn.getCookie());
             case RedeemCodeRequest redeem -> context.put(WANTED, redeem.getCookie());
             case RegisterRequest register -> context.put(WANTED, register.getCookie());
-            case DeleteSessionRequest signOut -> setOrdinary(context, "", 0);
+            // Deleting a cookie also removes it from the request, and the call still needs its token.
+            case DeleteSessionRequest signOut -> context.addHeadersEndHandler(_ -> setOrdinary(context, "", 0));
             default -> {} // other requests don't affect the cookie
         }
     }

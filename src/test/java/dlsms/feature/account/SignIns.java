@@ -1,20 +1,29 @@
 package dlsms.feature.account;
 
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.google.gson.JsonObject;
 import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.Person;
 import dlsms.integration.auth.Tokens;
 import java.nio.charset.StandardCharsets;
+import java.security.InvalidKeyException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.util.encoders.Base32;
 
 /** Gets sessions and keys from a node over HTTP, in each way that people and programs do. */
 record SignIns(WebNode node) {
 
     static final String PASSWORD = "kettle otter mainly forty";
+
+    static final Access.SignIn STRICT = new Access.SignIn(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), PasswordUse.KNOWN, true);
 
     JsonCalls anybody() {
         return new JsonCalls(node, "none");
@@ -60,6 +69,17 @@ record SignIns(WebNode node) {
                 .issue(person)
                 .orElseThrow();
         return "{'id_token':'%s'}".formatted(token);
+    }
+
+    /** Moves the clock on to an authenticator app's next code, and returns it. */
+    String nextAppCode(String secret) {
+        node.one.clock.forward(Duration.ofSeconds(30));
+        try {
+            var key = new SecretKeySpec(Base32.decode(secret), "HmacSHA1");
+            return new TimeBasedOneTimePasswordGenerator().generateOneTimePasswordString(key, node.one.clock.now());
+        } catch (InvalidKeyException e) {
+            throw new AssertionError(e);
+        }
     }
 
     static String code(JsonCalls issuer, String id) {

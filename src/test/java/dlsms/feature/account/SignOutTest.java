@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a session ends on the server, alone and for good. */
 class SignOutTest extends OnOneNode {
@@ -52,6 +54,20 @@ class SignOutTest extends OnOneNode {
 
         assertThat(state(staying)).isEqualTo("TOKEN_EXPIRED");
         assertThat(signIns.anybody().outcome("POST /v1/sessions", renewal)).isEqualTo("TOKEN_EXPIRED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", STAYING})
+    void signingOutOfABrowserEndsCopiesOfItsCookie(String more) {
+        JsonCalls copy = signIns.session("S9", more);
+
+        var response = node.send(node.request("/v1/sessions/current")
+                .header("Cookie", "dlsms_session=" + copy.token())
+                .header("Sec-Fetch-Site", "same-origin")
+                .DELETE());
+
+        assertThat(response.headers().firstValue("Set-Cookie").orElseThrow()).startsWith("dlsms_session=; Max-Age=0");
+        assertThat(state(copy)).isEqualTo("TOKEN_EXPIRED");
     }
 
     @Test

@@ -3,25 +3,20 @@ package dlsms.feature.account;
 import static dlsms.feature.account.SignIns.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.google.gson.JsonObject;
 import dlsms.core.seat.SecondFactor;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.PasswordUse;
 import dlsms.integration.auth.StrictMode;
 import dlsms.service.grpc.Loopback;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddStaffRequest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.InvalidKeyException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import javax.crypto.spec.SecretKeySpec;
-import org.bouncycastle.util.encoders.Base32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,16 +27,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the limits of {@code --strict} and the second factor. {@link SecondFactorIT} uses a real authenticator. */
 class StrictInstallationTest {
 
-    private static final Access.SignIn STRICT = new Access.SignIn(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), PasswordUse.KNOWN, true);
-
     private WebNode node;
     private SignIns signIns;
     private final Map<String, String> secrets = new TreeMap<>();
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        node = WebNode.of(folder, 0, STRICT);
+        node = WebNode.of(folder, 0, SignIns.STRICT);
         signIns = new SignIns(node);
         signIns.add("L1", "{'role':'STAFF','email':'l1@uni.example'}");
     }
@@ -60,16 +52,9 @@ class StrictInstallationTest {
                         + setup.get("setup_id").getAsString() + "'");
     }
 
-    /** Waits for the app's next code, and returns it as a further field of a request. */
+    /** Returns the app's next code as a further field of a request. */
     private String nextCode(String id) {
-        node.one.clock.forward(Duration.ofSeconds(30));
-        try {
-            var key = new SecretKeySpec(Base32.decode(secrets.get(id)), "HmacSHA1");
-            return field(
-                    new TimeBasedOneTimePasswordGenerator().generateOneTimePasswordString(key, node.one.clock.now()));
-        } catch (InvalidKeyException e) {
-            throw new AssertionError(e);
-        }
+        return field(signIns.nextAppCode(secrets.get(id)));
     }
 
     private static String field(String code) {
@@ -250,7 +235,7 @@ class StrictInstallationTest {
                 .build();
         node.one.clock.forward(StrictMode.RECENT_SIGN_IN.plusSeconds(1));
 
-        try (var grpc = Loopback.beside(node.one, STRICT)) {
+        try (var grpc = Loopback.beside(node.one, SignIns.STRICT)) {
             assertThat(RefusedCall.of(() ->
                                     grpc.nobody().withToken(token).operator().addStaff(request))
                             .reason())

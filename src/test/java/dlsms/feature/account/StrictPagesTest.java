@@ -1,0 +1,152 @@
+package dlsms.feature.account;
+
+import static dlsms.feature.account.SignIns.state;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.JsonCalls;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.StrictMode;
+import dlsms.pages.Librarian;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Students and staff of a strict installation use the pages in a real browser. */
+@NeedsBrowser
+class StrictPagesTest {
+
+    private static final String CODE = "dialog [name=second_factor_code]";
+
+    private WebNode node;
+    private SignIns signIns;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        node = WebNode.of(folder, 0, SignIns.STRICT);
+        signIns = new SignIns(node);
+        signIns.add("S9", "{'name':'Sam Student'}");
+        browser = new Browser(390, 780);
+    }
+
+    @AfterEach
+    void stop() {
+        browser.close();
+        node.close();
+    }
+
+    private void signIn(String page, String id) {
+        browser.open(node.uri(page));
+        browser.fill("input[name=student_id]", id);
+        browser.fill("input[name=password]", SignIns.PASSWORD);
+        browser.press("form .main");
+    }
+
+    /** Completes the dialog that sets up an app, and returns the app's secret. */
+    private String setUpApp() {
+        String secret = String.join("", browser.find("dialog code").getText().split(" "));
+        enterCode(secret);
+        return secret;
+    }
+
+    private void enterCode(String secret) {
+        browser.fill(CODE, signIns.nextAppCode(secret));
+        browser.press("dialog.credentials:last-of-type .main");
+        browser.awaitNo(CODE);
+    }
+
+    private void enterPassword() {
+        browser.fill("dialog [name=password]", SignIns.PASSWORD);
+        browser.press("dialog.credentials .main");
+    }
+
+    private void checkLayout(String picture) {
+        assertThat(browser.barriers()).isEmpty();
+        assertThat(browser.isWiderThanWindow()).isFalse();
+        browser.picture(Librarian.PICTURES.resolve("strict-" + picture + ".png"));
+    }
+
+    private JsonCalls copyOfCookie() {
+        var cookies = (List<?>) browser.tell("Network.getCookies", Map.of()).get("cookies");
+        return cookies.stream()
+                .map(cookie -> (Map<?, ?>) cookie)
+                .filter(cookie -> cookie.get("name").equals("dlsms_session"))
+                .map(cookie -> new JsonCalls(node, (String) cookie.get("value")))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void studentAddsAnAppSignsOutAndNeedsItsCodeAtTheKiosk() {
+        signIn("/#me", "S9");
+        browser.press(".second-factor summary");
+        checkLayout("me");
+        browser.press(".second-factor button");
+        enterPassword();
+        browser.find(CODE);
+        checkLayout("set-up");
+        String secret = setUpApp();
+        browser.await(".second-factor button", "Remove the app");
+        JsonCalls copy = copyOfCookie();
+        assertThat(state(copy)).isEqualTo("OK");
+
+        browser.pressText("Sign out");
+        browser.press(".forgot");
+        browser.find("form.reset");
+        checkLayout("reset");
+        assertThat(state(copy)).isEqualTo("TOKEN_EXPIRED");
+
+        signIn("/hall?kiosk&branch=Science%20Library", "S9");
+        browser.find(CODE);
+        checkLayout("kiosk");
+        browser.run("const now = Date.now; Date.now = () => now() + 30_000");
+        enterCode(secret);
+        browser.find(".free-seats button");
+    }
+
+    @Test
+    void librarianConfirmsThePasswordAndRevokesTheKeysOfAColleague() {
+        signIns.add("L1", "{'role':'STAFF','name':'Lena Librarian'}");
+        browser.resize(1_280, 820);
+        signIn("/staff#people", "L1");
+        String secret = setUpApp();
+        browser.find("nav");
+        JsonCalls key = signIns.of(copyOfCookie().ok("POST /v1/apiKeys", "{'name':'Campus app'}"));
+        node.one.clock.forward(StrictMode.RECENT_SIGN_IN);
+
+        browser.fill("input[type=search]", "Lena");
+        browser.pressText("Lena Librarian");
+        browser.await(".issued-keys", "Campus app");
+        checkLayout("keys");
+        browser.press(".issued-keys button");
+        browser.press("dialog .main");
+        browser.await(".said", "were revoked");
+        assertThat(state(key)).isEqualTo("TOKEN_EXPIRED");
+
+        browser.press("nav a[href='#cluster']");
+        browser.tell("Browser.setDownloadBehavior", Map.of("behavior", "deny"));
+        browser.pressText("Download backup");
+        browser.find("dialog [name=password]");
+        checkLayout("again");
+        enterPassword();
+        enterCode(secret);
+        browser.awaitNo("dialog");
+        checkLayout("cluster");
+        Awaitility.await()
+                .until(() -> signIns.staff()
+                        .get("/v1/auditEntries?page_size=1")
+                        .toString()
+                        .contains("backup"));
+        browser.press("nav a[href='#log']");
+        browser.await("main", "backup");
+        checkLayout("log");
+    }
+}
