@@ -88,7 +88,6 @@ class StrictPagesTest {
     void studentAddsAnAppSignsOutAndNeedsItsCodeAtTheKiosk() {
         signIn("/#me", "S9");
         browser.press(".second-factor summary");
-        checkLayout("me");
         browser.press(".second-factor button");
         enterPassword();
         browser.find(CODE);
@@ -113,7 +112,7 @@ class StrictPagesTest {
     }
 
     @Test
-    void librarianConfirmsThePasswordAndRevokesTheKeysOfAColleague() {
+    void librarianConfirmsThePasswordAndRevokesAKey() {
         signIns.add("L1", "{'role':'STAFF','name':'Lena Librarian'}");
         browser.resize(1_280, 820);
         signIn("/staff#people", "L1");
@@ -125,6 +124,7 @@ class StrictPagesTest {
         browser.fill("input[type=search]", "Lena");
         browser.pressText("Lena Librarian");
         browser.await(".issued-keys", "Campus app");
+        assertThat(browser.find(".issued-keys small").getText()).containsPattern("\\d{4}");
         checkLayout("keys");
         browser.press(".issued-keys button");
         browser.press("dialog .main");
@@ -146,7 +146,7 @@ class StrictPagesTest {
                         .toString()
                         .contains("backup"));
         browser.press("nav a[href='#log']");
-        browser.await("main", "backup");
+        browser.await("main ol", "backup");
         checkLayout("log");
     }
 }

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { copyable } from '../../copy.js';
 import { ask } from '../../api.js';
 import { personalData, saveData } from '../../personal-file.js';
-import { day, libraryNow, time } from '../../times.js';
+import { day, fullDate, libraryNow, time } from '../../times.js';
 import { count, languageName, languages, say } from '../../words.js';
 import { bookFor } from '../reservations/booking.js';
 import { attempt, close, desk, glance, look, may, open, seatKind, seatNameOf } from '../desk.js';
@@ -102,7 +102,7 @@ const issuedKeys = (issuer, programs) => html`
   <h3>${say('staff.issued-keys')}</h3>
   <ul class="seats-of issued-keys">${programs.map((each) => html`<li>
     <span class="grow"><b>${each.name}</b> ${jobOf(each)}<br><small>${say('staff.key-until', {
-      day: day(new Date(Math.max(...(each.keys ?? []).filter((key) => key.issuer_id === issuer.id)
+      day: fullDate(new Date(Math.max(...(each.keys ?? []).filter((key) => key.issuer_id === issuer.id)
         .map((key) => Date.parse(key.expire_time))))),
     })}</small></span>
     ${mayChange(each) ? html`<button type="button" class="quiet" @click=${() => revokeKeys(each)}>
