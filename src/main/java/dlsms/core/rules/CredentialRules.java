@@ -47,7 +47,16 @@ final class CredentialRules {
                 .anyMatch(key -> key.issuer().equals(person.id()));
     }
 
-    /** Refuses a change that turns a person into a program or back, or by which a key restores its issuer's rights. */
+    /** Returns whether staff without a password change their own account, directly or with a key. */
+    private static boolean isOwnUniversityAccount(RuleContext context, User user) {
+        return user.passwordHash().isEmpty()
+                && (user.isPrivileged() && context.actor().user().equals(user.id()) || isByKeyOf(context, user));
+    }
+
+    /**
+     * Refuses a change that turns a person into a program or back, by which people detach their own account from the
+     * university, or by which a key restores its issuer's rights.
+     */
     static Optional<Outcome.Rejected> refused(RuleContext context, User before, UserChange change) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {
             return Optional.empty();
@@ -57,6 +66,11 @@ final class CredentialRules {
                         || OwnIds.isScreen(id) != OwnIds.isScreen(before.studentId()))
                 .isPresent()) {
             return Optional.of(Refusal.ACCOUNT_KIND_FIXED.rejected());
+        }
+        boolean detaches =
+                change.unlink() || !TypedText.same(change.studentId().orElse(before.studentId()), before.studentId());
+        if (detaches && !before.standing().identities().isEmpty() && isOwnUniversityAccount(context, before)) {
+            return Optional.of(Refusal.OWN_ACCOUNT.rejected());
         }
         if (!isByKeyOf(context, before)) {
             return Optional.empty();
@@ -132,8 +146,7 @@ final class CredentialRules {
         if (OwnIds.isProgram(user.studentId())) {
             return Optional.of(Refusal.ACCOUNT_KIND_FIXED.rejected());
         }
-        boolean isOwn = user.isPrivileged() && context.actor().user().equals(user.id()) || isByKeyOf(context, user);
-        return isOwn && user.passwordHash().isEmpty() ? Optional.of(Refusal.OWN_ACCOUNT.rejected()) : Optional.empty();
+        return isOwnUniversityAccount(context, user) ? Optional.of(Refusal.OWN_ACCOUNT.rejected()) : Optional.empty();
     }
 
     static Decision setCode(RuleContext context, SeatCommand.SetCode command) {

@@ -86,8 +86,9 @@ public final class MessageChoices {
         if (kind.isOnlyForWebhooks()) {
             return EnumSet.noneOf(MessageChannel.class);
         }
-        // Account expiry notices can't be turned off, because the user may never visit the website.
-        return kind == PersonalNotice.Kind.ACCOUNT_ENDS ? Group.ACCOUNT.defaultChannels : of(user, Group.of(kind));
+        // The user may never visit the website before the account ends, and an intruder could turn a warning off.
+        boolean isMandatory = kind == PersonalNotice.Kind.ACCOUNT_ENDS || kind == PersonalNotice.Kind.PASSWORD_SET;
+        return isMandatory ? Group.ACCOUNT.defaultChannels : of(user, Group.of(kind));
     }
 
     /** Returns the channels that the user chose for a group, or the group's default channels. */

@@ -17,6 +17,7 @@ import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.OneTimeCode;
+import dlsms.core.seat.value.OwnIds;
 import dlsms.core.seat.value.Permission;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TextRule;
@@ -155,7 +156,8 @@ public final class Accounts {
                     self.value() == 0 ? bad("'me' is nobody: this token belongs to no account") : Result.ok(self));
         }
         if (NUMBER.matcher(reference).matches()) {
-            return CompletableFuture.completedFuture(Result.ok(new UserId(Integer.parseInt(reference))));
+            var id = new UserId(Integer.parseInt(reference));
+            return CompletableFuture.completedFuture(Result.ok(call.actor().mayAskFor(id) ? logged(call, id) : id));
         }
         if (!reference.startsWith(STUDENT)) {
             return CompletableFuture.completedFuture(
@@ -236,7 +238,7 @@ public final class Accounts {
                 || call.actor().user().equals(id);
     }
 
-    /** Logs that desk staff have found somebody, so that trying one ID after another can be noticed. */
+    /** Logs that desk staff have named somebody, so that trying one ID or number after another can be noticed. */
     private static UserId logged(Call call, UserId found) {
         if (!mayBrowse(call) && !call.actor().user().equals(found)) {
             LOG.info("event=person-looked-up user={} by={}", found, call.actor().user());
@@ -325,6 +327,10 @@ public final class Accounts {
 
     /** Creates a staff account. */
     public CompletableFuture<Result<User>> addStaff(Call call, Registration registration) {
+        if (OwnIds.isProgram(registration.studentId()) && has(Behaviour.CREDENTIAL_ORIGINS)) {
+            return CompletableFuture.completedFuture(
+                    Result.failed(new Failure.Rejected(Refusal.ACCOUNT_KIND_FIXED.rejected())));
+        }
         return add(call, registration, Role.STAFF);
     }
 

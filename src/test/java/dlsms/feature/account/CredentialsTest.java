@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dlsms.core.seat.MessageChoices;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.User;
 import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.seat.value.StaffRole;
+import dlsms.core.seat.value.UserId;
 import dlsms.http.JsonCalls;
 import dlsms.http.LogWatch;
 import dlsms.http.OnOneNode;
 import dlsms.http.WebNode;
+import dlsms.service.Call;
+import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -140,6 +147,8 @@ class CredentialsTest extends OnOneNode {
                 .isEqualTo("ACCOUNT_KIND_FIXED");
         assertThat(staff.outcome("PATCH /v1/users/1", "{'student_id':'api:other'}"))
                 .isEqualTo("ACCOUNT_KIND_FIXED");
+        assertThat(staff.outcome("POST /v1/users", SignIns.withPassword("api:other", ",'name':'Other'")))
+                .isEqualTo("ACCOUNT_KIND_FIXED");
         assertThat(administrator.outcome("POST /v1/users/student:api:app:createCode", "{}"))
                 .isEqualTo("ACCOUNT_KIND_FIXED");
     }
@@ -226,7 +235,7 @@ class CredentialsTest extends OnOneNode {
     }
 
     @Test
-    void staffFromTheUniversityCannotGiveThemselvesAPassword() {
+    void staffFromTheUniversityCannotDetachTheirAccount() {
         var role = new Assignment(StaffRole.ADMINISTRATOR, List.of(), true);
         JsonCalls own = signIns.of(
                 signIns.anybody().ok("POST /v1/sessions", signIns.byUniversity("u", "U1", Optional.of(role))));
@@ -236,6 +245,12 @@ class CredentialsTest extends OnOneNode {
         assertThat(key.outcome("POST /v1/users/student:U1:createCode", "{}")).isEqualTo("OWN_ACCOUNT");
         assertThat(key.outcome("POST /v1/users/student:U1:setPassword", "{'password':'my own password'}"))
                 .isEqualTo("OWN_ACCOUNT");
+        for (String change : List.of("{'unlink':true}", "{'student_id':'old'}")) {
+            assertThat(List.of(own, key))
+                    .allSatisfy(caller -> assertThat(caller.outcome("PATCH /v1/users/student:U1", change))
+                            .isEqualTo("OWN_ACCOUNT"));
+        }
+        own.ok("PATCH /v1/users/me", "{'student_id':'U1','name':'Una'}");
         staff.ok("PATCH /v1/users/student:U1", "{'staff_of':{}}");
         assertThat(key.outcome("POST /v1/users/student:U1:createCode", "{}")).isEqualTo("OWN_ACCOUNT");
         assertThat(redeem("U1", SignIns.code(staff, "U1"))).isEqualTo("OK");
@@ -265,6 +280,8 @@ class CredentialsTest extends OnOneNode {
         try (var log = new LogWatch()) {
             desk.get("/v1/users?query=S2021001");
             log.await("event=person-looked-up", "user=1 by=" + desk.id());
+            desk.outcome("POST /v1/waitlist", "{'branch':'Main Library','user':'2'}");
+            log.await("event=person-looked-up", "user=2 by=" + desk.id());
         }
     }
 
@@ -311,6 +328,21 @@ class CredentialsTest extends OnOneNode {
         administrator.ok("PATCH /v1/users/student:S9", "{'email':'new@uni.example'}");
 
         assertThat(node.one.ownerMails).containsOnly(Map.entry("old@uni.example", "address-changed"));
+    }
+
+    @Test
+    void emailAboutAPasswordFromStaffCannotBeTurnedOff() {
+        administrator.ok("PATCH /v1/users/1", "{'messages':'account:none'}");
+        User alice = ((Result.Ok<User>) node.one
+                        .gateway
+                        .read(
+                                Call.bySystem("", Duration.ofMinutes(1)),
+                                state -> state.user(new UserId(1)).orElseThrow())
+                        .join())
+                .value();
+
+        assertThat(MessageChoices.of(alice, PersonalNotice.Kind.BLOCKED)).isEmpty();
+        assertThat(MessageChoices.of(alice, PersonalNotice.Kind.PASSWORD_SET)).contains(MessageChannel.MAIL);
     }
 
     @Test
