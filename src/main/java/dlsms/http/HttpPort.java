@@ -4,6 +4,7 @@ import dlsms.feature.account.Access;
 import dlsms.integration.language.Translations;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.Permit;
+import dlsms.service.Problem;
 import dlsms.service.WallClocks;
 import dlsms.service.grpc.DirectCalls;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -247,7 +248,7 @@ public final class HttpPort implements AutoCloseable {
             handleCalls(all, new CorsPolicy(origins)::look);
         }
         handleCalls(all, new RequestBodies(gate, calls, routes)::read);
-        handleCalls(all, context -> dispatchUnlessForged(context, table));
+        handleCalls(all, context -> dispatchUnlessForged(context, table, calls));
         all.errorHandler(404, context -> refuseUnrouted(context, table.verbs(context.normalizedPath())));
         all.errorHandler(405, context -> refuseUnrouted(context, "GET, HEAD"));
         all.get("/v1/openapi.json").handler(new OpenApiPage()::show);
@@ -367,10 +368,15 @@ public final class HttpPort implements AutoCloseable {
         }
     }
 
-    private static void dispatchUnlessForged(RoutingContext context, RouteTable routes) {
+    private static void dispatchUnlessForged(RoutingContext context, RouteTable routes, DirectCalls calls) {
         if (SessionCookie.isForged(context.request())) {
             String text = "A page of another site sent this, or a program that should send a token";
-            Responses.problem(context, 403, "OTHER_SITE", text);
+            var problem = new Problem(Problem.Kind.PERMISSION, "OTHER_SITE", text, Map.of(), 0);
+            calls.logRefusal(
+                    "none",
+                    problem,
+                    MethodCaller.caller(context, context.vertx().getOrCreateContext()));
+            Responses.problem(context, 403, problem.reason(), text);
         } else {
             routes.dispatch(context);
         }

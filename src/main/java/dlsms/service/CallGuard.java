@@ -193,8 +193,11 @@ public final class CallGuard {
                 attempts.uses(valid.studentId(), from);
                 gateway.machine().accounts().use(valid.actor().user());
                 Rights rights = limited(held, valid.origin());
-                yield refusal(method, valid, held, rights)
-                        .map(why -> Result.<Actor>failed(new Failure.Rejected(why.rejected())))
+                Optional<Refusal> refusal = refusal(method, valid, held, rights);
+                if (refusal.equals(Optional.of(Refusal.SIGN_IN_AGAIN))) {
+                    sessions.signOut(token.get()); // or it would work again after a demotion
+                }
+                yield refusal.map(why -> Result.<Actor>failed(new Failure.Rejected(why.rejected())))
                         .orElseGet(() -> Result.ok(valid.actor().with(method.applicable(rights))));
             }
             case TokenStatus.Expired expired -> unauthenticated(Failure.Credentials.TOKEN_EXPIRED);

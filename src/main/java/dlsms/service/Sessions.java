@@ -94,7 +94,7 @@ public final class Sessions {
      */
     public CompletableFuture<?> signOut(String token) {
         if (gateway.has(Behaviour.SESSION_REVOCATION)
-                && tokens.verify(token) instanceof TokenStatus.Valid valid
+                && tokens.ofLiveSession(token).orElse(null) instanceof TokenStatus.Valid valid
                 && valid.isSession()
                 && !isRevoked(valid)) {
             var session = new Ending(valid.actor().user(), valid.origin().signIn());

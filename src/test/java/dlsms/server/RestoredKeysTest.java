@@ -110,6 +110,24 @@ class RestoredKeysTest {
     }
 
     @Test
+    void sessionFromAfterADemotionDoesNotGetTheEarlierRights() throws IOException {
+        environment = CONFIGURED;
+        String account = "{'student_id':'L1','password':'password123'%s}";
+        try (var node = start("old")) {
+            node.ok("POST /v1/users", account.formatted(",'name':'L1'"));
+        }
+        Path backup = backup("old");
+        try (var node = start("old")) {
+            node.ok("PATCH /v1/users/student:L1", "{'role':'STUDENT'}");
+            remember("session", node.field("token", "POST /v1/sessions", account.formatted("")), "GET /v1/node", "");
+        }
+
+        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old")));
+
+        assertThat(accepted("new")).isEmpty();
+    }
+
+    @Test
     void keyEndsIfItsIssuerIsLost() throws IOException {
         try (var node = start("old")) {
             issueKeys(node, "app");

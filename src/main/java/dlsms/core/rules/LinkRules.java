@@ -12,6 +12,7 @@ import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.state.Capacity;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Assignment;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
@@ -107,7 +108,12 @@ final class LinkRules {
         // The university vouches for the person if it confirms the ID, or gives the role itself.
         boolean isConfirmed = TypedText.same(studentId.orElse(user.studentId()), command.studentId())
                 || change.role().filter(role -> role != Role.STUDENT).isPresent();
-        return UserRules.applied(context, change, isConfirmed ? confirmed(context, user, command.identity()) : user);
+        User after =
+                UserRules.applied(context, change, isConfirmed ? confirmed(context, user, command.identity()) : user);
+        // With a code from before, the owner could set a password, and would then keep the role for good.
+        boolean gains =
+                context.has(Behaviour.CREDENTIAL_ORIGINS) && !user.rights().include(after.rights());
+        return gains ? after.with(after.standing().with(Optional.empty())) : after;
     }
 
     /** After an administrator has changed the ID, only the identity that confirms the new one stays linked. */

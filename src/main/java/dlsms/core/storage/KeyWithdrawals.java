@@ -99,8 +99,9 @@ final class KeyWithdrawals {
 
     /** Returns whether a key lost access in a way that can't be copied to the restored account. */
     private boolean needsSignOut(User user, User later) {
-        boolean isRestricted = !later.rights().include(user.rights())
-                || later.standing().blocked() && !user.standing().blocked();
+        // Somebody who got a session or a key after a demotion would get the earlier rights too.
+        boolean hasLostRights = !later.rights().include(user.rights());
+        boolean isBlocked = later.standing().blocked() && !user.standing().blocked();
         // The number of an issuer whom the backup lacks will be given to somebody else.
         boolean hasLostIssuer = later.security().keys().stream()
                 .map(key -> key.issuer().value())
@@ -109,7 +110,8 @@ final class KeyWithdrawals {
                                 .mapToInt(number -> number)
                                 .max()
                                 .orElse(0));
-        return OwnIds.isProgram(user.studentId()) && (isRestricted || hasLostIssuer)
+        return hasLostRights
+                || OwnIds.isProgram(user.studentId()) && (isBlocked || hasLostIssuer)
                 || !has(Behaviour.SESSION_REVOCATION)
                         && !later.security().revoked().equals(RevokedSessions.NONE)
                 || !has(Behaviour.INDIVIDUAL_REVOCATION)

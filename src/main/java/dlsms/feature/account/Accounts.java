@@ -30,6 +30,7 @@ import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.ResetCodes;
 import dlsms.integration.auth.StrictMode;
 import dlsms.service.Call;
+import dlsms.service.DeskLookups;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -42,16 +43,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Manages the accounts of students and staff. Thread-safe. */
 public final class Accounts {
 
     private static final Result<Optional<User>> TOO_EARLY =
             Result.failed(new Failure.Unavailable(Failure.Reason.NOT_READY, "the first accounts are being made"));
-
-    private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
 
     private static final String ME = "me";
     private static final String STUDENT = "student:";
@@ -157,7 +154,7 @@ public final class Accounts {
         }
         if (NUMBER.matcher(reference).matches()) {
             var id = new UserId(Integer.parseInt(reference));
-            return CompletableFuture.completedFuture(Result.ok(call.actor().mayAskFor(id) ? logged(call, id) : id));
+            return CompletableFuture.completedFuture(Result.ok(DeskLookups.logged(call.actor(), id)));
         }
         if (!reference.startsWith(STUDENT)) {
             return CompletableFuture.completedFuture(
@@ -170,10 +167,11 @@ public final class Accounts {
                                 .map(User::id)
                                 .or(() -> userOfFirstAttempt(call))
                                 .filter(call.actor()::mayAskFor))
-                .thenApply(result -> result.flatMap(found -> found.map(id -> Result.ok(logged(call, id)))
-                        .orElseGet(() -> !call.actor().rights().isNone()
-                                ? unknown()
-                                : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())))));
+                .thenApply(result -> result.map(found -> logged(call, found))
+                        .flatMap(found -> found.map(Result::ok)
+                                .orElseGet(() -> !call.actor().rights().isNone()
+                                        ? unknown()
+                                        : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())))));
     }
 
     /** Resolves a reference as {@link #resolve} does, and continues with the account's number. */
@@ -238,11 +236,8 @@ public final class Accounts {
                 || call.actor().user().equals(id);
     }
 
-    /** Logs that desk staff have named somebody, so that trying one ID or number after another can be noticed. */
-    private static UserId logged(Call call, UserId found) {
-        if (!mayBrowse(call) && !call.actor().user().equals(found)) {
-            LOG.info("event=person-looked-up user={} by={}", found, call.actor().user());
-        }
+    private static Optional<UserId> logged(Call call, Optional<UserId> found) {
+        DeskLookups.logged(call.actor(), found.orElse(DeskLookups.NOBODY));
         return found;
     }
 
@@ -267,7 +262,7 @@ public final class Accounts {
                                     .stream()
                                     .toList())
                     .thenApply(result -> result.map(found -> {
-                        found.forEach(user -> logged(call, user.id()));
+                        logged(call, found.stream().findFirst().map(User::id));
                         return found;
                     }));
         }
@@ -472,7 +467,11 @@ public final class Accounts {
     }
 
     boolean isResetCode(User user, String code) {
-        return new ResetCodes(gateway.clusterSecret()).isCode(user, code, gateway.now());
+        return resetCodes().isCode(user, code, gateway.now());
+    }
+
+    ResetCodes resetCodes() {
+        return new ResetCodes(gateway.clusterSecret(), has(Behaviour.CREDENTIAL_ORIGINS));
     }
 
     private OneTimeCodes codes() {

@@ -347,6 +347,7 @@ public final class LogIns {
                 yield accounts.isSetBy(call, user, typed.password())
                         .thenApply(done -> done.flatMap(same -> verdict(user, same, attempt)))
                         .whenComplete((result, error) -> attempt.close())
+                        .whenComplete((result, error) -> log(user, result, from))
                         .thenCompose(result -> answered(attempt, result));
             }
         };

@@ -4,7 +4,6 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.TextRule;
 import dlsms.integration.auth.PasswordUse;
-import dlsms.integration.auth.ResetCodes;
 import dlsms.service.Call;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
@@ -71,6 +70,6 @@ public final class PasswordResets {
                 recipient.isPresent(),
                 from);
         recipient.ifPresent(each ->
-                sender.orElseThrow().accept(each, new ResetCodes(gateway.clusterSecret()).code(each, gateway.now())));
+                sender.orElseThrow().accept(each, access.accounts().resetCodes().code(each, gateway.now())));
     }
 }

@@ -76,7 +76,8 @@ public final class SecondFactors {
 
     /** Checks or adds the second factor of a user whose password was checked. Returns the account as it is then. */
     CompletableFuture<Result<User>> check(Call call, User user, Entered entered) {
-        if (!entered.setupId().isEmpty()) {
+        boolean isAdded = user.security().secondFactor().map(SecondFactor::seed).equals(Optional.of(entered.setupId()));
+        if (!entered.setupId().isEmpty() && !isAdded) {
             return add(call, user, entered);
         }
         return user.security()
@@ -100,16 +101,13 @@ public final class SecondFactors {
                 : apps.step(user.id(), entered.setupId(), entered.code(), gateway.now());
         return Inputs.check(refusedIf(step == 0, Refusal.SECOND_FACTOR_WRONG))
                 .then(valid -> gateway.change(
-                        attempt(call, user, entered.code()),
+                        attempt(call, user),
                         new CredentialCommand.AddSecondFactor(user.id(), entered.setupId(), step),
                         User.class))
                 .thenApply(this::mailed);
     }
 
-    /**
-     * Every code goes through the log, so that no answer reveals a right one without a wrong one being counted. The
-     * request id is ignored, because a retry would accept the code again.
-     */
+    /** Every code goes through the log, so that no answer reveals a right one without a wrong one being counted. */
     private CompletableFuture<Result<User>> use(Call call, User user, SecondFactor factor, String code) {
         if (code.isBlank()) {
             return CompletableFuture.completedFuture(
@@ -117,16 +115,15 @@ public final class SecondFactors {
         }
         long step = apps.step(user.id(), factor.seed(), code, gateway.now());
         return gateway.change(
-                        attempt(call.as(""), user, code),
+                        attempt(call, user),
                         new CredentialCommand.UseSecondFactor(user.id(), factor.seed(), step),
                         User.class)
                 .thenApply(result -> result.map(changed -> user)); // a newer password must end the session
     }
 
-    /** The request id depends on the code, or else all guesses that share an id would count as one. */
-    private static Call attempt(Call call, User user, String code) {
-        Call own = call.by(Actor.of(user).with(Rights.NONE));
-        return call.requestId().isEmpty() ? own.as(UUID.randomUUID().toString()) : own.part("second factor " + code);
+    /** Ignores the request id, because a retry would accept a code again, and guesses with one id would count once. */
+    private static Call attempt(Call call, User user) {
+        return call.by(Actor.of(user).with(Rights.NONE)).as(UUID.randomUUID().toString());
     }
 
     /** Removes a second factor. Its owner needs a current code. */

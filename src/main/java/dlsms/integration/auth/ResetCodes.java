@@ -1,5 +1,6 @@
 package dlsms.integration.auth;
 
+import dlsms.core.seat.AccountAccess;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import java.time.Duration;
@@ -22,8 +23,15 @@ public final class ResetCodes {
 
     private final OneTimeCodes codes;
 
-    /** @param secret the cluster's secret */
-    public ResetCodes(byte[] secret) {
+    private final boolean countsChanges;
+
+    /**
+     * @param secret the cluster's secret
+     * @param countsChanges whether a code stays invalid when a new address or role is taken back. Nodes below level 4
+     *     would compute other codes
+     */
+    public ResetCodes(byte[] secret, boolean countsChanges) {
+        this.countsChanges = countsChanges;
         // A separate key, because administrators choose the request ids from which their codes are derived.
         this.codes = new OneTimeCodes(Hmac.of(secret, "password reset"));
     }
@@ -36,7 +44,11 @@ public final class ResetCodes {
                 user.standing().profile().get(ProfileField.EMAIL),
                 user.standing().signedOut().map(Instant::toString).orElse(""),
                 Long.toString(now.getEpochSecond() / STEP.toSeconds()));
-        return codes.code(inputs, user.studentId());
+        AccountAccess access = user.standing().access();
+        // Each demotion to student moves stayingUntil.
+        String changes = "\n" + access.idChanges() + " " + access.emailChanges() + " "
+                + user.security().revoked().stayingUntil();
+        return codes.code(countsChanges ? inputs + changes : inputs, user.studentId());
     }
 
     /** Also accepts the code of the next step, because the clock of the node that sent it may be ahead. */

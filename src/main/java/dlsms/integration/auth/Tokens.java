@@ -175,6 +175,14 @@ public final class Tokens {
         return keys().map(current -> verify(current, token)).orElseGet(TokenStatus.NoSecret::new);
     }
 
+    /** Returns the content of a valid token, or of an expired one whose session a renewed copy may continue. */
+    public Optional<TokenStatus.Valid> ofLiveSession(String token) {
+        return keys().map(current -> examine(current, token)).orElse(null) instanceof TokenStatus.Valid valid
+                        && (valid.isRenewable() || unlessExpired(valid) == valid)
+                ? Optional.of(valid)
+                : Optional.empty();
+    }
+
     /** Returns the issuer of confirmation tokens for university sign-ins, which uses the same secrets. */
     public ConfirmationTokens confirmations() {
         return confirmations;
@@ -256,7 +264,8 @@ public final class Tokens {
         if (remembered != null) {
             return unlessExpired(remembered);
         }
-        TokenStatus verdict = examine(current, token);
+        TokenStatus authentic = examine(current, token);
+        TokenStatus verdict = authentic instanceof TokenStatus.Valid valid ? unlessExpired(valid) : authentic;
         if (verdict instanceof TokenStatus.Valid valid) {
             if (current.verified().size() >= VERIFIED_MAX) {
                 current.verified().clear();
@@ -278,7 +287,7 @@ public final class Tokens {
             }
             return read(jwt.getJWTClaimsSet()) instanceof TokenStatus.Valid content
                             && TokenOrigins.accepts(current, jwt, content)
-                    ? unlessExpired(content)
+                    ? content
                     : new TokenStatus.Invalid();
         } catch (ParseException | JOSEException | RuntimeException e) {
             return new TokenStatus.Invalid();

@@ -8,6 +8,7 @@ import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.CallTimes;
+import dlsms.service.DeskLookups;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import io.grpc.Context;
@@ -93,7 +94,7 @@ public final class CallContext {
      * @param number the user id in the request, or 0 for the caller
      */
     public UserId user(int number) {
-        return number == 0 ? admitted.actor().user() : new UserId(number);
+        return number == 0 ? admitted.actor().user() : DeskLookups.logged(admitted.actor(), new UserId(number));
     }
 
     /** Returns the caller's token as it was sent, or an empty string. */

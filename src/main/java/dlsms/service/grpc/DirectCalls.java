@@ -121,12 +121,17 @@ public final class DirectCalls {
         if (guard.admit(GrpcApi.METHODS.of(method), caller.metadata(), from, Optional.empty())
                 instanceof Result.Failed<?> failed) {
             Problem problem = Problem.of(failed.failure());
-            var origin = new CallOrigin(
-                    from, Optional.of(caller.peer()), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
-            guard.logRefusal(method, problem, caller.metadata().apply(CallGuard.AUTHORIZATION), origin);
+            logRefusal(method, problem, caller);
             return Optional.of(problem);
         }
         return Optional.empty();
+    }
+
+    /** Logs a call that the HTTP port refuses before it begins. */
+    public void logRefusal(String method, Problem problem, Caller caller) {
+        Optional<String> forwarded = caller.metadata().apply(CallOrigin.FORWARDED_FOR);
+        var origin = new CallOrigin(gate.caller(caller.peer(), forwarded), Optional.of(caller.peer()), forwarded);
+        guard.logRefusal(method, problem, caller.metadata().apply(CallGuard.AUTHORIZATION), origin);
     }
 
     /**

@@ -19,6 +19,9 @@ import dlsms.http.OnOneNode;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Result;
+import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.RefusedCall;
+import dlsms.wire.library.CreateReservationRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -257,6 +260,31 @@ class CredentialsTest extends OnOneNode {
     }
 
     @Test
+    void roleFromTheUniversityEndsAnEarlierCode() {
+        signIns.anybody().ok("POST /v1/sessions", signIns.byUniversity("u", "U1", Optional.empty()));
+        String code = SignIns.code(staff, "U1");
+        var role = new Assignment(StaffRole.ADMINISTRATOR, List.of(), true);
+
+        signIns.anybody().ok("POST /v1/sessions", signIns.byUniversity("u", "U1", Optional.of(role)));
+
+        assertThat(redeem("U1", code)).isEqualTo("CREDENTIALS_WRONG");
+    }
+
+    @Test
+    void emailedCodeStaysEndedWhenAChangeIsReverted() {
+        signIns.add("S9", "{'email':'s9@uni.example'}");
+        Map.of("{'email':'other@uni.example'}", "{'email':'s9@uni.example'}", ADMINISTRATOR, "{'staff_of':{}}")
+                .forEach((change, back) -> {
+                    signIns.anybody().ok("POST /v1/users:requestPasswordReset", "{'student_id':'S9'}");
+                    String code = node.one.ownerMails.get("s9@uni.example");
+                    staff.ok("PATCH /v1/users/student:S9", change);
+                    staff.ok("PATCH /v1/users/student:S9", back);
+
+                    assertThat(redeem("S9", code)).as(change).isEqualTo("CREDENTIALS_WRONG");
+                });
+    }
+
+    @Test
     void importDoesNotTakeTheCardOfAnAccountThatTheImporterMayNotChange() {
         signIns.add("L1", "{'role':'STAFF','card':'777'}");
 
@@ -282,6 +310,14 @@ class CredentialsTest extends OnOneNode {
             log.await("event=person-looked-up", "user=1 by=" + desk.id());
             desk.outcome("POST /v1/waitlist", "{'branch':'Main Library','user':'2'}");
             log.await("event=person-looked-up", "user=2 by=" + desk.id());
+            desk.outcome("GET /v1/users/student:nobody", "");
+            log.await("event=person-looked-up", "user=0 by=" + desk.id());
+            try (var grpc = Loopback.beside(node.one)) {
+                var original = grpc.nobody().withToken(desk.token()).reservations();
+                RefusedCall.of(() -> original.createReservation(
+                        CreateReservationRequest.newBuilder().setUserId(3).build()));
+            }
+            log.await("event=person-looked-up", "user=3 by=" + desk.id());
         }
     }
 
@@ -316,6 +352,10 @@ class CredentialsTest extends OnOneNode {
 
             log.await("event=signed-in", "user=" + administrator.id() + " with=password");
             log.await("event=call-refused", "reason=NOT_ALLOWED user=" + administrator.id());
+            redeem("S2021002", "wrong");
+            log.await("event=login-refused", "user=2 ");
+            node.send(WebNode.post(node.request("/v1/apiKeys").header("Cookie", "dlsms_session=x"), "{}"));
+            log.await("event=call-refused", "reason=OTHER_SITE");
         }
     }
 

@@ -163,6 +163,34 @@ class StrictInstallationTest {
         signIns.staff().ok("PATCH /v1/users/student:S9", "{'role':'STAFF'}");
 
         assertThat(session.outcome("GET /v1/users", "")).isEqualTo("SIGN_IN_AGAIN");
+        signIns.staff().ok("PATCH /v1/users/student:S9", "{'role':'STUDENT'}");
+        assertThat(state(session)).isEqualTo("TOKEN_EXPIRED");
+    }
+
+    @Test
+    void signingOutWithAnExpiredTokenEndsItsRenewedCopy() {
+        JsonCalls own = setUpApp("L1");
+        node.one.clock.forward(Duration.ofMinutes(20));
+        String copy =
+                renewed("dlsms_session=" + own.token(), "/v1/sessions/current").orElseThrow();
+        node.one.clock.forward(Duration.ofMinutes(12));
+
+        own.ok("DELETE /v1/sessions/current", "");
+
+        assertThat(status(copy)).isEqualTo(401);
+    }
+
+    @Test
+    void repeatedSetUpNeedsTheNextCode() {
+        JsonObject setup = signIns.anybody().ok("POST /v1/sessions:beginSecondFactor", SignIns.withPassword("L1", ""));
+        secrets.put("L1", setup.get("secret").getAsString());
+        String setupId = ",'second_factor_setup_id':'" + setup.get("setup_id").getAsString() + "'";
+        String body = SignIns.withPassword("L1", nextCode("L1") + setupId).replace('\'', '"');
+        var request = WebNode.post(node.request("/v1/sessions").header("Idempotency-Key", "same"), body);
+
+        assertThat(node.send(request).statusCode()).isEqualTo(200);
+        assertThat(node.send(request).body()).contains("SECOND_FACTOR_WRONG");
+        assertThat(signIns.outcome("L1", nextCode("L1") + setupId)).isEqualTo("OK");
     }
 
     @Test

@@ -1,0 +1,28 @@
+package dlsms.service;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.value.Permission;
+import dlsms.core.seat.value.UserId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs whom desk staff name in their calls, so that trying one ID or number after another can be noticed. */
+public final class DeskLookups {
+
+    /** Stands for an ID or card that no account has. */
+    public static final UserId NOBODY = new UserId(0);
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeskLookups.class);
+
+    private DeskLookups() {}
+
+    /** Logs nothing for students, who learn nothing, and for managers, who may list everybody. */
+    public static UserId logged(Actor caller, UserId named) {
+        if (!caller.rights().isNone()
+                && !caller.rights().has(Permission.MANAGE)
+                && !caller.user().equals(named)) {
+            LOG.info("event=person-looked-up user={} by={}", named, caller.user());
+        }
+        return named;
+    }
+}
