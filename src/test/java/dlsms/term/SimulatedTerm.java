@@ -1,7 +1,9 @@
 package dlsms.term;
 
+import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.UserId;
 import dlsms.term.judge.Facts;
@@ -125,7 +127,12 @@ final class SimulatedTerm implements Facts {
 
     @Override
     public boolean isExempt(UserId user) {
-        return user.value() > 0 && person(user).kind() == Person.Kind.DESK_ASSISTANT && !layout.bindsDeskStaff;
+        // The setting is missing for a moment while staff replace all rules.
+        boolean isMissing = service.state().level().has(Behaviour.DESK_STAFF_LIMITS)
+                && !service.state().rules().isSet(BookingRule.LIMITS_FOR_DESK_STAFF);
+        return user.value() > 0
+                && person(user).kind() == Person.Kind.DESK_ASSISTANT
+                && (!layout.bindsDeskStaff || isMissing);
     }
 
     @Override

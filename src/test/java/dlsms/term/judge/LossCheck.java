@@ -86,6 +86,7 @@ final class LossCheck {
                 seen.found(Promise.EQUAL_CHANCES, "a win that was used returns its priority", stay.user(), stay.id());
             }
         } else if (change.cause() == Cause.UNDONE && change.before().isEmpty()) {
+            lostStays.remove(stay.stayId()); // its user has taken the seat again
             int returned = returnedPriority.getOrDefault(stay.stayId(), 0);
             if (-gained > returned || gained == 0 && returned > 0 && before >= returned) {
                 seen.found(
