@@ -57,7 +57,7 @@ public final class CallGuard {
         this.isStrict = isStrict;
         this.gateway = gateway;
         this.tokens = tokens;
-        this.sessions = new Sessions(gateway, tokens);
+        this.sessions = new Sessions(gateway, tokens, isStrict);
         this.attempts = attempts;
         this.allowUnauthenticated = allowUnauthenticated;
     }
@@ -193,11 +193,8 @@ public final class CallGuard {
                 attempts.uses(valid.studentId(), from);
                 gateway.machine().accounts().use(valid.actor().user());
                 Rights rights = limited(held, valid.origin());
-                Optional<Refusal> refusal = refusal(method, valid, held, rights);
-                if (refusal.equals(Optional.of(Refusal.SIGN_IN_AGAIN))) {
-                    sessions.signOut(token.get()); // or it would work again after a demotion
-                }
-                yield refusal.map(why -> Result.<Actor>failed(new Failure.Rejected(why.rejected())))
+                yield refusal(method, valid, held, rights)
+                        .map(why -> Result.<Actor>failed(new Failure.Rejected(why.rejected())))
                         .orElseGet(() -> Result.ok(valid.actor().with(method.applicable(rights))));
             }
             case TokenStatus.Expired expired -> unauthenticated(Failure.Credentials.TOKEN_EXPIRED);
@@ -212,15 +209,9 @@ public final class CallGuard {
                     .filter(any -> method.effect() == MethodRule.Effect.WRITES && isScreen(valid));
         }
         // The rules know only the account, and would allow what is withheld from this key.
-        if (method.permission()
+        return method.permission()
                 .filter(needed -> held.has(needed) && !limited.has(needed))
-                .isPresent()) {
-            return Optional.of(Refusal.NOT_ALLOWED);
-        }
-        // The session began before its user had rights, so it has neither an idle timeout nor a second factor.
-        return isStrict && valid.isSession() && !valid.origin().endsWhenIdle()
-                ? Optional.of(Refusal.SIGN_IN_AGAIN)
-                : Optional.empty();
+                .map(needed -> Refusal.NOT_ALLOWED);
     }
 
     /** Returns the token in an Authorization header, or an empty string for another scheme. */

@@ -35,6 +35,7 @@ public final class Sessions {
     private final Gateway gateway;
     private final Tokens tokens;
     private final BackgroundWrites writes;
+    private final boolean isStrict;
     private final LongAdder renewals = new LongAdder();
 
     /** The sessions whose sign-out at this node is not in the log yet. */
@@ -45,7 +46,8 @@ public final class Sessions {
     /** A token that replaces an earlier one of the same session. */
     public record Renewed(String token, boolean staysSignedIn) {}
 
-    Sessions(Gateway gateway, Tokens tokens) {
+    Sessions(Gateway gateway, Tokens tokens, boolean isStrict) {
+        this.isStrict = isStrict;
         this.gateway = gateway;
         this.tokens = tokens;
         this.writes = new BackgroundWrites(gateway);
@@ -147,7 +149,31 @@ public final class Sessions {
     }
 
     public boolean hasEnded(TokenStatus.Valid valid) {
-        return isRevoked(valid) || isClosedToUniversity(valid) || needsNewSignIn(valid);
+        return isRevoked(valid)
+                || isClosedToUniversity(valid)
+                || needsNewSignIn(valid)
+                || isStrict && predatesRights(valid);
+    }
+
+    /** Such a session has neither an idle timeout nor a second factor. It stays ended after a demotion. */
+    private boolean predatesRights(TokenStatus.Valid valid) {
+        UserId user = valid.actor().user();
+        return !valid.origin().endsWhenIdle()
+                && (hasRights(user)
+                        || valid.origin()
+                                .signIn()
+                                .isBefore(gateway.machine()
+                                        .roles()
+                                        .revokedSessions(user)
+                                        .dailySignInUntil()))
+                && valid.isSession();
+    }
+
+    private boolean hasRights(UserId user) {
+        return gateway.machine()
+                .rightsOf(user)
+                .filter(rights -> !rights.isNone())
+                .isPresent();
     }
 
     /** Returns whether the token was revoked by a sign-out or by the removal of the account. */
@@ -199,10 +225,6 @@ public final class Sessions {
             return false;
         }
         UserId user = valid.actor().user();
-        return gateway.machine().accounts().isEndedByStaff(user)
-                || gateway.machine()
-                        .rightsOf(user)
-                        .filter(rights -> !rights.isNone())
-                        .isPresent();
+        return gateway.machine().accounts().isEndedByStaff(user) || hasRights(user);
     }
 }

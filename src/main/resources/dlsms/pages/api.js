@@ -152,10 +152,7 @@ export function ask(path, what = {}) {
     request.credentials = 'omit';
   }
   if (verb === 'GET') {
-    return repeat(path, request, millisMax).catch((error) => {
-      // Only a session from before its user had permissions is refused a read, and it is of no further use.
-      throw error.reason === 'SIGN_IN_AGAIN' ? new Problem(401, { reason: 'TOKEN_EXPIRED' }) : error;
-    });
+    return repeat(path, request, millisMax);
   }
   const action = path + (intent ?? text);
   const sent = unanswered?.action === action && Date.now() < unanswered.until ? unanswered.request : request;

@@ -128,6 +128,29 @@ class RestoredKeysTest {
     }
 
     @Test
+    void promotionAfterARestoreEndsASessionThatAnAdministratorGotBefore() throws IOException {
+        environment = CONFIGURED;
+        String account = "{'student_id':'%s','password':'password123'}";
+        Path backup = backup("old");
+        try (var node = start("old")) {
+            node.ok("PATCH /v1/users/2", "{'staff_of':{'role':'ADMINISTRATOR'}}");
+            String administrator = node.field("token", "POST /v1/sessions", account.formatted("S2021002"));
+            node.send(administrator, "POST /v1/users/1:setPassword", "{'password':'password123'}");
+            remember(
+                    "session",
+                    node.field("token", "POST /v1/sessions", account.formatted("S2021001")),
+                    "GET /v1/node",
+                    "");
+        }
+        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old")));
+
+        try (var node = start("new")) {
+            node.ok("PATCH /v1/users/1", "{'role':'STAFF'}");
+            assertThat(accepted(node)).isEmpty();
+        }
+    }
+
+    @Test
     void keyEndsIfItsIssuerIsLost() throws IOException {
         try (var node = start("old")) {
             issueKeys(node, "app");

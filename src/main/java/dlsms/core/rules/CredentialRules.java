@@ -27,9 +27,6 @@ import java.util.stream.Stream;
  */
 final class CredentialRules {
 
-    /** The age from which a session that stays signed in is not enough for an account with permissions. */
-    private static final Duration SIGN_IN_AGE_MAX = Duration.ofHours(24);
-
     private CredentialRules() {}
 
     /** Returns whether the actor counts as staff through a staff role, rather than as full staff. */
@@ -124,7 +121,7 @@ final class CredentialRules {
             revoked = revoked.withUniversityUntil(context.now());
         }
         if (needsDailySignIn(before) && !needsDailySignIn(after)) {
-            revoked = revoked.withStayingUntil(context.now().minus(SIGN_IN_AGE_MAX));
+            revoked = revoked.withDailySignInUntil(context.now());
         }
         return revoked.equals(after.security().revoked())
                 ? after

@@ -2,6 +2,7 @@ package dlsms.core.seat;
 
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.StableHash;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,6 +27,9 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
     /** The maximum number of entries. Beyond it the oldest one is dropped, and all sessions before it end too. */
     public static final int SESSIONS_MAX = 500;
 
+    /** The age from which a session that stays signed in is not enough for an account with permissions. */
+    private static final Duration SIGN_IN_AGE_MAX = Duration.ofHours(24);
+
     /** @param until when the last token of the session has expired */
     public record Session(Instant signIn, Instant until) {}
 
@@ -42,8 +46,14 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
         return new RevokedSessions(sessions, allUntil, later(universityUntil, moment), stayingUntil);
     }
 
-    public RevokedSessions withStayingUntil(Instant moment) {
-        return new RevokedSessions(sessions, allUntil, universityUntil, later(stayingUntil, moment));
+    /** Records that the account no longer needs a daily sign-in, as it does with permissions. */
+    public RevokedSessions withDailySignInUntil(Instant moment) {
+        return new RevokedSessions(
+                sessions, allUntil, universityUntil, later(stayingUntil, moment.minus(SIGN_IN_AGE_MAX)));
+    }
+
+    public Instant dailySignInUntil() {
+        return stayingUntil.plus(SIGN_IN_AGE_MAX);
     }
 
     /** Returns the sessions that have ended in either record. */

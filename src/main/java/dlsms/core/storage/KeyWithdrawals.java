@@ -147,14 +147,13 @@ final class KeyWithdrawals {
                 : limited;
     }
 
-    /** Keeps the sessions ended, the codes used and the keys listed that the newer state knows. */
+    /** Copies the ended sessions, used codes and keys, and whether an administrator may hold a credential. */
     private AccountSecurity limitedTo(AccountSecurity security, AccountSecurity later) {
-        boolean hasNewKeys = !security.keys().containsAll(later.keys());
         return security.with(security.revoked().and(later.revoked(), now))
                 .withKeys(Stream.concat(security.keys().stream(), later.keys().stream())
                         .distinct()
                         .toList())
-                .withKnownToAdministrator(security.knownToAdministrator() || hasNewKeys && later.knownToAdministrator())
+                .withKnownToAdministrator(security.knownToAdministrator() || later.knownToAdministrator())
                 .withSecondFactor(security.secondFactor()
                         .map(factor -> later.secondFactor()
                                 .filter(same -> same.seed().equals(factor.seed()))

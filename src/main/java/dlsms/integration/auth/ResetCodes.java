@@ -45,9 +45,9 @@ public final class ResetCodes {
                 user.standing().signedOut().map(Instant::toString).orElse(""),
                 Long.toString(now.getEpochSecond() / STEP.toSeconds()));
         AccountAccess access = user.standing().access();
-        // Each demotion to student moves stayingUntil.
+        // Each demotion to student moves dailySignInUntil.
         String changes = "\n" + access.idChanges() + " " + access.emailChanges() + " "
-                + user.security().revoked().stayingUntil();
+                + user.security().revoked().dailySignInUntil();
         return codes.code(countsChanges ? inputs + changes : inputs, user.studentId());
     }
 

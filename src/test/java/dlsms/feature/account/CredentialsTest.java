@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a credential never gains rights, and that issuing one is recorded. */
 class CredentialsTest extends OnOneNode {
@@ -259,10 +261,12 @@ class CredentialsTest extends OnOneNode {
         assertThat(redeem("U1", SignIns.code(staff, "U1"))).isEqualTo("OK");
     }
 
-    @Test
-    void roleFromTheUniversityEndsAnEarlierCode() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void roleFromTheUniversityEndsAnEarlierCode(boolean isBlocked) {
         signIns.anybody().ok("POST /v1/sessions", signIns.byUniversity("u", "U1", Optional.empty()));
         String code = SignIns.code(staff, "U1");
+        staff.ok("PATCH /v1/users/student:U1", "{'blocked':" + isBlocked + "}");
         var role = new Assignment(StaffRole.ADMINISTRATOR, List.of(), true);
 
         signIns.anybody().ok("POST /v1/sessions", signIns.byUniversity("u", "U1", Optional.of(role)));

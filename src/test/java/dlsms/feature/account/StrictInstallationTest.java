@@ -156,15 +156,17 @@ class StrictInstallationTest {
     }
 
     @Test
-    void sessionFromBeforeAPromotionHasNoRights() {
+    void sessionFromBeforeAPromotionStaysEnded() {
         signIns.add("S9", "{}");
         JsonCalls session = signIns.session("S9", "");
+        JsonCalls unused = signIns.session("S9", "");
 
         signIns.staff().ok("PATCH /v1/users/student:S9", "{'role':'STAFF'}");
 
-        assertThat(session.outcome("GET /v1/users", "")).isEqualTo("SIGN_IN_AGAIN");
-        signIns.staff().ok("PATCH /v1/users/student:S9", "{'role':'STUDENT'}");
         assertThat(state(session)).isEqualTo("TOKEN_EXPIRED");
+        signIns.staff().ok("PATCH /v1/users/student:S9", "{'role':'STUDENT'}");
+        assertThat(state(unused)).isEqualTo("TOKEN_EXPIRED");
+        assertThat(state(signIns.session("S9", ""))).isEqualTo("OK");
     }
 
     @Test
