@@ -278,6 +278,9 @@ final class Attendance {
             if (dice.percent(2) && building.seatOf(there.user()).isPresent()) {
                 stepOut(there, dice.minutes(5, 60), dice);
             } else if (dice.percent(4) && building.branchOf(there.user()).isEmpty()) {
+                if (building.isLeavingNow(there.user())) { // they leave together, so the host should check out
+                    term.neglected.add(there.stayId());
+                }
                 walkAway(there, dice);
             }
         } else if (others > 0 && building.enteredByGate(person.id()).isPresent() && dice.percent(1.5)) {

@@ -26,6 +26,7 @@ final class Building {
     private final Story story;
     private final Map<String, List<Gate>> gates = new TreeMap<>();
     private final Map<UserId, Passage> entries = new TreeMap<>();
+    private final Map<UserId, Instant> exits = new TreeMap<>();
     private final Map<UserId, Reservation> seated = new TreeMap<>();
     private final Map<SeatId, Obstacle> obstacles = new TreeMap<>();
     private long passages;
@@ -74,9 +75,14 @@ final class Building {
         standUp(user);
         branchOf(user).ifPresent(branch -> {
             entries.remove(user);
+            exits.put(user, service.now());
             pass(user, branch, false, dice);
             reportPassages();
         });
+    }
+
+    boolean isLeavingNow(UserId user) {
+        return service.now().equals(exits.get(user));
     }
 
     private Passage pass(UserId user, String branch, boolean enters, Dice dice) {
