@@ -33,6 +33,7 @@
     <vertx.version>5.2.3</vertx.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <lit-html.version>3.3.2</lit-html.version>
+    <esbuild.version>0.25.10</esbuild.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
     <biweekly.version>0.6.8</biweekly.version>
     <icu4j.version>79.1</icu4j.version>
@@ -76,7 +77,8 @@
     <!-- Random tests run a quarter of their trials; see Tier.repetitions. -->
     <tests.repetitionDivisor>4</tests.repetitionDivisor>
 
-    <!-- Select the native libraries in target/native. The profile arm64 overrides them. -->
+    <!-- Select the native libraries in target/native, and the bundler. The profile arm64 overrides them. -->
+    <esbuild.platform>linux-x64</esbuild.platform>
     <netty.platform>linux-x86_64</netty.platform>
     <rocksdb.platform>linux64</rocksdb.platform>
 
@@ -598,6 +600,16 @@
                   <outputDirectory>${project.build.directory}/pages/lib</outputDirectory>
                 </artifactItem>
                 <artifactItem>
+                  <groupId>org.mvnpm.at.esbuild</groupId>
+                  <artifactId>${esbuild.platform}</artifactId>
+                  <version>${esbuild.version}</version>
+                  <includes>**/bin/esbuild</includes>
+                  <fileMappers>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+                  </fileMappers>
+                  <outputDirectory>${project.build.directory}/pages</outputDirectory>
+                </artifactItem>
+                <artifactItem>
                   <groupId>org.webjars</groupId>
                   <artifactId>swagger-ui</artifactId>
                   <version>${swagger-ui.version}</version>
@@ -747,12 +759,21 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The slower tiers start hundreds of nodes, so the training run for the JVM's class archives pays off. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <executions>
           <execution>
+            <id>bundles</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${project.basedir}/src/main/bundle</executable>
+              <arguments><argument>${project.build.directory}</argument></arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The slower tiers start hundreds of nodes, so the training run for the JVM's class archives pays off. -->
             <id>training</id>
             <phase>pre-integration-test</phase>
             <goals><goal>exec</goal></goals>
@@ -825,6 +846,7 @@
         <os><name>linux</name><arch>aarch64</arch></os>
       </activation>
       <properties>
+        <esbuild.platform>linux-arm64</esbuild.platform>
         <netty.platform>linux-aarch_64</netty.platform>
         <rocksdb.platform>linux-aarch64</rocksdb.platform>
       </properties>

@@ -242,8 +242,11 @@ public final class HttpPort implements AutoCloseable {
             List<Route> routes, DirectCalls calls, List<String> origins, Supplier<Translations> translations) {
         Router all = router();
         var table = new RouteTable(routes);
-        new PageTexts(translations).addTo(all);
-        new StaticPages(new PageTemplates(translations)).addTo(all);
+        var texts = new PageTexts(translations);
+        var templates = new PageTemplates(translations);
+        new PageBundles(translations, texts, templates).addTo(all);
+        texts.addTo(all);
+        new StaticPages(templates).addTo(all);
         if (!origins.isEmpty()) {
             handleCalls(all, new CorsPolicy(origins)::look);
         }

@@ -25,7 +25,7 @@ final class PageTemplates {
     }
 
     /** Returns a file in the browser's language, with references such as {@code {{app:name}}} replaced. */
-    EncodedMessage filled(RoutingContext context, String file, EncodedMessage template) {
+    EncodedMessage filled(RoutingContext context, String file) {
         String header = Optional.ofNullable(context.request().getHeader("Accept-Language"))
                 .orElse("");
         // Browsers list the languages in order of preference, so the weights are not needed.
@@ -33,21 +33,24 @@ final class PageTemplates {
                         .split(","))
                 .map(each -> each.split(";", 2)[0].strip())
                 .toArray(String[]::new);
-        Translations current = translations.get();
-        Language language = current.choose(preferred);
-        return responses.get(
-                current,
-                language.tag() + file,
-                () -> fill(template.plain().toString(), language, file.endsWith(".html")));
+        return filled(translations.get(), preferred, file);
     }
 
-    private static String fill(String template, Language language, boolean isHtml) {
-        return REFERENCE.matcher(template).replaceAll(found -> {
-            String key = found.group(1);
-            String text = key.equals("language:tag")
-                    ? language.tag()
-                    : language.texts().get(key).general();
-            return Matcher.quoteReplacement(isHtml ? Html.escaped(text) : jsonEscaped(text));
+    EncodedMessage filled(Translations current, String[] preferred, String file) {
+        Language language = current.choose(preferred);
+        return responses.get(current, language.tag() + file, () -> fill(file, current, language));
+    }
+
+    private static String fill(String file, Translations current, Language language) {
+        return REFERENCE.matcher(StaticPages.resource("pages" + file)).replaceAll(found -> {
+            String text =
+                    switch (found.group(1)) {
+                        case "language:tag" -> language.tag();
+                        case "page:files" -> PageBundles.filesAddress();
+                        case "page:texts" -> PageBundles.textsAddress(current);
+                        default -> language.texts().get(found.group(1)).general();
+                    };
+            return Matcher.quoteReplacement(file.endsWith(".html") ? Html.escaped(text) : jsonEscaped(text));
         });
     }
 

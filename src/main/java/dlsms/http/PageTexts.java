@@ -1,5 +1,6 @@
 package dlsms.http;
 
+import java.util.TreeMap;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import dlsms.integration.language.Language;
@@ -52,18 +53,31 @@ final class PageTexts {
         }
         context.response().putHeader("Access-Control-Allow-Origin", "*"); // for the widget on the library's website
         EncodedMessage module = responses.get(
-                current, language.tag() + "/" + section, () -> module(language, section, current.names()));
+                current, language.tag() + "/" + section, () -> module(section(current, language, section)));
         Responses.cacheable(context, "text/javascript; charset=utf-8", module, "no-cache");
     }
 
-    private static String module(Language language, String name, Map<String, String> names) {
-        var section = new Section(
+    /** Returns a module that exports several sections by name. */
+    EncodedMessage sections(Translations current, String[] preferred, List<String> names) {
+        Language language = current.choose(preferred);
+        return responses.get(current, language.tag() + names, () -> {
+            var sections = new TreeMap<String, Section>();
+            names.forEach(name -> sections.put(name, section(current, language, name)));
+            return module(sections);
+        });
+    }
+
+    private static Section section(Translations current, Language language, String name) {
+        return new Section(
                 language.tag(),
                 language.direction(),
                 language.formats().toLanguageTag(),
-                names,
+                current.names(),
                 language.englishPlurals(name),
                 language.section(name));
-        return "export default " + JSON.toJson(section);
+    }
+
+    private static String module(Object content) {
+        return "export default " + JSON.toJson(content);
     }
 }

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Serves the web pages from the jar. The pages load nothing from other sites. Must be called on the event loop. */
+/**
+ * Serves the HTML pages and their unbundled sources from the jar; see also {@link PageBundles}. The pages load nothing
+ * from other sites. Must be called on the event loop.
+ */
 final class StaticPages {
 
     private static final String FOLDER = "/dlsms/pages/";
@@ -112,10 +115,15 @@ final class StaticPages {
                 .putHeader("Referrer-Policy", "same-origin");
         EncodedMessage content = read.computeIfAbsent(file, StaticPages::read);
         if (file.endsWith(".html") || file.endsWith(".webmanifest")) {
-            content = templates.filled(context, file, content);
+            content = templates.filled(context, file);
             context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
         }
-        Responses.cacheable(context, TYPES.get(extension(file)), content, "no-cache");
+        // The service worker suits every version. Browsers would otherwise check it with each visit.
+        Responses.cacheable(context, type(file), content, file.equals("/worker.js") ? "max-age=86400" : "no-cache");
+    }
+
+    static String type(String file) {
+        return TYPES.get(extension(file));
     }
 
     private static String extension(String file) {
@@ -123,10 +131,14 @@ final class StaticPages {
     }
 
     private static EncodedMessage read(String file) {
-        try (InputStream text = StaticPages.class.getResourceAsStream(FOLDER + file.substring(1))) {
-            String source = new String(text.readAllBytes(), StandardCharsets.UTF_8);
-            boolean isOurScript = file.endsWith(".js") && !file.startsWith("/lib/");
-            return EncodedMessage.of(isOurScript ? withoutDocComments(source) : source);
+        String source = resource("pages" + file);
+        boolean isOurScript = file.endsWith(".js") && !file.startsWith("/lib/");
+        return EncodedMessage.of(isOurScript ? withoutDocComments(source) : source);
+    }
+
+    static String resource(String file) {
+        try (InputStream text = StaticPages.class.getResourceAsStream("/dlsms/" + file)) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(file + " can't be read", e);
         }

@@ -1,10 +1,9 @@
 /** Shows a key, code or address with a button that copies it. */
 
 import { html } from './lib/lit-html.js';
-import { loadStyle } from './style.js';
 import { loadTexts } from './words.js';
 
-const [tell] = await Promise.all([loadTexts('account'), loadStyle('/copy.css')]);
+const tell = await loadTexts('account');
 
 const confirmationMillis = 4_000;
 

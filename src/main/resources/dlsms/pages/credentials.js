@@ -4,12 +4,11 @@ import { ask, Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { isFromUniversity, leaveUniversity, sessionEnds, staysSignedIn } from './session.js';
 import { closeDialog, openDialog } from './staff/dialog.js';
-import { loadStyle } from './style.js';
 import { loadTexts, say } from './words.js';
 
 /** @typedef {NonNullable<Parameters<typeof ask>[1]>} Request */
 
-const [tell] = await Promise.all([loadTexts('account'), loadStyle('/terms.css')]);
+const tell = await loadTexts('account');
 
 /**
  * Shows a form until its input is accepted. Returns the result, or undefined if the user cancels.

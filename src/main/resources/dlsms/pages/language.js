@@ -1,7 +1,4 @@
-/**
- * Requests the texts in the user's language. The students' page runs this module first, so that the texts load in
- * parallel with its scripts.
- */
+/** Requests the texts in the user's language. */
 
 /**
  * A section of a language file. The server chooses the language and fills gaps with English.
@@ -21,8 +18,15 @@ const preferencesMax = 10;
 export const preferred = [localStorage.getItem(storageKey) ?? '', ...navigator.languages, 'en']
   .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag)).slice(0, preferencesMax);
 
+const linked = document.getElementById('texts')?.getAttribute('href');
+const chosen = preferred.find((tag) => tag === localStorage.getItem(storageKey) && tag !== document.documentElement.lang);
+
+/** The address of all the page's texts. The page links to those in the browser's language. */
+export const textsAddress = chosen ? linked?.replace(/[^/]+$/, `${chosen},$&`) : linked;
+
 /** @param {string} name @returns {Promise<Section>} */
-export const loadSection = async (name) => (await import(`/texts/${preferred}/${name}.js`)).default;
+export const loadSection = async (name) => (textsAddress ? (await import(textsAddress)).default[name]
+  : (await import(`/texts/${preferred}/${name}.js`)).default); // the HTML of earlier releases has no link
 
 /** The sections that every page needs, and those that the page names in `data-texts`. */
 export const pageSections = Promise.all(

@@ -3,12 +3,11 @@
 import { ask, Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { closeDialog, openDialog } from './staff/dialog.js';
-import { loadStyle } from './style.js';
 import { loadTexts } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['TermsOfUse']} Terms */
 
-const [tell] = await Promise.all([loadTexts('account'), loadStyle('/terms.css')]);
+const tell = await loadTexts('account');
 
 export const title = tell('terms.title');
 

@@ -9,6 +9,7 @@
  */
 const worker = self;
 const cache = 'dlsms-pages';
+const anyVariant = { ignoreVary: true };
 
 /** Matches the student page paths. Only these pages are cached, because the others are useless offline. */
 const students = /^\/(s\/\d+)?$/;
@@ -16,55 +17,81 @@ const students = /^\/(s\/\d+)?$/;
 worker.addEventListener('install', () => worker.skipWaiting());
 worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(worker.clients.claim()));
 
-// On the first visit the page loads before this worker runs, so it sends the worker a list of files to cache.
-worker.addEventListener('message', (/** @type {any} */ event) =>
-  event.waitUntil(caches.open(cache).then((kept) => kept.addAll(event.data))));
+/** Serialises changes of the cache, because two tabs may show different versions. */
+let keeping = Promise.resolve();
+
+worker.addEventListener('message', (/** @type {any} */ event) => {
+  keeping = keeping.then(() => keep(event.data)).catch(() => {}); // the next visit tries again
+  event.waitUntil(keeping);
+});
+
+/**
+ * Stores the version that a page has loaded. The stored HTML is replaced last, so that its files are always complete.
+ * @param {{linked: string[], textsAddress: string}} version the files that the HTML names, and the texts in use
+ */
+async function keep({ linked, textsAddress }) {
+  const kept = await caches.open(cache);
+  const isOfVersion = async (/** @type {Response | undefined} */ page) => {
+    const text = await page?.clone().text();
+    return linked.every((file) => text?.includes(file));
+  };
+  const files = [...new Set([...linked, textsAddress])];
+  await store(files);
+  if (!await isOfVersion(await kept.match('/', anyVariant))) {
+    const page = await fetch('/', { cache: 'force-cache' }).then(async (known) => (await isOfVersion(known) ? known
+      : fetch('/')));
+    if (!await isOfVersion(page)) {
+      return; // a node with another version has answered
+    }
+    await kept.put('/', page);
+  }
+  const unused = (await kept.keys()).filter((each) => !['/', ...files].includes(new URL(each.url).pathname));
+  await Promise.all(unused.map((each) => kept.delete(each, anyVariant)));
+}
 
 worker.addEventListener('fetch', (/** @type {any} */ event) => {
-  const { origin, pathname } = new URL(event.request.url);
-  const isPage = event.request.mode === 'navigate';
-  const isOurs = isPage ? students.test(pathname) : /\.(js|css|svg|webmanifest)$/.test(pathname);
-  if (event.request.method === 'GET' && origin === location.origin && isOurs) {
-    event.respondWith(newest(event.request, isPage ? '/' : pathname));
+  const { request } = event;
+  const { origin, pathname } = new URL(request.url);
+  if (request.method !== 'GET' || origin !== location.origin) {
+    return;
+  }
+  if (request.mode === 'navigate') {
+    if (students.test(pathname)) {
+      event.respondWith(newestPage(request));
+    }
+  } else if (/\.(js|css|svg|webmanifest)$/.test(pathname)) {
+    event.respondWith(caches.match(request, anyVariant).then((kept) => kept ?? fetch(request)));
   }
 });
 
-/** After this time without a response, the cached file is used. */
+/** After this time without a response, the stored version is used. */
 const patienceMillis = 2_000;
 
-/** After a timeout or an overload, cached files are served until this time, so that old and new files don't mix. */
-let slowUntil = 0;
-const slowMillis = 10_000;
-
-/** @param {Request} request @param {string} name */
-async function newest(request, name) {
-  const kept = await caches.match(name);
-  if (kept && slowUntil > Date.now()) {
-    return kept;
+/**
+ * Returns the server's page if it arrives in time with all its files, and otherwise the stored one.
+ * @param {Request} request
+ */
+async function newestPage(request) {
+  const kept = await caches.match('/', anyVariant);
+  if (!kept) {
+    return fetch(request);
   }
   const stop = new AbortController(); // frees one of the few connections per host
-  const timer = setTimeout(() => {
-    if (kept) {
-      slowUntil = Date.now() + slowMillis;
-      stop.abort();
-    }
-  }, patienceMillis);
-  try {
-    const answer = await fetch(request, { signal: stop.signal });
-    if (kept && (answer.status === 429 || answer.status >= 500)) {
-      slowUntil = Date.now() + slowMillis;
-      return kept;
-    }
-    if (answer.ok) {
-      const copy = answer.clone();
-      caches.open(cache).then((all) => all.put(name, copy));
-    }
-    return answer;
-  } catch {
-    return kept ?? Response.error();
-  } finally {
-    clearTimeout(timer);
+  const whole = fetch(request, { signal: stop.signal }).then(async (answer) => {
+    await store((await answer.clone().text()).match(/\/static\/[^"]+/g) ?? []);
+    return answer.status === 429 || answer.status >= 500 ? kept : answer;
+  }).catch(() => kept);
+  const chosen = await Promise.race([whole, new Promise((resolve) => setTimeout(resolve, patienceMillis, kept))]);
+  if (chosen === kept) {
+    stop.abort();
   }
+  return chosen;
+}
+
+/** @param {string[]} files */
+async function store(files) {
+  const kept = await caches.open(cache);
+  await Promise.all(files.map(async (file) => await kept.match(file, anyVariant) ?? kept.add(file)));
 }
 
 // Notifications -------------------------------------------------------------------------------------------------------

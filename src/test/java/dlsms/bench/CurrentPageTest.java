@@ -65,6 +65,7 @@ class CurrentPageTest {
     @ValueSource(booleans = {false, true})
     void workloadSendsTheSameRequestsAsThePage(boolean isReturning, @TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
+            alice.node.serveModules();
             String seat = alice.staff(StudentPage.BRANCH_PATH + "/seats", "{\"area\":\"" + AREA + "\"}");
             int lastSeat = isReturning
                     ? JsonParser.parseString(seat).getAsJsonObject().get("id").getAsInt()

@@ -1,36 +1,43 @@
 package dlsms.browser;
 
+import java.util.Map;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Speeds up repeated page loads. A node makes browsers revalidate every script and style on each load, and the service
- * worker stores them again, which takes two thirds of a load's CPU time. With this handler, browsers cache these files
- * and get an empty service worker. Tests of loading, offline use, notifications and university sign-in {@linkplain
- * WebNode#servePagesUnchanged turn it off}.
+ * Changes what a browser gets, for tests. By default the service worker is empty, because storing the pages takes time.
+ * Tests of loading, offline use and notifications {@linkplain WebNode#servePagesUnchanged turn that off}.
  */
 public final class CachedPages implements Handler<RoutingContext> {
 
+    private static final Map<String, String> ENTRY_POINTS = Map.of("student.js", "/app.js", "staff.js", "/staff/main.js");
+
     private volatile boolean isOff;
+    private volatile boolean isUnbundled;
 
     public void turnOff() {
         isOff = true;
     }
 
+    public void unbundle() {
+        isUnbundled = true;
+    }
+
     @Override
     public void handle(RoutingContext context) {
-        String destination = isOff ? null : context.request().getHeader("Sec-Fetch-Dest"); // only browsers send it
-        if ("serviceworker".equals(destination)) {
-            context.response()
-                    .putHeader(HttpHeaders.CONTENT_TYPE, "text/javascript")
-                    .end();
-            return;
+        String path = context.request().path();
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        if (!isOff && path.equals("/worker.js") && context.request().getHeader("Service-Worker") != null) {
+            send(context, "");
+        } else if (isUnbundled && path.matches("/static/\\w+/\\w+\\.js") && ENTRY_POINTS.containsKey(name)) {
+            send(context, "import '%s';".formatted(ENTRY_POINTS.get(name)));
+        } else {
+            context.next();
         }
-        if ("script".equals(destination) || "style".equals(destination)) {
-            context.addHeadersEndHandler(
-                    end -> context.response().putHeader(HttpHeaders.CACHE_CONTROL, "max-age=3600"));
-        }
-        context.next();
+    }
+
+    private static void send(RoutingContext context, String script) {
+        context.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/javascript").end(script);
     }
 }

@@ -26,4 +26,7 @@ public @interface PageFixture {
 
     /** If true, the librarian L1 is created and signed in, and the browser shows the staff page. */
     boolean librarian() default false;
+
+    /** If true, the pages are not bundled; see {@code WebNode.serveModules}. */
+    boolean modules() default false;
 }

@@ -46,6 +46,9 @@ final class PageFixtureExtension implements BeforeAllCallback, BeforeEachCallbac
         Path folder = Files.createTempDirectory("dlsms-node");
         closedInReverseOrder.put("folder", (AutoCloseable) () -> delete(folder));
         WebNode node = wanted.sampleData() ? WebNode.withSampleData(folder) : WebNode.empty(folder);
+        if (wanted.modules()) {
+            node.serveModules();
+        }
         var browser = new Browser(wanted.width(), wanted.height());
         var student = new StudentAtPage(node, browser);
         closedInReverseOrder.put("node and browser", student);

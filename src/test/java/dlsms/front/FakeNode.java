@@ -73,7 +73,12 @@ final class FakeNode implements AutoCloseable {
                             .getPath()
                             .matches("/v1/imports/(?!" + ports().http() + "$).*")) {
                         exchange.sendResponseHeaders(404, -1); // it knows only the import named after its port
+                    } else if (exchange.getRequestURI().getPath().matches("/static/(?!" + ports().http() + "/).*")) {
+                        exchange.sendResponseHeaders(404, -1); // its version is named after its port
                     } else if (!dropsRequests) {
+                        if (exchange.getRequestURI().getPath().startsWith("/static/")) {
+                            exchange.getResponseHeaders().add("Cache-Control", "max-age=31536000");
+                        }
                         exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
                         var body = "{}".getBytes(StandardCharsets.UTF_8);
                         exchange.sendResponseHeaders(200, body.length);

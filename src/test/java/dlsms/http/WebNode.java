@@ -1,5 +1,6 @@
 package dlsms.http;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
@@ -116,16 +117,31 @@ public final class WebNode implements AutoCloseable {
         cachedPages.turnOff();
     }
 
+    /** Serves single modules instead of bundles, so that a test's script can import those of the running page. */
+    public void serveModules() {
+        cachedPages.unbundle();
+    }
+
     /** Uploads a language file as staff. Call this before a browser opens a page. */
     public void addLanguage(String tag, String json) {
         String content = Base64.getEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
         JsonCalls.staff(this).ok("POST /v1/texts/" + tag + "/file", "{'content':'" + content + "'}");
     }
 
-    /** Answers further requests for a file with 429, as nginx does in an overload. */
+    /** Returns a list to which the path of each further request is added. */
+    public List<String> recordRequests() {
+        var paths = new CopyOnWriteArrayList<String>();
+        port.currentRouter().route().order(StaticPages.ORDER - 3).handler(context -> {
+            paths.add(context.request().path());
+            context.next();
+        });
+        return paths;
+    }
+
+    /** Answers further requests for paths that match a pattern with 429, as nginx does in an overload. */
     public void refuseAsBusy(String path) {
         port.currentRouter()
-                .route(path)
+                .routeWithRegex(path)
                 .order(StaticPages.ORDER - 2)
                 .handler(context -> context.response().setStatusCode(429).end());
     }

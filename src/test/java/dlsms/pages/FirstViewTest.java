@@ -16,7 +16,7 @@ class FirstViewTest {
     private static final int BYTES_MAX = 100_000;
 
     /** A browser loads six files at a time, and each round trip costs a slow phone 150 ms. */
-    private static final int FILES_MAX = 36;
+    private static final int FILES_MAX = 3;
 
     private static final int SEATS = 200;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests reserving any free seat, and counts the requests that the seat page sends. */
 @NeedsBrowser
-@PageFixture(height = 844)
+@PageFixture(height = 844, modules = true)
 class OneTapTest {
 
     private static final String OVERVIEW = "/v1/users/me/overview";

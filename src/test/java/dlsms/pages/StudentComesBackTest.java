@@ -83,10 +83,10 @@ class StudentComesBackTest {
         alice.signIn("/");
         browser.find(".sheet .main");
         browser.awaitThat("return navigator.serviceWorker.controller !== null");
-        browser.run("while (!await caches.match('/app.js') || !await caches.match('/')) {"
+        browser.run("while (!await caches.match('/')) {"
                 + " await new Promise(resolve => setTimeout(resolve, 50)); }");
 
-        alice.node.refuseAsBusy("/app.js");
+        alice.node.refuseAsBusy("/(static/.*)?");
         alice.open("/");
 
         assertThat(browser.find(".sheet .main").isEnabled()).isTrue();
@@ -103,7 +103,7 @@ class StudentComesBackTest {
             alice.signIn("S2021001", "password123");
             browser.find(".sheet .main");
             browser.awaitThat("return navigator.serviceWorker.controller !== null");
-            browser.run("while (!await caches.match('/app.js') || !await caches.match('/')) {"
+            browser.run("while (!await caches.match('/')) {"
                     + " await new Promise(resolve => setTimeout(resolve, 50)); }");
 
             cable.deafen();

@@ -422,7 +422,7 @@ class StudentPagesTest {
         browser.await(".mine", "Check in by");
         browser.awaitThat("return navigator.serviceWorker.controller !== null");
         browser.ask("window.kept = false; const look = async () => {"
-                + " window.kept = !!await caches.match('/app.js') && !!await caches.match('/');"
+                + " window.kept = !!await caches.match('/');"
                 + " setTimeout(look, 50); };"
                 + " look();");
         browser.awaitThat("return window.kept");

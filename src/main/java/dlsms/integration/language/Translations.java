@@ -1,5 +1,6 @@
 package dlsms.integration.language;
 
+import dlsms.engine.hash.Sha256;
 import com.ibm.icu.util.ULocale;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +37,12 @@ public final class Translations {
     private final NavigableMap<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Language> merged = new ConcurrentHashMap<>();
 
+    private final String ownTextsHash;
+
     private Translations(Map<String, Map<String, String>> entries) {
+        var sorted = new TreeMap<String, Map<String, String>>();
+        entries.forEach((tag, texts) -> sorted.put(tag, new TreeMap<>(texts)));
+        ownTextsHash = Sha256.hex(sorted.toString());
         entries.forEach((tag, texts) -> own.put(tag, Text.group(texts)));
         Stream.concat(Bundled.FILES.keySet().stream(), own.keySet().stream()).forEach(tag -> names.put(tag, name(tag)));
     }
@@ -63,6 +69,11 @@ public final class Translations {
     /** Returns the library's own texts in a language, including those that are ignored. */
     public Map<String, Text> ownFile(String tag) {
         return Collections.unmodifiableMap(own.getOrDefault(tag, Map.of()));
+    }
+
+    /** Returns a hash that is the same on all nodes, and changes with the library's own texts. */
+    public String ownTextsHash() {
+        return ownTextsHash;
     }
 
     /** Returns each language's name for itself, by tag. */

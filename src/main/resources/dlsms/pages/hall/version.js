@@ -1,14 +1,11 @@
 /** Reloads an unattended page when the nodes serve a new version of it. */
 
-const files = [location.pathname, ...performance.getEntriesByType('resource').map((each) => new URL(each.name).pathname)
-  .filter((path) => /\.(js|css)$/.test(path))];
+let loaded = tag().catch(() => '');
 
-let loaded = tags().catch(() => '');
-
-/** Returns the ETags of this page's files. */
-async function tags() {
-  const answers = await Promise.all(files.map((path) => fetch(path, { method: 'HEAD', cache: 'no-store' })));
-  return answers.every((each) => each.ok) ? answers.map((each) => each.headers.get('ETag')).join() : '';
+/** Returns the page's ETag. The page names the versions of its files, so the tag changes with them. */
+async function tag() {
+  const answer = await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' });
+  return answer.ok ? answer.headers.get('ETag') : '';
 }
 
 /** Whether a node is reachable. If not, reloading would leave the screen on an error page. */
@@ -19,7 +16,7 @@ export const isServed = () => fetch(location.pathname, { method: 'HEAD' }).then(
  * connections.
  */
 export async function renew() {
-  const [before, now] = [await loaded, await tags().catch(() => '')];
+  const [before, now] = [await loaded, await tag().catch(() => '')];
   loaded = Promise.resolve(before || now);
   if (before && now && before !== now) {
     location.reload(); // safe, because a node has just responded

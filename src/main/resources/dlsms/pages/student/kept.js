@@ -1,5 +1,6 @@
 /** Saves the pages and the user's reservations for offline use. */
 
+import { textsAddress } from '../language.js';
 import { staysSignedIn } from '../session.js';
 import { areasOf, learnSeat, names, page, seatName } from './page.js';
 
@@ -35,19 +36,15 @@ export function showKept() {
   return true;
 }
 
-/** Registers the service worker that caches the pages. Browsers allow that only over HTTPS or on localhost. */
+/** Registers the service worker. Browsers allow that only over HTTPS or on localhost. */
+export async function startWorker() {
+  await navigator.serviceWorker.register('/worker.js', { updateViaCache: 'all' });
+  return navigator.serviceWorker.ready;
+}
+
+/** Has the service worker store this version of the pages. */
 export async function keepPages() {
-  const workers = navigator.serviceWorker;
-  if (!workers) {
-    return;
-  }
-  const isKept = workers.controller !== null;
-  await workers.register('/worker.js');
-  const { active } = await workers.ready;
-  if (!isKept) {
-    const files = performance.getEntriesByType('resource').map((each) => new URL(each.name))
-      .filter((each) => each.origin === location.origin && /\.(js|css|svg)$/.test(each.pathname))
-      .map((each) => each.pathname);
-    active?.postMessage([...new Set(['/', ...files])]);
-  }
+  const linked = [...document.querySelectorAll('head link, head script')]
+    .map((each) => each.getAttribute('href') ?? each.getAttribute('src'));
+  (await startWorker()).active?.postMessage({ linked, textsAddress });
 }

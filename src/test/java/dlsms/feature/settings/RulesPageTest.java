@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Staff edit booking rules in a browser. Each test starts without any rules. */
 @NeedsBrowser
-@PageFixture(width = 1440, height = 900, librarian = true)
+@PageFixture(width = 1440, height = 900, librarian = true, modules = true)
 class RulesPageTest {
 
     private static final String SILENT = "#Silent Study Zone";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Staff require proof of presence, create a screen's key and approve reservations. Each test uses its own area. */
 @NeedsBrowser
-@PageFixture(width = 1280, height = 900, librarian = true)
+@PageFixture(width = 1280, height = 900, librarian = true, modules = true)
 class StaffRulesTest {
 
     private static final String MAIN = "/v1/branches/Main%20Library";

@@ -1,16 +1,11 @@
-/** Loads the UI strings and stylesheet for loans and allocations, and formats places, dates and times. */
+/** Loads the UI strings for loans and allocations, and formats places, dates and times. */
 
 import { calendarDay, deadline, time, zoneNow } from '../../times.js';
 import { loadTexts, locale } from '../../words.js';
 
 /** @typedef {import('../../words.js').TextOf<'loans'>} Text */
 
-const style = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: '/student/loans/loans.css' });
-const styled = new Promise((resolve) => { style.onload = style.onerror = resolve; });
-document.head.append(style);
-
 export const tell = await loadTexts('loans');
-await styled;
 
 /**
  * Returns a place's name, such as “Locker 12”.

@@ -4,6 +4,7 @@ import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { language, say } from '../../words.js';
 import { switches } from './messages.js';
+import { startWorker } from '../kept.js';
 import { attempt, page, show } from '../page.js';
 
 /** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
@@ -60,8 +61,7 @@ export function lookAfterPhone() {
  * @param {string[]} registered the keys of the subscriptions that the server has
  */
 async function subscribe(key, registered = []) {
-  await navigator.serviceWorker.register('/worker.js');
-  const { pushManager } = await navigator.serviceWorker.ready;
+  const { pushManager } = await startWorker();
   const bytes = Uint8Array.from(atob(key.replaceAll('-', '+').replaceAll('_', '/')), (each) => each.charCodeAt(0));
   const options = { userVisibleOnly: true, applicationServerKey: bytes };
   const subscription = await pushManager.subscribe(options).catch(async () => {

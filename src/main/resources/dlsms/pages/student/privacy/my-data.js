@@ -48,7 +48,6 @@ export async function look() {
 export function myData() {
   const data = state.data?.account.id === page.user?.id ? state.data : undefined;
   return html`
-    <link rel="stylesheet" href="/student/privacy/my-data.css">
     <div class="stored">
       ${data ? stored(data) : state.problem ? html`
         <p class="alert" role="alert">${state.problem}</p>

@@ -1,0 +1,136 @@
+package dlsms.http;
+
+import dlsms.engine.hash.Sha256;
+import dlsms.integration.language.Translations;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Serves the pages' scripts, styles and texts at addresses that change with their content, so that they can be cached
+ * for ever. Thread-safe.
+ *
+ * <p>Files are at {@code /static/BUILD/NAME}. The library can change texts at any time, so those are at {@code
+ * /static/BUILD/TEXTS/GROUP/PREFERRED-LANGUAGES.js}.
+ */
+final class PageBundles {
+
+    private static final String PREFIX = "/static/";
+    private static final int VERSION_CHARS = 16;
+    private static final String FOR_EVER = "public, max-age=31536000, immutable";
+    private static final String MANIFEST = "manifest";
+
+    private static final Pattern TEXTS =
+            Pattern.compile("([0-9a-f]+)/([a-z]+)/([A-Za-z0-9,-]{2,250})\\.(?:js|webmanifest)");
+
+    /** The files that {@code src/main/bundle} writes. */
+    private static final List<String> FILES = List.of(
+            "icon.svg",
+            "student.js",
+            "student.css",
+            "staff.js",
+            "staff.css",
+            "hall.js",
+            "hall.css",
+            "draw.js",
+            "draw.css",
+            "link.js");
+
+    /** The sections of a language file that a page gets with one request. */
+    private static final Map<String, List<String>> GROUPS = Map.of(
+            "student", List.of("student", "refusals", "account", "loans", "data"),
+            "staff", List.of("student", "refusals", "account", "hall", "staff"),
+            "other", List.of("student", "refusals", "account", "hall", "draw"));
+
+    /** Defers reading the files until the first use. */
+    private static final class Build {
+        static final Map<String, EncodedMessage> CONTENTS = new TreeMap<>();
+        static final String ADDRESS;
+
+        static {
+            FILES.forEach(name -> CONTENTS.put(name, EncodedMessage.of(StaticPages.resource("bundles/" + name))));
+            var all = new StringBuilder(StaticPages.resource("pages/manifest.webmanifest"));
+            CONTENTS.values().forEach(content -> all.append(content.tag()));
+            all.append(new TreeMap<>(GROUPS));
+            Translations.bundled()
+                    .names()
+                    .keySet()
+                    .forEach(tag -> all.append(StaticPages.resource("languages/" + tag + ".json")));
+            ADDRESS = PREFIX + version(all.toString());
+        }
+    }
+
+    private final Supplier<Translations> translations;
+    private final PageTexts texts;
+    private final PageTemplates templates;
+
+    PageBundles(Supplier<Translations> translations, PageTexts texts, PageTemplates templates) {
+        this.translations = translations;
+        this.texts = texts;
+        this.templates = templates;
+    }
+
+    private static String version(String content) {
+        return Sha256.hex(content).substring(0, VERSION_CHARS);
+    }
+
+    static String filesAddress() {
+        return Build.ADDRESS;
+    }
+
+    static String textsAddress(Translations current) {
+        return Build.ADDRESS + "/" + textsVersion(current);
+    }
+
+    private static String textsVersion(Translations current) {
+        return current.ownTextsHash().substring(0, VERSION_CHARS);
+    }
+
+    void addTo(Router router) {
+        router.route().order(StaticPages.ORDER).handler(this::handle);
+    }
+
+    private void handle(RoutingContext context) {
+        String path = context.request().path();
+        if (!path.startsWith(PREFIX)
+                || !StaticPages.READING.contains(context.request().method())) {
+            context.next();
+        } else if (!path.startsWith(Build.ADDRESS + "/") || !send(context, path.substring(Build.ADDRESS.length() + 1))) {
+            // During an upgrade another node may have this version, and nginx asks it next.
+            context.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+            context.fail(404);
+        }
+    }
+
+    /** Returns false if there is no such file. */
+    private boolean send(RoutingContext context, String name) {
+        EncodedMessage file = Build.CONTENTS.get(name);
+        if (file != null) {
+            Responses.cacheable(context, StaticPages.type(name), file, FOR_EVER);
+            return true;
+        }
+        Matcher parts = TEXTS.matcher(name);
+        if (!parts.matches()) {
+            return false;
+        }
+        Translations current = translations.get();
+        Optional<EncodedMessage> content = translated(current, parts.group(2), parts.group(3).split(","));
+        // Other texts of this build fit its scripts, but must not be stored under this address.
+        String caching = parts.group(1).equals(textsVersion(current)) ? FOR_EVER : "no-cache";
+        content.ifPresent(found -> Responses.cacheable(context, StaticPages.type(name), found, caching));
+        return content.isPresent();
+    }
+
+    private Optional<EncodedMessage> translated(Translations current, String group, String[] preferred) {
+        return group.equals(MANIFEST)
+                ? Optional.of(templates.filled(current, preferred, "/manifest.webmanifest"))
+                : Optional.ofNullable(GROUPS.get(group)).map(sections -> texts.sections(current, preferred, sections));
+    }
+}
