@@ -16,7 +16,7 @@ public final class DeskLookups {
 
     private DeskLookups() {}
 
-    /** Logs nothing for students, who learn nothing, and for managers, who may list everybody. */
+    /** Logs a lookup by desk staff. Students get no names, and managers may list everybody anyway. */
     public static UserId logged(Actor caller, UserId named) {
         if (!caller.rights().isNone()
                 && !caller.rights().has(Permission.MANAGE)

@@ -198,10 +198,7 @@ class RestoredKeysTest {
     @Test
     void signOutThatTheBackupsLevelCannotStoreEndsAllSessionsOfItsUser() throws IOException {
         try (var node = OneNode.ofTheFirstLevel(folder.resolve("first"))) {
-            var raise = new SeatCommand.RaiseLevel(Level.THREE, 0);
-            node.gateway
-                    .propose(Call.bySystem("", Duration.ofMinutes(1)), raise, SeatAnswer::outcome)
-                    .join();
+            node.raiseTo(Level.THREE);
         }
         Path backup = backup("first");
         var user = new UserId(1);

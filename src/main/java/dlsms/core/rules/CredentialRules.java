@@ -13,7 +13,6 @@ import dlsms.core.seat.command.UserChange;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.OwnIds;
-import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TypedText;
 import java.time.Duration;
@@ -44,15 +43,15 @@ final class CredentialRules {
                 .anyMatch(key -> key.issuer().equals(person.id()));
     }
 
-    /** Returns whether staff without a password change their own account, directly or with a key. */
+    /** Returns whether the caller is staff without a password who own this account, or a key that they created. */
     private static boolean isOwnUniversityAccount(RuleContext context, User user) {
         return user.passwordHash().isEmpty()
                 && (user.isPrivileged() && context.actor().user().equals(user.id()) || isByKeyOf(context, user));
     }
 
     /**
-     * Refuses a change that turns a person into a program or back, by which people detach their own account from the
-     * university, or by which a key restores its issuer's rights.
+     * Refuses three changes: turning a person into a program or back, detaching one's own account from the university,
+     * and restoring a person's rights with a key that they created.
      */
     static Optional<Outcome.Rejected> refused(RuleContext context, User before, UserChange change) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {
@@ -74,7 +73,7 @@ final class CredentialRules {
         }
         User after = change.of(before);
         boolean gains = before.standing().blocked() && !after.standing().blocked()
-                || !Rights.of(before.role(), before.assignment()).include(Rights.of(after.role(), after.assignment()));
+                || !before.grantedRights().include(after.grantedRights());
         return gains ? Optional.of(Refusal.OWN_ACCOUNT.rejected()) : Optional.empty();
     }
 

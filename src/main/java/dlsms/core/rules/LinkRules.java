@@ -15,7 +15,6 @@ import dlsms.core.seat.value.Assignment;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.ExternalIdentity;
 import dlsms.core.seat.value.OneTimeCode;
-import dlsms.core.seat.value.Rights;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
@@ -113,7 +112,7 @@ final class LinkRules {
                 UserRules.applied(context, change, isConfirmed ? confirmed(context, user, command.identity()) : user);
         // With a code from before, the owner could set a password, and would then keep the role for good.
         boolean gains = context.has(Behaviour.CREDENTIAL_ORIGINS)
-                && !Rights.of(user.role(), user.assignment()).include(Rights.of(after.role(), after.assignment()));
+                && !user.grantedRights().include(after.grantedRights());
         return gains ? after.with(after.standing().with(Optional.empty())) : after;
     }
 

@@ -27,7 +27,7 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
     /** The maximum number of entries. Beyond it the oldest one is dropped, and all sessions before it end too. */
     public static final int SESSIONS_MAX = 500;
 
-    /** The age from which a session that stays signed in is not enough for an account with permissions. */
+    /** An account with permissions must sign in again after this time, even with "Stay signed in". */
     private static final Duration SIGN_IN_AGE_MAX = Duration.ofHours(24);
 
     /** @param until when the last token of the session has expired */
@@ -46,7 +46,7 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
         return new RevokedSessions(sessions, allUntil, later(universityUntil, moment), stayingUntil);
     }
 
-    /** Records that the account no longer needs a daily sign-in, as it does with permissions. */
+    /** Ends the sessions that were too old for the permissions that the account had until {@code moment}. */
     public RevokedSessions withDailySignInUntil(Instant moment) {
         return new RevokedSessions(
                 sessions, allUntil, universityUntil, later(stayingUntil, moment.minus(SIGN_IN_AGE_MAX)));

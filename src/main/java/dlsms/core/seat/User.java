@@ -103,7 +103,12 @@ public record User(
 
     /** Returns the rights that the user has now. */
     public Rights rights() {
-        return standing.access().rightsBlocked() ? Rights.NONE : Rights.of(role, assignment());
+        return standing.access().rightsBlocked() ? Rights.NONE : grantedRights();
+    }
+
+    /** Returns the rights of the user's role and assignment, even while they are blocked. */
+    public Rights grantedRights() {
+        return Rights.of(role, assignment());
     }
 
     /**

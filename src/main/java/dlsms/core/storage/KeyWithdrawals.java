@@ -97,7 +97,7 @@ final class KeyWithdrawals {
         return user.standing().signedOutAgain(now).with(Optional.empty());
     }
 
-    /** Returns whether a key lost access in a way that can't be copied to the restored account. */
+    /** Returns whether access ended after the backup in a way that only signing the account out can preserve. */
     private boolean needsSignOut(User user, User later) {
         // Somebody who got a session or a key after a demotion would get the earlier rights too.
         boolean hasLostRights = !later.rights().include(user.rights());
@@ -147,7 +147,7 @@ final class KeyWithdrawals {
                 : limited;
     }
 
-    /** Copies the ended sessions, used codes and keys, and whether an administrator may hold a credential. */
+    /** Merges in what was recorded after the backup: ended sessions, used codes, keys and their origins. */
     private AccountSecurity limitedTo(AccountSecurity security, AccountSecurity later) {
         return security.with(security.revoked().and(later.revoked(), now))
                 .withKeys(Stream.concat(security.keys().stream(), later.keys().stream())

@@ -25,6 +25,11 @@ public final class ResetCodes {
 
     private final boolean countsChanges;
 
+    /** Creates the codes of levels below 4. */
+    public ResetCodes(byte[] secret) {
+        this(secret, false);
+    }
+
     /**
      * @param secret the cluster's secret
      * @param countsChanges whether a code stays invalid when a new address or role is taken back. Nodes below level 4
@@ -45,7 +50,7 @@ public final class ResetCodes {
                 user.standing().signedOut().map(Instant::toString).orElse(""),
                 Long.toString(now.getEpochSecond() / STEP.toSeconds()));
         AccountAccess access = user.standing().access();
-        // Each demotion to student moves dailySignInUntil.
+        // A demotion to student changes dailySignInUntil, so a code from before the promotion stays invalid.
         String changes = "\n" + access.idChanges() + " " + access.emailChanges() + " "
                 + user.security().revoked().dailySignInUntil();
         return codes.code(countsChanges ? inputs + changes : inputs, user.studentId());

@@ -158,8 +158,8 @@ public record UserChange(
     /** Returns whether the change gives the user other rights, or affects who can sign in to the account. */
     public boolean changesAccess(User user) {
         User after = of(user);
-        Rights before = Rights.of(user.role(), user.assignment());
-        Rights next = Rights.of(after.role(), after.assignment());
+        Rights before = user.grantedRights();
+        Rights next = after.grantedRights();
         return !before.include(next)
                 || !next.include(before)
                 || unlink
