@@ -1,5 +1,7 @@
 package dlsms.bench;
 
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +24,16 @@ record FilesPage(List<Request> opening, List<Request> rush) implements StudentPa
     private static List<Request> write(List<byte[]> bodies, Path folder, String phase) throws IOException {
         var requests = new ArrayList<Request>();
         for (byte[] body : bodies) {
-            Path file = Files.write(folder.resolve(phase + requests.size()), body);
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-            requests.add(Request.get("/files/" + file.getFileName()));
-        }
+            requests.add(Request.get(write(body, folder, phase + requests.size())));
+}
         return requests;
+    }
+
+    /** Returns the file's address. */
+    static String write(byte[] body, Path folder, String name) throws IOException {
+        Files.setPosixFilePermissions(
+                Files.write(folder.resolve(name), body), PosixFilePermissions.fromString("rw-r--r--"));
+        return "/files/" + name;
     }
 
     @Override

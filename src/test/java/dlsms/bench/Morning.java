@@ -3,7 +3,6 @@ package dlsms.bench;
 import dlsms.bench.MorningRound.Pace;
 import dlsms.bench.MorningSite.Size;
 import dlsms.bench.MorningSite.Version;
-import dlsms.bench.StudentPage.Request;
 import dlsms.front.Nginx;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,7 +29,11 @@ final class Morning {
     private static final int NODES_MAX = 5;
     private static final int USUAL_STUDENTS = 2_000;
     private static final int STUDENTS_MAX = 20_000;
-    private static final int ROUNDS_MAX = 6;
+    private static final int ROUNDS_MAX = 12;
+
+    /** The last rounds, whose median is reported as steady. */
+    private static final int STEADY_ROUNDS = 3;
+
     private static final int NGINX_LINES_SHOWN = 3;
 
     @Option(names = "--cluster-size", split = ",", defaultValue = "1,5", description = "morning: numbers of nodes")
@@ -41,8 +45,8 @@ final class Morning {
     @Option(names = "--seats", description = "morning: the number of seats (three for every four students)")
     private Optional<Integer> seats = Optional.empty();
 
-    @Option(names = "--rounds", defaultValue = "2", description = "morning: rounds after a start, each for another day")
-    private int rounds;
+    @Option(names = "--rounds", description = "morning: rounds after a start, each for another day (6; --quick: 2)")
+ private Optional<Integer> roundsOption = Optional.empty();
 
     @Option(names = "--same-rate", description = "morning: any number of students arrives at the rate of 2000")
     private boolean sameRate;
@@ -50,8 +54,16 @@ final class Morning {
     @Option(names = "--one-address", description = "morning: all students share one IP address")
     private boolean oneAddress;
 
-    @Option(names = "--page-files", description = "morning: browsers first revalidate the page's cached files")
+    @Option(
+            names = "--page-files",
+            negatable = true,
+            defaultValue = "true",
+            fallbackValue = "true",
+            description = "morning: browsers first load the page's files")
     private boolean pageFiles;
+
+    @Option(names = "--first-visits", defaultValue = "10", description = "morning: %% of browsers without the files")
+    private int firstVisitsPercent;
 
     @Option(names = "--kill-leader", description = "morning: kills it when half of the last round's seats are given")
     private boolean killLeader;
@@ -72,7 +84,8 @@ final class Morning {
         requireRange("--cluster-size", clusterSizes.stream(), NODES_MAX);
         requireRange("--students", students.stream(), STUDENTS_MAX);
         requireRange("--seats", seats.stream(), STUDENTS_MAX);
-        requireRange("--rounds", Stream.of(rounds), ROUNDS_MAX);
+        requireRange("--rounds", roundsOption.stream(), ROUNDS_MAX);
+ require(firstVisitsPercent >= 0 && firstVisitsPercent <= 100, "--first-visits is 0 to 100");
         require(!killLeader || Collections.min(clusterSizes) >= 3, "--kill-leader needs --cluster-size 3 or more");
     }
 
@@ -98,7 +111,7 @@ final class Morning {
             for (int count : students.isEmpty() ? List.of(quick ? 100 : USUAL_STUDENTS) : students) {
                 var size = new Size(nodes, count, seats.orElse(Math.ceilDiv(count * 3, 4)));
                 Pace pace = quick ? Pace.QUICK : Pace.REAL;
-                new Comparison(size, sameRate ? pace.times((double) count / USUAL_STUDENTS) : pace, report)
+                new Comparison(size, sameRate ? pace.times((double) count / USUAL_STUDENTS) : pace, roundsOption.orElse(quick ? 2 : 6), report)
                         .run(versions);
             }
         }
@@ -108,10 +121,12 @@ final class Morning {
     private final class Comparison {
         private final Size size;
         private final Pace pace;
+ private final int rounds;
         private final Report report;
         private final List<MorningSite> sites = new ArrayList<>();
+ private final SequencedMap<String, List<Map<MorningFigure, Double>>> steady = new LinkedHashMap<>();
 
-        private Comparison(Size size, Pace pace, Report report) {
+        private Comparison(Size size, Pace pace, int rounds, Report report) { this.rounds = rounds;
             this.size = size;
             this.pace = pace;
             this.report = report;
@@ -128,6 +143,11 @@ final class Morning {
                 for (int round = 1; round <= rounds; round++) {
                     compare(round);
                 }
+                if (rounds > STEADY_ROUNDS) {
+                    var medians = new LinkedHashMap<String, Map<MorningFigure, Double>>();
+                    steady.forEach((name, figures) -> medians.put(name, MorningFigure.medians(figures)));
+                    System.out.println(MorningFigure.table(size + ", steady", medians));
+                }
             } finally {
                 sites.forEach(MorningSite::close);
             }
@@ -140,19 +160,22 @@ final class Morning {
         }
 
         private void compare(int round) throws IOException, InterruptedException {
-            String title = "nodes %d, students %d, seats %d, round %d"
-                    .formatted(size.nodes(), size.students(), size.seats(), round);
+            String title = size + ", round " + round;
             var played = new LinkedHashMap<String, MorningRound.Result>();
-            for (MorningSite site : sites) {
+            // The version that plays first also pays for what the other one left unfinished, so they take turns.
+            for (MorningSite site : round % 2 == 0 ? sites.reversed() : sites) {
                 played.put(site.name(), play(site, round, title));
             }
+            played.putFirst(sites.getFirst().name(), played.get(sites.getFirst().name()));
             if (round == rounds && !killLeader) {
-                played.put(
-                        "nginx files", playFiles(played.firstEntry().getValue().recording(), pace));
+                played.put("nginx files", playFiles(played.firstEntry().getValue().recording(), pace));
             }
             var columns = new LinkedHashMap<String, Map<MorningFigure, Double>>();
             played.forEach((name, result) -> {
                 columns.put(name, result.figures());
+                if (round > rounds - STEADY_ROUNDS) {
+                    steady.computeIfAbsent(name, any -> new ArrayList<>()).add(result.figures());
+                }
                 results.add(json(name, round, result));
                 result.failures().forEach((cause, count) -> System.out.println(name + ": " + count + " x " + cause));
             });
@@ -161,9 +184,10 @@ final class Morning {
 
         private MorningRound.Result play(MorningSite site, int number, String title) throws InterruptedException {
             Instant start = MorningRound.start(number);
-            List<Request> files = pageFiles ? site.library().revalidations() : List.of();
+            
             boolean kills = killLeader && number == rounds;
-            var round = new MorningRound(site, site.page(start), new MorningRound.Plan(start, pace, oneAddress, files));
+            var plan = new MorningRound.Plan(start, pace, oneAddress, files(site), firstVisitsPercent);
+var round = new MorningRound(site, site.page(start), plan);
             MorningRound.Result result = round.play(kills ? site.leaderKiller() : () -> {});
             // Closing thousands of streams must not count towards the next round.
             Thread.sleep(pace.restMillis());
@@ -171,6 +195,10 @@ final class Morning {
                 verify(round, result, kills).forEach(problem -> report.problem(title + ": " + problem));
             }
             return result;
+        }
+
+        private PageFiles files(MorningSite site) {
+            return pageFiles ? site.library().pageFiles() : PageFiles.NONE;
         }
 
         private List<String> verify(MorningRound round, MorningRound.Result result, boolean killed) {
@@ -193,7 +221,8 @@ final class Morning {
         private MorningRound.Result playFiles(FilesPage.Recording recording, Pace speed)
                 throws IOException, InterruptedException {
             MorningSite site = sites.getFirst();
-            var plan = new MorningRound.Plan(Instant.EPOCH, speed, oneAddress, List.of());
+            PageFiles files = files(site).writtenTo(site.nginx().files());
+var plan = new MorningRound.Plan(Instant.EPOCH, speed, oneAddress, files, firstVisitsPercent);
             return new MorningRound(
                             site, FilesPage.write(recording, site.nginx().files()), plan)
                     .play(() -> {});

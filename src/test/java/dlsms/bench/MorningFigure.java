@@ -1,6 +1,7 @@
 package dlsms.bench;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +37,16 @@ enum MorningFigure {
     MorningFigure(String title, int decimals) {
         this.title = title;
         this.decimals = decimals;
+    }
+
+    /** Returns each figure's median. A round without a value counts as the highest. */
+    static Map<MorningFigure, Double> medians(List<Map<MorningFigure, Double>> rounds) {
+        var medians = new EnumMap<MorningFigure, Double>(MorningFigure.class);
+        for (MorningFigure figure : values()) {
+            var sorted = rounds.stream().map(round -> round.getOrDefault(figure, Double.NaN)).sorted().toList();
+            medians.put(figure, sorted.get(sorted.size() / 2));
+        }
+        return medians;
     }
 
     /** Returns a Markdown table. Each column after the first is followed by the ratio of the first to it. */

@@ -3,7 +3,6 @@ package dlsms.bench;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.bench.StudentPage.Outcome;
-import dlsms.bench.StudentPage.Request;
 import dlsms.bench.StudentPage.Wish;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.value.Role;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -84,18 +84,20 @@ final class MorningLibrary {
                 seatsByArea.values().stream().mapToInt(List::size).sum());
     }
 
-    /** Returns the requests with which a browser revalidates the cached page and the files that it links to. */
-    List<Request> revalidations() {
+    /** Returns the students' page, the files that it links to, and its service worker. */
+    PageFiles pageFiles() {
         var linked = PAGE_FILE.matcher(send(request("/")).body()).results().map(found -> found.group(1));
-        var requests = new ArrayList<Request>();
-        for (String path : Stream.concat(Stream.of("/"), linked).toList()) {
-            var headers = send(request(path)).headers();
-            if (headers.allValues("cache-control").contains("no-cache")) {
-                String tag = headers.firstValue("etag").orElseThrow();
-                requests.add(new Request("GET", path, Map.of("if-none-match", tag), "", false));
-            }
-        }
-        return requests;
+        return new PageFiles(Stream.of(Stream.of("/"), linked, Stream.of("/worker.js"))
+                .flatMap(paths -> paths)
+                .map(this::pageFile)
+                .toList());
+    }
+
+    private PageFiles.File pageFile(String path) {
+        var response = send(request(path).header("Accept-Encoding", "gzip"), HttpResponse.BodyHandlers.ofByteArray());
+        boolean isRevalidated = response.headers().allValues("cache-control").contains("no-cache");
+        return new PageFiles.File(
+                path, isRevalidated ? response.headers().firstValue("etag") : Optional.empty(), response.body());
     }
 
     /**
@@ -173,11 +175,15 @@ final class MorningLibrary {
     }
 
     private static HttpResponse<String> send(HttpRequest.Builder request) {
-        HttpResponse<String> response = Awaitility.await("a node that is available")
+        return send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
+        HttpResponse<T> response = Awaitility.await("a node that is available")
                 .atMost(Duration.ofMinutes(5))
                 .pollDelay(Duration.ZERO)
                 .until(
-                        () -> CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString()),
+                        () -> CLIENT.send(request.build(), body),
                         answer -> answer.statusCode() != 429 && answer.statusCode() != 503);
         if (response.statusCode() != 200) {
             throw new IllegalStateException(response + ": " + response.body());

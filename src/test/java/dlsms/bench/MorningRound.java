@@ -2,7 +2,6 @@ package dlsms.bench;
 
 import dlsms.bench.MorningSite.Cpu;
 import dlsms.bench.StudentPage.Outcome;
-import dlsms.bench.StudentPage.Request;
 import dlsms.bench.StudentPage.Wish;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -68,14 +67,14 @@ final class MorningRound {
 
     /**
      * @param start the start of the period that all students want
-     * @param files the requests that precede the page's own
+     * @param firstVisitsPercent the share of students whose browser has none of the files
      */
-    record Plan(Instant start, Pace pace, boolean oneAddress, List<Request> files) {}
+    record Plan(Instant start, Pace pace, boolean oneAddress, PageFiles files, int firstVisitsPercent) {}
 
     /** @param failures the number of failed calls, by path and cause */
     record Result(Map<MorningFigure, Double> figures, Map<String, Integer> failures, FilesPage.Recording recording) {}
 
-    private record Student(int id, Wish wish, Phone phone, int opensAfterMillis, int tapsAfterMillis) {}
+    private record Student(int id, Wish wish, Phone phone, boolean hasFiles, int opensAfterMillis, int tapsAfterMillis) {}
 
     MorningRound(MorningSite site, StudentPage page, Plan plan) {
         this.site = site;
@@ -100,7 +99,7 @@ final class MorningRound {
         return new Student(
                 account.id(),
                 new Wish(area.getKey(), lastSeat, plan.start(), plan.start().plus(STAY)),
-                new Phone(site.target(loop), address, account.token(), traffic, number == 0),
+                new Phone(site.target(loop), address, account.token(), traffic, number == 0), number * plan.firstVisitsPercent() % 100 >= plan.firstVisitsPercent(),
                 number == 0 ? 0 : random.nextInt(plan.pace().openingMillis()),
                 random.nextInt(plan.pace().tapsMillis()));
     }
@@ -164,8 +163,7 @@ final class MorningRound {
     }
 
     private CompletableFuture<Void> open(Student student, long dueNanos) {
-        return student.phone()
-                .sendAll(plan.files().stream())
+        return plan.files().load(student.phone(), student.hasFiles())
                 .thenCompose(loaded -> page.open(student.wish(), student.phone()))
                 .thenRun(() -> openingMillis.add(millisSince(dueNanos)));
     }

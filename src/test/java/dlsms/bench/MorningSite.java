@@ -35,7 +35,12 @@ final class MorningSite implements AutoCloseable {
         }
     }
 
-    record Size(int nodes, int students, int seats) {}
+    record Size(int nodes, int students, int seats) {
+        @Override
+        public String toString() {
+            return "nodes %d, students %d, seats %d".formatted(nodes, students, seats);
+        }
+    }
 
     /** The CPU time used so far, in seconds. */
     record Cpu(double nodes, double nginx, double generator) {}
