@@ -102,7 +102,8 @@ final class PageBundles {
         if (!path.startsWith(PREFIX)
                 || !StaticPages.READING.contains(context.request().method())) {
             context.next();
-        } else if (!path.startsWith(Build.ADDRESS + "/") || !send(context, path.substring(Build.ADDRESS.length() + 1))) {
+        } else if (!path.startsWith(Build.ADDRESS + "/")
+                || !send(context, path.substring(Build.ADDRESS.length() + 1))) {
             // During an upgrade another node may have this version, and nginx asks it next.
             context.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
             context.fail(404);
@@ -121,7 +122,8 @@ final class PageBundles {
             return false;
         }
         Translations current = translations.get();
-        Optional<EncodedMessage> content = translated(current, parts.group(2), parts.group(3).split(","));
+        Optional<EncodedMessage> content =
+                translated(current, parts.group(2), parts.group(3).split(","));
         // Other texts of this build fit its scripts, but must not be stored under this address.
         String caching = parts.group(1).equals(textsVersion(current)) ? FOR_EVER : "no-cache";
         content.ifPresent(found -> Responses.cacheable(context, StaticPages.type(name), found, caching));

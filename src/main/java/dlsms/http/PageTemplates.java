@@ -43,13 +43,12 @@ final class PageTemplates {
 
     private static String fill(String file, Translations current, Language language) {
         return REFERENCE.matcher(StaticPages.resource("pages" + file)).replaceAll(found -> {
-            String text =
-                    switch (found.group(1)) {
-                        case "language:tag" -> language.tag();
-                        case "page:files" -> PageBundles.filesAddress();
-                        case "page:texts" -> PageBundles.textsAddress(current);
-                        default -> language.texts().get(found.group(1)).general();
-                    };
+            String text = switch (found.group(1)) {
+                case "language:tag" -> language.tag();
+                case "page:files" -> PageBundles.filesAddress();
+                case "page:texts" -> PageBundles.textsAddress(current);
+                default -> language.texts().get(found.group(1)).general();
+            };
             return Matcher.quoteReplacement(file.endsWith(".html") ? Html.escaped(text) : jsonEscaped(text));
         });
     }

@@ -25,7 +25,7 @@ record FilesPage(List<Request> opening, List<Request> rush) implements StudentPa
         var requests = new ArrayList<Request>();
         for (byte[] body : bodies) {
             requests.add(Request.get(write(body, folder, phase + requests.size())));
-}
+        }
         return requests;
     }
 

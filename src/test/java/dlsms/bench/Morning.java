@@ -46,7 +46,7 @@ final class Morning {
     private Optional<Integer> seats = Optional.empty();
 
     @Option(names = "--rounds", description = "morning: rounds after a start, each for another day (6; --quick: 2)")
- private Optional<Integer> roundsOption = Optional.empty();
+    private Optional<Integer> roundsOption = Optional.empty();
 
     @Option(names = "--same-rate", description = "morning: any number of students arrives at the rate of 2000")
     private boolean sameRate;
@@ -85,7 +85,7 @@ final class Morning {
         requireRange("--students", students.stream(), STUDENTS_MAX);
         requireRange("--seats", seats.stream(), STUDENTS_MAX);
         requireRange("--rounds", roundsOption.stream(), ROUNDS_MAX);
- require(firstVisitsPercent >= 0 && firstVisitsPercent <= 100, "--first-visits is 0 to 100");
+        require(firstVisitsPercent >= 0 && firstVisitsPercent <= 100, "--first-visits is 0 to 100");
         require(!killLeader || Collections.min(clusterSizes) >= 3, "--kill-leader needs --cluster-size 3 or more");
     }
 
@@ -111,7 +111,11 @@ final class Morning {
             for (int count : students.isEmpty() ? List.of(quick ? 100 : USUAL_STUDENTS) : students) {
                 var size = new Size(nodes, count, seats.orElse(Math.ceilDiv(count * 3, 4)));
                 Pace pace = quick ? Pace.QUICK : Pace.REAL;
-                new Comparison(size, sameRate ? pace.times((double) count / USUAL_STUDENTS) : pace, roundsOption.orElse(quick ? 2 : 6), report)
+                new Comparison(
+                                size,
+                                sameRate ? pace.times((double) count / USUAL_STUDENTS) : pace,
+                                roundsOption.orElse(quick ? 2 : 6),
+                                report)
                         .run(versions);
             }
         }
@@ -121,12 +125,13 @@ final class Morning {
     private final class Comparison {
         private final Size size;
         private final Pace pace;
- private final int rounds;
+        private final int rounds;
         private final Report report;
         private final List<MorningSite> sites = new ArrayList<>();
- private final SequencedMap<String, List<Map<MorningFigure, Double>>> steady = new LinkedHashMap<>();
+        private final SequencedMap<String, List<Map<MorningFigure, Double>>> steady = new LinkedHashMap<>();
 
-        private Comparison(Size size, Pace pace, int rounds, Report report) { this.rounds = rounds;
+        private Comparison(Size size, Pace pace, int rounds, Report report) {
+            this.rounds = rounds;
             this.size = size;
             this.pace = pace;
             this.report = report;
@@ -168,7 +173,8 @@ final class Morning {
             }
             played.putFirst(sites.getFirst().name(), played.get(sites.getFirst().name()));
             if (round == rounds && !killLeader) {
-                played.put("nginx files", playFiles(played.firstEntry().getValue().recording(), pace));
+                played.put(
+                        "nginx files", playFiles(played.firstEntry().getValue().recording(), pace));
             }
             var columns = new LinkedHashMap<String, Map<MorningFigure, Double>>();
             played.forEach((name, result) -> {
@@ -184,10 +190,10 @@ final class Morning {
 
         private MorningRound.Result play(MorningSite site, int number, String title) throws InterruptedException {
             Instant start = MorningRound.start(number);
-            
+
             boolean kills = killLeader && number == rounds;
             var plan = new MorningRound.Plan(start, pace, oneAddress, files(site), firstVisitsPercent);
-var round = new MorningRound(site, site.page(start), plan);
+            var round = new MorningRound(site, site.page(start), plan);
             MorningRound.Result result = round.play(kills ? site.leaderKiller() : () -> {});
             // Closing thousands of streams must not count towards the next round.
             Thread.sleep(pace.restMillis());
@@ -222,7 +228,7 @@ var round = new MorningRound(site, site.page(start), plan);
                 throws IOException, InterruptedException {
             MorningSite site = sites.getFirst();
             PageFiles files = files(site).writtenTo(site.nginx().files());
-var plan = new MorningRound.Plan(Instant.EPOCH, speed, oneAddress, files, firstVisitsPercent);
+            var plan = new MorningRound.Plan(Instant.EPOCH, speed, oneAddress, files, firstVisitsPercent);
             return new MorningRound(
                             site, FilesPage.write(recording, site.nginx().files()), plan)
                     .play(() -> {});

@@ -43,7 +43,10 @@ enum MorningFigure {
     static Map<MorningFigure, Double> medians(List<Map<MorningFigure, Double>> rounds) {
         var medians = new EnumMap<MorningFigure, Double>(MorningFigure.class);
         for (MorningFigure figure : values()) {
-            var sorted = rounds.stream().map(round -> round.getOrDefault(figure, Double.NaN)).sorted().toList();
+            var sorted = rounds.stream()
+                    .map(round -> round.getOrDefault(figure, Double.NaN))
+                    .sorted()
+                    .toList();
             medians.put(figure, sorted.get(sorted.size() / 2));
         }
         return medians;

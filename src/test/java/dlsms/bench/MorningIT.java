@@ -20,7 +20,12 @@ class MorningIT {
         assumeTrue(Nginx.isThere(), "no nginx here");
         try (var site = new MorningSite(Version.current(List.of()), new Size(3, 120, 90))) {
             Instant start = MorningRound.start(1);
-            var plan = new MorningRound.Plan(start, new Pace(2_000, 3_000, 0, 120_000), true, site.library().pageFiles(), 10);
+            var plan = new MorningRound.Plan(
+                    start,
+                    new Pace(2_000, 3_000, 0, 120_000),
+                    true,
+                    site.library().pageFiles(),
+                    10);
             var round = new MorningRound(site, site.page(start), plan);
 
             MorningRound.Result result = round.play(site.leaderKiller());

@@ -74,7 +74,8 @@ final class MorningRound {
     /** @param failures the number of failed calls, by path and cause */
     record Result(Map<MorningFigure, Double> figures, Map<String, Integer> failures, FilesPage.Recording recording) {}
 
-    private record Student(int id, Wish wish, Phone phone, boolean hasFiles, int opensAfterMillis, int tapsAfterMillis) {}
+    private record Student(
+            int id, Wish wish, Phone phone, boolean hasFiles, int opensAfterMillis, int tapsAfterMillis) {}
 
     MorningRound(MorningSite site, StudentPage page, Plan plan) {
         this.site = site;
@@ -99,7 +100,8 @@ final class MorningRound {
         return new Student(
                 account.id(),
                 new Wish(area.getKey(), lastSeat, plan.start(), plan.start().plus(STAY)),
-                new Phone(site.target(loop), address, account.token(), traffic, number == 0), number * plan.firstVisitsPercent() % 100 >= plan.firstVisitsPercent(),
+                new Phone(site.target(loop), address, account.token(), traffic, number == 0),
+                number * plan.firstVisitsPercent() % 100 >= plan.firstVisitsPercent(),
                 number == 0 ? 0 : random.nextInt(plan.pace().openingMillis()),
                 random.nextInt(plan.pace().tapsMillis()));
     }
@@ -163,7 +165,8 @@ final class MorningRound {
     }
 
     private CompletableFuture<Void> open(Student student, long dueNanos) {
-        return plan.files().load(student.phone(), student.hasFiles())
+        return plan.files()
+                .load(student.phone(), student.hasFiles())
                 .thenCompose(loaded -> page.open(student.wish(), student.phone()))
                 .thenRun(() -> openingMillis.add(millisSince(dueNanos)));
     }

@@ -76,7 +76,8 @@ final class Phone implements StudentPage.Network {
             if (request.isPersistent()) {
                 unanswered = Optional.of(key).filter(any -> response.isFailure());
             }
-            if (isRecorded && request.path().startsWith("/v1/")) { traffic.record(response);
+            if (isRecorded && request.path().startsWith("/v1/")) {
+                traffic.record(response);
             }
             return response;
         });

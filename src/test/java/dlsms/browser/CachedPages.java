@@ -1,9 +1,9 @@
 package dlsms.browser;
 
-import java.util.Map;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Map;
 
 /**
  * Changes what a browser gets, for tests. By default the service worker is empty, because storing the pages takes time.
@@ -11,7 +11,8 @@ import io.vertx.ext.web.RoutingContext;
  */
 public final class CachedPages implements Handler<RoutingContext> {
 
-    private static final Map<String, String> ENTRY_POINTS = Map.of("student.js", "/app.js", "staff.js", "/staff/main.js");
+    private static final Map<String, String> ENTRY_POINTS =
+            Map.of("student.js", "/app.js", "staff.js", "/staff/main.js");
 
     private volatile boolean isOff;
     private volatile boolean isUnbundled;
@@ -38,6 +39,8 @@ public final class CachedPages implements Handler<RoutingContext> {
     }
 
     private static void send(RoutingContext context, String script) {
-        context.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/javascript").end(script);
+        context.response()
+                .putHeader(HttpHeaders.CONTENT_TYPE, "text/javascript")
+                .end(script);
     }
 }

@@ -81,8 +81,9 @@ class NginxHttpIT {
         for (FakeNode node : cluster.nodes()) {
             String file = "/static/" + node.ports().http() + "/student.js";
             IntStream.range(0, 3)
-                    .forEach(i -> assertThat(ask(front, "GET", file + "?" + i, 0).statusCode())
-                            .isEqualTo(200));
+                    .forEach(
+                            i -> assertThat(ask(front, "GET", file + "?" + i, 0).statusCode())
+                                    .isEqualTo(200));
             assertThat(node.requests()).filteredOn(each -> each.contains(file)).hasSize(1);
         }
         assertThat(ask(front, "GET", "/static/0/student.js", 0).statusCode()).isEqualTo(404);

@@ -99,13 +99,16 @@ class PageUpgradeIT {
     private static Path nextVersion(Path home) throws IOException {
         change(home, "bundles/student.js", script -> "window.version='next';" + script);
         change(home, "bundles/student.css", styles -> styles + "body{--version:next}");
-        change(home, "languages/en.json", texts -> texts.replace("\"nav.seats\": \"Seats\"", "\"nav.seats\": \"Desks\""));
-        Path node = Files.writeString(
-                Files.createDirectories(home.resolve("bin")).resolve("dlsms-node"),
-                """
+        change(
+                home,
+                "languages/en.json",
+                texts -> texts.replace("\"nav.seats\": \"Seats\"", "\"nav.seats\": \"Desks\""));
+        Path node =
+                Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("dlsms-node"), """
                 #!/bin/sh
                 DLSMS_JAVA_OPTS="$DLSMS_JAVA_OPTS -Xbootclasspath/a:%s" exec '%s' "$@"
-                """.formatted(home, Path.of("bin", "dlsms-node").toAbsolutePath()));
+                """.formatted(
+                                home, Path.of("bin", "dlsms-node").toAbsolutePath()));
         Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
         return home;
     }
@@ -144,7 +147,10 @@ class PageUpgradeIT {
                     return request.resume().body().compose(forwarded::send);
                 })
                 .compose(answer -> {
-                    request.response().setStatusCode(answer.statusCode()).headers().setAll(answer.headers());
+                    request.response()
+                            .setStatusCode(answer.statusCode())
+                            .headers()
+                            .setAll(answer.headers());
                     return answer.pipeTo(request.response());
                 })
                 .onFailure(failure -> request.connection().close());

@@ -20,15 +20,22 @@ class PageBundlesTest extends OnOneNode {
 
     private String caching(String path) {
         HttpResponse<String> response = get(path);
-        return response.statusCode() + " " + response.headers().firstValue("Cache-Control").orElseThrow();
+        return response.statusCode() + " "
+                + response.headers().firstValue("Cache-Control").orElseThrow();
     }
 
     private List<String> links(String page) {
-        return LINK.matcher(get(page).body()).results().map(found -> found.group(1)).toList();
+        return LINK.matcher(get(page).body())
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     private String link(String end) {
-        return links("/").stream().filter(each -> each.endsWith(end)).findFirst().orElseThrow();
+        return links("/").stream()
+                .filter(each -> each.endsWith(end))
+                .findFirst()
+                .orElseThrow();
     }
 
     @ParameterizedTest
@@ -37,7 +44,8 @@ class PageBundlesTest extends OnOneNode {
         assertThat(caching(page)).isEqualTo("200 no-cache");
         assertThat(links(page))
                 .hasSizeBetween(4, 5)
-                .allSatisfy(link -> assertThat(caching(link)).as(link).startsWith("200").endsWith("immutable"));
+                .allSatisfy(link ->
+                        assertThat(caching(link)).as(link).startsWith("200").endsWith("immutable"));
     }
 
     @Test

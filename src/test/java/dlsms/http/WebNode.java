@@ -1,6 +1,5 @@
 package dlsms.http;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
@@ -53,6 +52,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A single node with a real HTTP port on loopback, and an HTTP client for it. */
 public final class WebNode implements AutoCloseable {

@@ -83,8 +83,7 @@ class StudentComesBackTest {
         alice.signIn("/");
         browser.find(".sheet .main");
         browser.awaitThat("return navigator.serviceWorker.controller !== null");
-        browser.run("while (!await caches.match('/')) {"
-                + " await new Promise(resolve => setTimeout(resolve, 50)); }");
+        browser.run("while (!await caches.match('/')) {" + " await new Promise(resolve => setTimeout(resolve, 50)); }");
 
         alice.node.refuseAsBusy("/(static/.*)?");
         alice.open("/");
@@ -103,8 +102,8 @@ class StudentComesBackTest {
             alice.signIn("S2021001", "password123");
             browser.find(".sheet .main");
             browser.awaitThat("return navigator.serviceWorker.controller !== null");
-            browser.run("while (!await caches.match('/')) {"
-                    + " await new Promise(resolve => setTimeout(resolve, 50)); }");
+            browser.run(
+                    "while (!await caches.match('/')) {" + " await new Promise(resolve => setTimeout(resolve, 50)); }");
 
             cable.deafen();
             browser.open(cable.uri("/"));

@@ -1,7 +1,7 @@
 package dlsms.integration.language;
 
-import dlsms.engine.hash.Sha256;
 import com.ibm.icu.util.ULocale;
+import dlsms.engine.hash.Sha256;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
