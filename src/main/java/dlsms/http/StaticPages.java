@@ -118,6 +118,8 @@ final class StaticPages {
             content = templates.filled(context, file);
             context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
         }
+        // Lets nginx answer from its own copy for a second. nginx 1.22 needs this header before Cache-Control.
+        context.response().putHeader("X-Accel-Expires", "1");
         // The service worker suits every version. Browsers would otherwise check it with each visit.
         Responses.cacheable(context, type(file), content, file.equals("/worker.js") ? "max-age=86400" : "no-cache");
     }

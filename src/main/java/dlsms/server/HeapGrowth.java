@@ -23,10 +23,14 @@ final class HeapGrowth {
      */
     private final long growthBytesMin = ThreadLocalRandom.current().nextLong(48L << 20, 64L << 20);
 
+    /** The assumed live data before the first full GC: that of a node under load with a small state. */
+    private static final long FIRST_LIVE_BYTES = 40L << 20;
+
     void collectIfDue() {
         for (MemoryPoolMXBean pool : Pools.OLD) {
             long used = pool.getUsage().getUsed();
-            if (isDue(pool.getCollectionUsage().getUsed(), used)) {
+            long live = pool.getCollectionUsage().getUsed();
+            if (isDue(live == 0 ? FIRST_LIVE_BYTES : live, used)) {
                 long began = System.nanoTime();
                 System.gc();
                 LOG.info(

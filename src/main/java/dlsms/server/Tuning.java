@@ -26,8 +26,8 @@ final class Tuning {
     /** The election timeout: a follower waits 500 to 1,000 ms for its leader. */
     static final int ELECTION_TICKS = 20;
 
-    /** The heartbeat interval, 50 ms. */
-    static final int HEARTBEAT_TICKS = 2;
+    /** The heartbeat interval, 100 ms. Followers learn of a commit with the next tick. */
+    static final int HEARTBEAT_TICKS = 4;
 
     /** The number of threads that hash passwords. Half of the cores stay free for other work. */
     static final int PASSWORD_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);

@@ -19,7 +19,8 @@ export const preferred = [localStorage.getItem(storageKey) ?? '', ...navigator.l
   .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag)).slice(0, preferencesMax);
 
 const linked = document.getElementById('texts')?.getAttribute('href');
-const chosen = preferred.find((tag) => tag === localStorage.getItem(storageKey) && tag !== document.documentElement.lang);
+const stored = localStorage.getItem(storageKey);
+const chosen = preferred.find((tag) => tag === stored && tag !== document.documentElement.lang);
 
 /** The address of all the page's texts. The page links to those in the browser's language. */
 export const textsAddress = chosen ? linked?.replace(/[^/]+$/, `${chosen},$&`) : linked;

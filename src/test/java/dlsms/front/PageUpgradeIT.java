@@ -1,5 +1,6 @@
 package dlsms.front;
 
+import io.vertx.core.http.PoolOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -121,7 +122,7 @@ class PageUpgradeIT {
 
     /** Starts a relay to nginx that can delay and refuse the requests for the page and its files. */
     private URI network(int nginxPort) {
-        HttpClient client = vertx.createHttpClient();
+        HttpClient client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(100));
         int port = vertx.createHttpServer()
                 .requestHandler(request -> {
                     request.pause();

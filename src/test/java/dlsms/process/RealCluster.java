@@ -109,8 +109,9 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private static RealNode.NodePlan plan(String id, NodePlace place) {
-        var ports = FreePorts.take(2);
-        return new RealNode.NodePlan(id, place, new RealNode.Ports(ports.get(0), ports.get(1), 0), List.of());
+        var ports = FreePorts.take(3);
+        return new RealNode.NodePlan(
+                id, place, new RealNode.Ports(ports.get(0), ports.get(1), ports.get(2)), List.of());
     }
 
     /** Stops a node permanently and replaces it with a node with a new id, which is not started yet. */

@@ -114,12 +114,12 @@ final class ClusterClock implements Clock {
         boolean leads = status.role() == RaftStatus.RoleName.LEADER;
         boolean begins = leads && !led;
         led = leads;
-        updateMembers(status.membership().membership());
-        if (begins || own.nanos() - nextNanos >= 0) {
+        boolean hasNewMembers = updateMembers(status.membership().membership());
+        if (begins || hasNewMembers || own.nanos() - nextNanos >= 0) {
             nextNanos = own.nanos() + limits.every().toNanos() / (agreed == Agreed.YES ? 1 : 10);
             others().forEach(this::ask);
+            agree();
         }
-        agree();
         offsetLog.logIfNeeded(status(), this::clocks);
         return successor(status);
     }
@@ -163,9 +163,10 @@ final class ClusterClock implements Clock {
         return text.toString();
     }
 
-    private synchronized void updateMembers(Membership now) {
+    /** Returns whether the members have changed. */
+    private synchronized boolean updateMembers(Membership now) {
         if (now.equals(members)) {
-            return;
+            return false;
         }
         members = now;
         others.keySet().removeIf(id -> !now.isVoter(id));
@@ -174,6 +175,7 @@ final class ClusterClock implements Clock {
                 others.computeIfAbsent(voter, id -> new PeerClock(new ClockReadings(limits.readings())));
             }
         }
+        return true;
     }
 
     private synchronized List<NodeId> others() {

@@ -37,6 +37,7 @@ final class HealthReporter implements AutoCloseable {
     private final Permits permits;
     private final List<String> services;
     private int fullChecks;
+    private ServingStatus reported = ServingStatus.UNKNOWN;
     private volatile boolean takesCalls = true;
 
     /**
@@ -71,8 +72,11 @@ final class HealthReporter implements AutoCloseable {
     private void updateStatus() {
         checkPort();
         ServingStatus status = readiness.lacks().isEmpty() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
-        manager.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
-        services.forEach(service -> manager.setStatus(service, status));
+        if (status != reported) {
+            reported = status;
+            manager.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
+            services.forEach(service -> manager.setStatus(service, status));
+        }
     }
 
     private void checkPort() {
