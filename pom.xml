@@ -852,6 +852,24 @@
       </properties>
     </profile>
     <profile>
+      <id>mac</id>
+      <activation>
+        <os><family>mac</family><arch>aarch64</arch></os>
+      </activation>
+      <properties>
+        <esbuild.platform>darwin-arm64</esbuild.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>mac-intel</id>
+      <activation>
+        <os><family>mac</family><arch>x86_64</arch></os>
+      </activation>
+      <properties>
+        <esbuild.platform>darwin-x64</esbuild.platform>
+      </properties>
+    </profile>
+    <profile>
       <!-- Runs every test, and downloads the servers that only this tier needs. -->
       <id>release</id>
       <properties>

@@ -100,6 +100,7 @@ compile_tests() {
   else
     [[ -z $(find proto -newer "$tests_classpath" -print -quit) ]] || generate_code
     copy_changed src/main/resources target/classes
+    src/main/bundle "$PWD/target"
     copy_changed src/test/resources target/test-classes
     delete_orphans target/classes src/main/java target/generated-sources/protobuf
     delete_orphans target/test-classes src/test/java

@@ -39,6 +39,10 @@ final class PageBundles {
             "staff.css",
             "hall.js",
             "hall.css",
+            "here.js",
+            "here.css",
+            "codes.js",
+            "codes.css",
             "draw.js",
             "draw.css",
             "link.js");

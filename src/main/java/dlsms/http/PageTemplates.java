@@ -42,7 +42,9 @@ final class PageTemplates {
     }
 
     private static String fill(String file, Translations current, Language language) {
-        return REFERENCE.matcher(StaticPages.resource("pages" + file)).replaceAll(found -> {
+        String template =
+                StaticPages.resource("pages" + file).replace("{{page:not-started}}", StaticPages.INLINE_SCRIPT);
+        return REFERENCE.matcher(template).replaceAll(found -> {
             String text = switch (found.group(1)) {
                 case "language:tag" -> language.tag();
                 case "page:files" -> PageBundles.filesAddress();

@@ -1,5 +1,6 @@
 package dlsms.http;
 
+import dlsms.engine.hash.Sha256;
 import dlsms.integration.auth.ActionLinks;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +36,15 @@ final class StaticPages {
             "svg", "image/svg+xml",
             "webmanifest", "application/manifest+json");
 
+    /** The only script that is part of the HTML, because it must run when no other file arrives. */
+    static final String INLINE_SCRIPT = resource("pages/not-started.js");
+
     private static final String POLICY =
-            "default-src 'self'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
+            "default-src 'self'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'"
+                    + "; script-src 'self' 'sha256-%s'"
+                            .formatted(Base64.getEncoder()
+                                    .encodeToString(
+                                            Sha256.digest().digest(INLINE_SCRIPT.getBytes(StandardCharsets.UTF_8))));
 
     /** The content security policy of the API reference page, which needs inline styles. */
     private static final String POLICY_OF_API = POLICY + "; style-src 'self' 'unsafe-inline'";

@@ -1,5 +1,6 @@
 package dlsms.service;
 
+import dlsms.core.seat.RevokedSessions;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -187,11 +188,11 @@ public final class Sessions {
         UserId user = valid.actor().user();
         UserRoles roles = gateway.machine().roles();
         Instant signIn = valid.origin().signIn();
+        RevokedSessions revoked = roles.revokedSessions(user);
         return !ending.isEmpty() && ending.contains(new Ending(user, signIn))
-                || roles.revokedSessions(user).contains(signIn, valid.byUniversity(), valid.staysSignedIn())
+                || revoked.contains(signIn, valid.byUniversity(), valid.staysSignedIn())
                 // Before level 4 a session was named by the second of its sign-in.
-                || roles.revokedSessions(user).sessions().stream()
-                        .anyMatch(each -> each.signIn().equals(valid.made()))
+                || revoked.lists(valid.made())
                 || !valid.staysSignedIn() && roles.endedSessions(user).contains(valid.made());
     }
 

@@ -20,7 +20,7 @@ const minute = 60_000;
 /** After this time without a response, the page shows its saved data or reports that the server is slow. */
 const patienceMillis = 1_500;
 
-/** The delay before the other pages are preloaded, so that they don't slow down the seat page. */
+/** The delay before the other pages are prepared, so that they don't slow down the seat page. */
 const workLater = 2_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
@@ -132,7 +132,7 @@ const notice = () => (page.notice ? html`
   <div class="alert notice" role="alert"><p>${page.notice}</p>
     ${page.wayOut ? html`<button @click=${page.wayOut.act}>${page.wayOut.text}</button>` : nothing}</div>` : nothing);
 
-/** Preloads the other pages and caches them for offline use. */
+/** Starts the other pages' modules, and stores this version for offline use. */
 async function prepare() {
   page.isSettled = true;
   const missing = Object.keys(others).filter((name) => !pages[name] && name !== 'loans'); // loans are rarely used

@@ -87,7 +87,7 @@ export const say = (text, values = {}) => translate(texts, text, values);
 export const count = (text, count, values = {}) => say(text, { count, ...values });
 
 /**
- * Loads a section that the first view doesn't need, and returns the equivalent of {@link say} for it.
+ * Returns the equivalent of {@link say} for another section.
  * @template {keyof English} Name
  * @param {Name} name
  * @returns {Promise<(text: TextOf<Name>, values?: Values) => string>}

@@ -60,9 +60,20 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
       event.respondWith(newestPage(request));
     }
   } else if (/\.(js|css|svg|webmanifest)$/.test(pathname)) {
-    event.respondWith(caches.match(request, anyVariant).then((kept) => kept ?? fetch(request)));
+    event.respondWith(file(request, event.clientId));
   }
 });
+
+/**
+ * Returns a stored file to the student pages. Others would mix the unversioned files of release 0.4 with newer ones.
+ * @param {Request} request
+ * @param {string} clientId
+ */
+async function file(request, clientId) {
+  const client = await worker.clients.get(clientId);
+  const isForStudents = !client || students.test(new URL(client.url).pathname);
+  return (isForStudents && await caches.match(request, anyVariant)) || fetch(request);
+}
 
 /** After this time without a response, the stored version is used. */
 const patienceMillis = 2_000;
@@ -78,7 +89,7 @@ async function newestPage(request) {
   }
   const stop = new AbortController(); // frees one of the few connections per host
   const whole = fetch(request, { signal: stop.signal }).then(async (answer) => {
-    await store((await answer.clone().text()).match(/\/static\/[^"]+/g) ?? []);
+    await store(await filesOf(await answer.clone().text()));
     return answer.status === 429 || answer.status >= 500 ? kept : answer;
   }).catch(() => kept);
   const chosen = await Promise.race([whole, new Promise((resolve) => setTimeout(resolve, patienceMillis, kept))]);
@@ -86,6 +97,17 @@ async function newestPage(request) {
     stop.abort();
   }
   return chosen;
+}
+
+/**
+ * Returns the files that a page links to, and its texts in the language that the user has chosen.
+ * @param {string} page
+ */
+async function filesOf(page) {
+  const linked = page.match(/\/static\/[^"]+/g) ?? [];
+  const stored = await (await caches.open(cache)).keys();
+  const chosen = stored.map((each) => each.url.match(/\/student\/([^/]+,)/)?.[1]).find(Boolean) ?? '';
+  return [...new Set([...linked, ...linked.map((each) => each.replace('/student/', `$&${chosen}`))])];
 }
 
 /** @param {string[]} files */

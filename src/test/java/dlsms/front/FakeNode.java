@@ -78,6 +78,8 @@ final class FakeNode implements AutoCloseable {
                     } else if (!dropsRequests) {
                         if (exchange.getRequestURI().getPath().startsWith("/static/")) {
                             exchange.getResponseHeaders().add("Cache-Control", "max-age=31536000");
+                        } else if (exchange.getRequestURI().getPath().equals("/staff")) {
+                            exchange.getResponseHeaders().add("X-Accel-Expires", "3600");
                         }
                         exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
                         var body = "{}".getBytes(StandardCharsets.UTF_8);

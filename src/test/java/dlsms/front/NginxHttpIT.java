@@ -90,6 +90,24 @@ class NginxHttpIT {
     }
 
     @Test
+    void pageIsFetchedOnceForEachLanguage() throws Exception {
+        var page =
+                URI.create("http://127.0.0.1:" + cluster.open(Map.of()).nginx().httpPort() + "/staff");
+
+        for (String language : List.of("en", "de", "en", "de")) {
+            client.send(
+                    HttpRequest.newBuilder(page)
+                            .header("Accept-Language", language)
+                            .build(),
+                    BodyHandlers.discarding());
+        }
+
+        assertThat(cluster.nodes().stream().flatMap(node -> node.requests().stream()))
+                .filteredOn(each -> each.contains("/staff"))
+                .hasSize(2);
+    }
+
+    @Test
     void writesAreNeverSentTwice() {
         var front = cluster.open(Map.of());
         cluster.nodes().forEach(FakeNode::dropRequests);

@@ -39,9 +39,11 @@ class PageBundlesTest extends OnOneNode {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/s/1", "/staff", "/hall", "/draw", "/link.html"})
+    @ValueSource(
+            strings = {"/", "/s/1", "/staff", "/hall", "/hall/here.html", "/hall/codes.html", "/draw", "/link.html"})
     void onlyTheHtmlIsRevalidated(String page) {
         assertThat(caching(page)).isEqualTo("200 no-cache");
+        assertThat(get(page).headers().firstValue("X-Accel-Expires")).contains("1");
         assertThat(links(page))
                 .hasSizeBetween(4, 5)
                 .allSatisfy(link ->

@@ -6,6 +6,8 @@ import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
 import dlsms.tier.NeedsBrowser;
 import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,12 +53,47 @@ class PageVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/staff", "/hall"})
+    @ValueSource(strings = {"/", "/staff", "/hall", "/hall/here.html", "/hall/codes.html"})
     void pageWithoutItsFilesSaysSo(String page) {
-        alice.node.refuseAsBusy("/static/.*");
-
+        alice.node.refuseAsBusy("/static/.*js");
         browser.open(alice.node.uri(page));
+        browser.ask("document.getAnimations().forEach((each) => each.finish())");
 
         browser.await(".not-started", "Reload");
+        assertThat(browser.ask(
+                        "return document.querySelector('.not-started').getBoundingClientRect().bottom < innerHeight"))
+                .isEqualTo(true);
+    }
+
+    @Test
+    void screenWithoutItsFilesReloadsItself() {
+        alice.node.refuseAsBusy("/static/.*");
+        browser.tell(
+                "Page.addScriptToEvaluateOnNewDocument",
+                Map.of("source", "window.setInterval = (work) => setTimeout(work, 100)"));
+        List<String> requests = alice.node.recordRequests();
+
+        browser.tell("Page.navigate", Map.of("url", alice.node.uri("/hall").toString()));
+
+        Awaitility.await()
+                .until(() -> requests.stream()
+                                .filter(path -> path.endsWith("/hall.js"))
+                                .count()
+                        > 1);
+    }
+
+    @Test
+    void nextVersionWaitsForItsTextsInTheChosenLanguage() {
+        visitAndStore();
+        browser.ask("localStorage.setItem('dlsms.language', 'de')");
+        alice.open("/");
+        browser.awaitThat(
+                "return caches.open('dlsms-pages').then((all) => all.keys()).then((all) => all.some((each) => each.url.includes('de,')))");
+        alice.node.addLanguage("de", "{\"student\":{\"nav.seats\":\"Tische\"}}");
+        alice.node.refuseAsBusy("/static/.*/de,.*");
+
+        alice.open("/");
+
+        browser.await(".to-seats", "Plätze");
     }
 }

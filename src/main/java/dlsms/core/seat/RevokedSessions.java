@@ -85,6 +85,11 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
                 || staysSignedIn && !signIn.isAfter(stayingUntil)) {
             return true;
         }
+        return lists(signIn);
+    }
+
+    /** Returns whether the session was ended individually. */
+    public boolean lists(Instant signIn) {
         return Collections.binarySearch(sessions, new Session(signIn, signIn), Comparator.comparing(Session::signIn))
                 >= 0;
     }

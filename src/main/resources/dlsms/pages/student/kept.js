@@ -46,5 +46,7 @@ export async function startWorker() {
 export async function keepPages() {
   const linked = [...document.querySelectorAll('head link, head script')]
     .map((each) => each.getAttribute('href') ?? each.getAttribute('src'));
-  (await startWorker()).active?.postMessage({ linked, textsAddress });
+  if (textsAddress) {
+    (await startWorker()).active?.postMessage({ linked, textsAddress });
+  }
 }
