@@ -20,6 +20,7 @@ Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-GB'], 
 Object.assign(globalThis, {
   window: globalThis,
   document: Object.assign(new EventTarget(), { documentElement: { dataset: { texts: 'hall staff' } },
+    getElementById: () => null,
     cookie: '', createTreeWalker: ignore }),
   location: new URL('https://seats.example.org/'),
   localStorage: new Storage(),

@@ -153,7 +153,10 @@ final class OfferChecks {
         return context.rest(own.slot())
                 .without(free)
                 .allMatch(part -> !seat.isClosed(part)
-                        && context.state().overlapping(seat.id(), part).isEmpty());
+                        && context.state().overlapping(seat.id(), part).isEmpty()
+                        && (!context.has(Behaviour.DISPLACED_REQUESTS)
+                                || OfferRules.refused(context, own.user(), seat, part)
+                                        .isEmpty()));
     }
 
     /** Returns whether {@link #asMove} can apply: it needs an offer, and a user who comes alone. */

@@ -86,13 +86,25 @@ final class SpanOffers {
         changes.forEach(event -> event.changed().ifPresent(offers::look));
         changes.forEach(offers::removeTold);
         offers.reconsiderLeavers();
-        Optional<SeatEvent.WaiterNotified> next = offers.next();
-        while (next.isPresent()) {
-            happens.accept(next.get());
-            all.add(next.get());
-            next = offers.next();
+        List<SeatEvent> told = offers.tellAll(happens);
+        all.addAll(told);
+        // A new offer can hold time that an earlier one needs for a move. This is done once, so that it always ends.
+        List<SeatEvent> withdrawn = WaitlistReview.apply(context, told, happens);
+        if (!withdrawn.isEmpty()) {
+            all.addAll(withdrawn);
+            withdrawn.forEach(event -> event.changed().ifPresent(offers::look));
+            all.addAll(offers.tellAll(happens));
         }
         return new Decision(decision.outcome(), List.copyOf(all));
+    }
+
+    private List<SeatEvent> tellAll(Consumer<SeatEvent> happens) {
+        List<SeatEvent> told = new ArrayList<>();
+        for (var next = next(); next.isPresent(); next = next()) {
+            happens.accept(next.get());
+            told.add(next.get());
+        }
+        return told;
     }
 
     private void look(SeatEvent.Changed changed) {

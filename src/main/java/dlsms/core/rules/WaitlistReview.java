@@ -73,6 +73,12 @@ final class WaitlistReview {
             if (after.status().isOpen()) {
                 noteOffersOf(after.seat());
             }
+        } else if (changed.record() instanceof WaitlistEntry told
+                && told.offer().filter(Offer::held).isPresent()) {
+            SeatId seat = told.offer().orElseThrow().seat();
+            if (context.state().offersOf(seat).size() > 1) {
+                noteOffersOf(seat);
+            }
         } else if (changed.record() instanceof Seat seat) {
             noteOffersOf(seat.id());
         } else if (changed.cause() == Cause.USER_CHANGED && context.has(Behaviour.DISPLACED_REQUESTS)) {

@@ -301,6 +301,22 @@ class DisplacedRequestsTest {
     }
 
     @Test
+    void offerEndsWhenTheTimeThatItsMoveNeedsIsHeldForSomebodyElse() {
+        campus.sets("{hold_minutes: 30, seats_at_a_time_max: 1}");
+        Reservation taken = accepted(ben.reserves(Campus.DOCTORAL_DESK, campus.from("09:00", "12:00")));
+        ann.reservesAny(campus.from("10:00", "12:00"), anyIn("Doctoral"));
+        cem.reservesAny(campus.from("09:00", "10:00"), anyIn("Doctoral"));
+        accepted(ann.reserves(Campus.DESK, campus.from("09:00", "11:00")));
+
+        accepted(ben.cancels(taken));
+
+        assertThat(campus.causes()).contains(Cause.OFFER_WITHDRAWN);
+        assertThat(library.state.offersOf(Campus.DOCTORAL_DESK))
+                .extracting(entry -> entry.user())
+                .containsExactly(cem.id());
+    }
+
+    @Test
     void resumedEntrySkipsADayThatClosedWhileItWasStopped() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         accepted(ann.reserves(Campus.DESK, campus.from("09:00", "12:00")));

@@ -4,6 +4,7 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cause;
+import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.LimitPeriod;
 import dlsms.core.seat.Presence;
 import dlsms.core.seat.Reservation;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,11 +41,18 @@ final class LimitCheck {
     private final Map<UserId, Deque<Instant>> reports = new TreeMap<>();
     private final Set<ReservationId> staysToProve = new TreeSet<>();
 
+    /** The users and periods of draw entries that a closure has cut, and that need not fit the rules for lengths. */
+    private final Set<List<Object>> cutEntries = new HashSet<>();
+
     LimitCheck(Observations seen) {
         this.seen = seen;
     }
 
     void check(Step step) {
+        step.changes(DrawEntry.class).stream()
+                .filter(change -> change.cause() == Cause.DRAW_CHANGED)
+                .forEach(change -> cutEntries.add(List.of(
+                        change.record().wish().user(), change.record().wish().slot())));
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation after = change.record();
             boolean addsTime = change.before().stream()
@@ -109,7 +118,9 @@ final class LimitCheck {
             return before;
         }
         if (!isChosen || isWalkIn) {
-            return got.slot().end();
+            return !isChosen && before.isAfter(got.slot().end())
+                    ? before
+                    : got.slot().end();
         }
         return change.before().isPresent() ? before : Instant.EPOCH;
     }
@@ -160,7 +171,7 @@ final class LimitCheck {
     private void checkLength(Reservation got, BookingRules settings) {
         long max = (long) settings.limit(BookingRule.MINUTES_MAX)
                 + settings.value(BookingRule.EXTRA_MINUTES).orElse(0);
-        if (got.staySlot().length().toMinutes() > max + 1) {
+        if (got.staySlot().length().toMinutes() > max + 1 && !cutEntries.contains(List.of(got.user(), got.slot()))) {
             found("a stay is longer than allowed", got);
         }
     }

@@ -55,8 +55,8 @@ final class Observations {
                             .computeIfAbsent(member, any -> new TreeMap<>())
                             .put(reservation.id(), reservation));
             change.before()
-                    .filter(before ->
-                            change.cause() == Cause.ENDED && !before.details().interrupted())
+                    .filter(before -> (change.cause() == Cause.ENDED || change.cause() == Cause.CANCELLED)
+                            && !before.details().interrupted())
                     .map(Reservation::staySlot)
                     .filter(stay -> now.isAfter(stay.start().plus(stay.length().dividedBy(2))))
                     .ifPresent(stay -> givenBackLate.add(reservation.id()));
