@@ -86,7 +86,7 @@ public record NodeSettings(
      */
     public record Gather(Duration underWayMax, Duration pauseMax, int answeredMin) {
 
-        public static final Gather DEFAULT = new Gather(Duration.ofMillis(10), Duration.ofMillis(5), 8);
+        public static final Gather DEFAULT = new Gather(Duration.ofMillis(40), Duration.ofMillis(20), 8);
 
         /** @throws IllegalArgumentException if a time is negative or {@code answeredMin} is less than 2 */
         public Gather {

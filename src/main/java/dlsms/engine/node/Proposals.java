@@ -173,6 +173,7 @@ final class Proposals {
      * after {@code patience}. The caller may then retry with the same request id.
      */
     void leaderChanged(Duration patience) {
+        inbox.batchEnded(0); // waiting proposals need not wait for a former leader's batch
         Optional<NodeId> leader = turnStatus.get().raft().leader();
         Deadline ends = Deadline.in(patience, ports.clock());
         for (Proposal proposal : waiting.values()) {

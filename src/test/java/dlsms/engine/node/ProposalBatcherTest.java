@@ -83,7 +83,7 @@ class ProposalBatcherTest {
         assertThat(take()).isEqualTo(1);
 
         begin();
-        now += 9 * BATCH_NANOS;
+        now += SETTINGS.pauseMax().toNanos();
         batcher.batchEnded(12, now);
         arrive(1);
         now += SETTINGS.pauseMax().toNanos() - 1;
