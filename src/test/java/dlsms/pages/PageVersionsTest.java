@@ -87,8 +87,8 @@ class PageVersionsTest {
         visitAndStore();
         browser.ask("localStorage.setItem('dlsms.language', 'de')");
         alice.open("/");
-        browser.awaitThat(
-                "return caches.open('dlsms-pages').then((all) => all.keys()).then((all) => all.some((each) => each.url.includes('de,')))");
+        browser.awaitThat("return caches.open('dlsms-pages').then((all) => all.keys())"
+                + ".then((all) => all.some((each) => each.url.includes('de,')))");
         alice.node.addLanguage("de", "{\"student\":{\"nav.seats\":\"Tische\"}}");
         alice.node.refuseAsBusy("/static/.*/de,.*");
 

@@ -81,24 +81,23 @@ final class SpanOffers {
         all.addAll(hopeless);
         all.addAll(reviewed);
         var offers = new SpanOffers(context);
-        List<SeatEvent> changes =
-                Stream.concat(decision.events().stream(), reviewed.stream()).toList();
-        changes.forEach(event -> event.changed().ifPresent(offers::look));
-        changes.forEach(offers::removeTold);
-        offers.reconsiderLeavers();
-        List<SeatEvent> told = offers.tellAll(happens);
+        List<SeatEvent> told = offers.tellAll(
+                Stream.concat(decision.events().stream(), reviewed.stream()).toList(), happens);
         all.addAll(told);
         // A new offer can hold time that an earlier one needs for a move. This is done once, so that it always ends.
         List<SeatEvent> withdrawn = WaitlistReview.apply(context, told, happens);
         if (!withdrawn.isEmpty()) {
             all.addAll(withdrawn);
-            withdrawn.forEach(event -> event.changed().ifPresent(offers::look));
-            all.addAll(offers.tellAll(happens));
+            all.addAll(offers.tellAll(withdrawn, happens));
         }
         return new Decision(decision.outcome(), List.copyOf(all));
     }
 
-    private List<SeatEvent> tellAll(Consumer<SeatEvent> happens) {
+    /** Makes and applies the offers that follow from these changes. */
+    private List<SeatEvent> tellAll(List<SeatEvent> changes, Consumer<SeatEvent> happens) {
+        changes.forEach(event -> event.changed().ifPresent(this::look));
+        changes.forEach(this::removeTold);
+        reconsiderLeavers();
         List<SeatEvent> told = new ArrayList<>();
         for (var next = next(); next.isPresent(); next = next()) {
             happens.accept(next.get());

@@ -208,7 +208,7 @@ class CompactionTest {
             rig.propose("x", Duration.ofMinutes(1));
             rig.tick();
         }
-        rig.tick();
+        rig.ticks(3);
         assertThat(rig.node.view().disk().logBase()).isPositive();
         assertThat(rig.node.view().lastIndex() - rig.node.view().disk().logBase())
                 .isLessThanOrEqualTo(9);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Tests the batcher with batches that take one millisecond, a tenth of the maximum wait for a batch. */
+/** Tests the batcher with batches that take one millisecond, much less than the maximum wait. */
 class ProposalBatcherTest {
 
     private static final long BATCH_NANOS = 1_000_000;
