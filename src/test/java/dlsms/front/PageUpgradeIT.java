@@ -1,6 +1,5 @@
 package dlsms.front;
 
-import io.vertx.core.http.PoolOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,6 +11,7 @@ import dlsms.tier.Tier;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
