@@ -51,7 +51,7 @@ class ClusterScriptIT {
         Files.writeString(folder.resolve("ids"), "n1\n"); // one node starts faster than five
         String said = cluster(words("up", bases));
         assertThat(said).contains(addresses, "for librarian with password123");
-        assertThat(page(said)).contains("<title>").contains("app.js");
+        assertThat(page(said)).contains("<title>").contains("student.js");
         long visitors = visitors();
 
         assertThat(cluster("up")).as("again, which changes nothing").contains(addresses);
