@@ -59,6 +59,7 @@ class SecurePeersTest {
                 member.tls = Optional.of(tls(member == outside ? "another ca" : "ca", member.id, HOST, false)));
         leadWithout(outside);
         await().atMost(Member.PATIENCE).until(() -> opened.getFirst().refused() > 0);
+        cluster.members.forEach(cluster::kill);
         outside.tls = Optional.empty(); // repeat with a node that uses plain text
         leadWithout(outside);
     }
@@ -70,7 +71,6 @@ class SecurePeersTest {
                         .filter(member -> member != outside)
                         .allMatch(member -> member.node.leader().isPresent()));
         assertThat(outside.node.leader()).isEmpty();
-        cluster.members.forEach(cluster::kill);
     }
 
     /**
