@@ -102,6 +102,11 @@ final class Terms {
 
     /** Keeps the finding that needs the fewest days, because it is the quickest to reduce. */
     private synchronized void note(SimulatedTerm term) {
+        if (lasting.isPresent()) {
+            term.judge
+                    .findings()
+                    .forEach(finding -> System.err.println("seed " + term.spec.seed() + ": " + finding.kind()));
+        }
         term.judge.findings().stream()
                 .filter(finding -> finding.kind().contains(explained))
                 .findFirst()

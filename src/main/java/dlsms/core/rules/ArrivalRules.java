@@ -128,7 +128,9 @@ final class ArrivalRules {
         List<SeatEvent> effects = passage.entered()
                 ? arrived(context, new Arrival(command.user(), Proof.GATE, time, known), done)
                 : known.stream()
-                        .flatMap(each -> DepartureRules.left(context, each, command.user(), time).stream())
+                        .flatMap(each -> DepartureRules.left(context, each, command.user(), time)
+                                .or(() -> PartyPresence.leftBeforeReport(context, each, command.user(), time, done))
+                                .stream())
                         .toList();
         events.add(SeatEvent.Changed.updated(Cause.PASSED_GATE, user.get(), after));
         events.addAll(effects);

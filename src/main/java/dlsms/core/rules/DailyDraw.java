@@ -258,14 +258,19 @@ final class DailyDraw {
                 && !state.offersOf(won.getFirst().seat()).isEmpty();
     }
 
-    /** Returns whether a delayed draw leaves its winner too little time to come. */
+    /**
+     * Returns whether the winner has too little time to come, because the draw is delayed, or because a closure or a
+     * new time zone has moved the period to a day whose own draw is over.
+     */
     private boolean isSurprise(DrawEntry served) {
-        return context.has(Behaviour.DISPLACED_REQUESTS)
-                && context.now()
-                        .isAfter(state.draws()
-                                .servedAt(served.area(), served.day())
-                                .plus(DELAY_MAX))
-                && served.wish().slot().start().isBefore(context.now().plus(NOTICE_MIN));
+        Slot slot = served.wish().slot();
+        if (!context.has(Behaviour.DISPLACED_REQUESTS)
+                || !slot.start().isBefore(context.now().plus(NOTICE_MIN))) {
+            return false;
+        }
+        Instant due = state.draws().servedAt(served.area(), served.day());
+        return context.now().isAfter(due.plus(DELAY_MAX))
+                || dayOf(open.calendar(served.area()), slot).isBefore(served.day());
     }
 
     /** Marks the reservation that a decision makes as interrupted, so that missing it has no penalty. */

@@ -37,6 +37,7 @@ public final class DisplacedRequests {
     private final RuleContext context;
     private final SortedMap<Integer, Optional<Slot>> drawEntries = new TreeMap<>(); // the possible part, by number
     private final SortedMap<WaitlistId, Optional<Slot>> waitlistEntries = new TreeMap<>();
+    private final List<DrawEntry> stoppedForGood = new ArrayList<>(); // they would resume at another local time
     private final Calendars oldCalendars;
 
     private DisplacedRequests(RuleContext context) {
@@ -104,12 +105,15 @@ public final class DisplacedRequests {
         Calendar next = after.calendar(entry.area());
         Slot shown = context.rest(entry.wish().slot());
         // An entry can be made while its seats are closed, so what is possible may stay the same when its hours change.
+        boolean isRezoned = Displacement.hasOtherLocalTimes(old, next, requested);
         boolean isChanged = !possible.equals(before.longestPart(entry.wish(), requested))
                 || !possible.equals(Optional.of(shown))
                         && !OpeningRules.openParts(old, shown).equals(OpeningRules.openParts(next, shown))
-                || Displacement.hasOtherLocalTimes(old, next, requested);
+                || isRezoned;
         if (isChanged && entry.isActive()) {
             drawEntries.put(entry.number(), possible);
+        } else if (isRezoned) {
+            stoppedForGood.add(entry);
         }
     }
 
@@ -145,11 +149,12 @@ public final class DisplacedRequests {
      * @return the events that were applied
      */
     List<SeatEvent> apply(Consumer<SeatEvent> happens) {
-        if (drawEntries.isEmpty() && waitlistEntries.isEmpty()) {
+        if (drawEntries.isEmpty() && waitlistEntries.isEmpty() && stoppedForGood.isEmpty()) {
             return List.of();
         }
         List<SeatEvent> applied = new ArrayList<>();
         Consumer<SeatEvent> apply = happens.andThen(applied::add);
+        stoppedForGood.forEach(entry -> apply.accept(SeatEvent.Changed.removed(Cause.DRAW_LEFT, entry)));
         var open = new OpenTimes(context);
         drawEntries.forEach((number, possible) -> context.state()
                 .draws()

@@ -95,6 +95,24 @@ final class PartyPresence {
                 : Optional.empty();
     }
 
+    /** Does the same as {@link #reportedEmpty} if a gate reports the host's exit only after the room was reported. */
+    static Optional<SeatEvent> leftBeforeReport(
+            RuleContext context, Reservation room, UserId member, Instant exit, DoneSoFar done) {
+        boolean wasLeftToGuests = member.equals(room.user())
+                && isTracked(context, room)
+                && room.checkedIn().filter(exit::isAfter).isPresent()
+                && room.details()
+                        .report()
+                        .filter(report -> report.isOpen() && report.time().isAfter(exit))
+                        .isPresent();
+        if (!wasLeftToGuests) {
+            return Optional.empty();
+        }
+        return room.status().isOpen()
+                ? changed(room, room.withGuestLeftLast(true))
+                : NoShowRules.forgiven(context, room, done);
+    }
+
     /** Returns whether a checked-in room stays in use when one member leaves. */
     static boolean staysInUse(RuleContext context, Reservation room, UserId leaving) {
         return isTracked(context, room)

@@ -97,7 +97,8 @@ public final class PersonalNotices {
 
     private static Optional<PersonalNotice> notice(OutboxEntry entry, SeatEvent event, NoticeId id) {
         return switch (event) {
-            case SeatEvent.WaiterNotified told -> Optional.of(seatFree(entry, told, id));
+            case SeatEvent.WaiterNotified told ->
+                Optional.of(seatFree(entry, told, id)).filter(any -> !isWithdrawnAtOnce(entry, told.entry()));
             case SeatEvent.Changed changed
             when changed.record() instanceof Reservation reservation ->
                 kind(changed, reservation, !entry.actor().user().equals(reservation.user()))
@@ -364,7 +365,8 @@ public final class PersonalNotices {
         var before = (WaitlistEntry) changed.before().orElseThrow();
         var after = (WaitlistEntry) changed.record();
         return before.offer()
-                .filter(offer -> after.notified().isEmpty() && !endsWait(entry, after))
+                .filter(offer ->
+                        after.notified().isEmpty() && !endsWait(entry, after) && !isWithdrawnAtOnce(entry, before))
                 .map(offer -> new PersonalNotice(
                         id,
                         after.user(),
@@ -387,6 +389,21 @@ public final class PersonalNotices {
                 .flatMap(event -> event.changed().stream())
                 .anyMatch(changed -> changed.cause() == Cause.WAIT_HOPELESS
                         && changed.record().number() == waiting.number());
+    }
+
+    /** Returns whether one log entry both makes and withdraws the offer, so that its user need not hear of it. */
+    private static boolean isWithdrawnAtOnce(OutboxEntry entry, WaitlistEntry offered) {
+        boolean isMade = false;
+        for (SeatEvent event : entry.events()) {
+            if (event instanceof SeatEvent.WaiterNotified told && told.entry().equals(offered)) {
+                isMade = true;
+            } else if (event instanceof SeatEvent.Changed changed
+                    && changed.cause() == Cause.OFFER_WITHDRAWN
+                    && changed.before().equals(Optional.of(offered))) {
+                return isMade;
+            }
+        }
+        return false;
     }
 
     private static boolean isTakenOff(OutboxEntry entry, WaitlistEntry waited) {

@@ -6,7 +6,9 @@ import static dlsms.core.rules.Campus.TABLE;
 import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.anyIn;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dlsms.core.codec.OutboxEntry;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.seat.Cause;
@@ -15,6 +17,7 @@ import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatFeature;
@@ -24,8 +27,12 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.WaitlistId;
+import dlsms.core.statemachine.PersonalNotices;
+import dlsms.engine.raft.LogPosition;
 import dlsms.feature.settings.TimeZones;
 import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -154,9 +161,7 @@ class DisplacedRequestsTest {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         ann.enters(tuesday, anyIn(""));
 
-        var zone = new SeatCommand.UsualHours(TimeZones.table("America/New_York", library.now()), new TreeMap<>());
-        library.does(
-                new SeatCommand.SetOpeningHours(Scope.ALL, Optional.of(zone), new TreeMap<>(), new TreeSet<>(), false));
+        setsTimeZone("America/New_York");
 
         assertThat(campus.causes()).contains(Cause.TIME_ZONE_CHANGED, Cause.WAIT_CHANGED, Cause.DRAW_CHANGED);
         assertThat(campus.open(ben).getFirst().slot()).isEqualTo(tuesday);
@@ -301,7 +306,7 @@ class DisplacedRequestsTest {
     }
 
     @Test
-    void offerEndsWhenTheTimeThatItsMoveNeedsIsHeldForSomebodyElse() {
+    void offerIsWithdrawnUnannouncedIfAnotherOfferBlocksItsMove() {
         campus.sets("{hold_minutes: 30, seats_at_a_time_max: 1}");
         Reservation taken = accepted(ben.reserves(Campus.DOCTORAL_DESK, campus.from("09:00", "12:00")));
         ann.reservesAny(campus.from("10:00", "12:00"), anyIn("Doctoral"));
@@ -314,6 +319,12 @@ class DisplacedRequestsTest {
         assertThat(library.state.offersOf(Campus.DOCTORAL_DESK))
                 .extracting(entry -> entry.user())
                 .containsExactly(cem.id());
+        var entry = new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF, List.copyOf(library.events));
+        assertThat(PersonalNotices.of(entry, Optional.empty()))
+                .extracting(PersonalNotice::user, PersonalNotice::kind)
+                .contains(tuple(cem.id(), PersonalNotice.Kind.SEAT_FREE))
+                .doesNotContain(
+                        tuple(ann.id(), PersonalNotice.Kind.SEAT_FREE), tuple(ann.id(), PersonalNotice.Kind.WAITS_ON));
     }
 
     @Test
@@ -328,6 +339,43 @@ class DisplacedRequestsTest {
         campus.passes(ann, true, "09:00");
 
         assertThat(entry().wish().slot()).isEqualTo(campus.from("2026-03-04 09:00", "18:00"));
+    }
+
+    @Test
+    void stoppedEntryDoesNotResumeInAnotherTimeZone() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        accepted(ann.reserves(Campus.DESK, campus.from("09:00", "12:00")));
+        ann.does(new DrawCommand.EnterDraw(ann.wish(tuesday, anyIn("")), List.of(DayOfWeek.values())));
+        campus.waitsUntil("09:30");
+        assertThat(entry().isActive()).isFalse();
+
+        setsTimeZone("America/New_York");
+
+        assertThat(library.state.draws().size()).isZero();
+    }
+
+    @Test
+    void winThatANewTimeZoneMovesToTheMomentOfTheDrawCanBeMissedWithoutPenalty() {
+        setsTimeZone("Asia/Tokyo");
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', no_shows_max: 1}");
+        library.waitUntil(Instant.parse("2026-03-02T23:30:00Z"));
+        var wednesdayMorning = new Slot(Instant.parse("2026-03-03T23:00:00Z"), Instant.parse("2026-03-04T02:00:00Z"));
+        ann.enters(wednesdayMorning, anyIn(""));
+
+        setsTimeZone("America/New_York");
+        library.waitUntil(wednesdayMorning.start());
+        campus.draws();
+        assertThat(campus.open(ann)).hasSize(1);
+        campus.waitsUntil(wednesdayMorning.start().plus(Duration.ofHours(1)));
+
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    private void setsTimeZone(String name) {
+        var zone = new SeatCommand.UsualHours(TimeZones.table(name, library.now()), new TreeMap<>());
+        library.does(
+                new SeatCommand.SetOpeningHours(Scope.ALL, Optional.of(zone), new TreeMap<>(), new TreeSet<>(), false));
     }
 
     private DrawEntry entry() {

@@ -11,6 +11,8 @@ import dlsms.core.seat.value.Proof;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks who counts as present while a room's guests come, confirm and decline. */
 class PartyChangesTest {
@@ -78,6 +80,22 @@ class PartyChangesTest {
         campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
         campus.waitsUntil("10:20");
         accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10:25", "10:55"})
+    void hostIsNotPenalisedIfTheExitBeforeAReportArrivesLate(String arrival) {
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        passes(ben, true, "08:01");
+        campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
+        campus.waitsUntil("10:20");
+        accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
+
+        campus.waitsUntil(arrival);
+        campus.passes(ann, false, "09:00");
 
         assertReleasedWithoutPenalty();
     }

@@ -20,6 +20,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -89,8 +90,9 @@ final class ChoiceCheck {
                     .filter(change -> change.cause() == Cause.DRAW_WON
                             && change.record().user().equals(given.user()))
                     .map(change -> change.record().wish())
-                    .filter(wish -> wish.slot().overlaps(given.slot()))
-                    .findFirst()
+                    .filter(wish -> wish.slot().overlaps(given.slot())
+                            && wish.party().people() == given.party().people())
+                    .max(Comparator.comparing(wish -> wish.slot().equals(given.slot())))
                     .flatMap(ChoiceCheck::needs);
         }
         boolean isReplacement = step.command() instanceof SeatCommand.ReportProblem

@@ -5,6 +5,7 @@ import dlsms.core.seat.Cause;
 import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.SeatCommand;
@@ -42,7 +43,7 @@ final class RequestCheck {
                     || change.cause() == Cause.WAIT_FULFILLED
                     || change.cause() == Cause.OFFER_TAKEN;
             boolean ends = change.after().isEmpty() && entry.notified().isEmpty()
-                    || change.before().flatMap(WaitlistEntry::offer).isPresent()
+                    || change.before().filter(before -> hadOffer(step, before)).isPresent()
                             && entry.offer().isEmpty();
             if (ends && !isOver && !step.isBy(entry.user()) && !step.tells(entry.user())) {
                 found("a waitlist entry or an offer ends without a word", entry.user(), entry.id());
@@ -57,6 +58,13 @@ final class RequestCheck {
                 found("a pending room is decided without a word", room.user(), room.id());
             }
         }
+    }
+
+    private static boolean hadOffer(Step step, WaitlistEntry entry) {
+        return entry.offer().isPresent()
+                && step.events().stream()
+                        .noneMatch(event -> event instanceof SeatEvent.WaiterNotified told
+                                && told.entry().equals(entry));
     }
 
     private void checkDrawEntry(Step step, Step.Change<DrawEntry> change) {
