@@ -128,7 +128,7 @@ final class PageBundles {
         Translations current = translations.get();
         Optional<EncodedMessage> content =
                 translated(current, parts.group(2), parts.group(3).split(","));
-        // Other texts of this build fit its scripts, but must not be stored under this address.
+        // If staff have changed texts since the address was made, send the current ones, but don't let them be cached.
         String caching = parts.group(1).equals(textsVersion(current)) ? FOR_EVER : "no-cache";
         content.ifPresent(found -> Responses.cacheable(context, StaticPages.type(name), found, caching));
         return content.isPresent();

@@ -66,6 +66,7 @@ final class StaticPages {
 
     static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
+    private final Set<String> existing = ConcurrentHashMap.newKeySet();
     private final Map<String, EncodedMessage> read = new ConcurrentHashMap<>();
 
     private final PageTemplates templates;
@@ -86,7 +87,7 @@ final class StaticPages {
         }
         String path = context.request().path();
         String shorter = path.endsWith("/") ? path.substring(0, path.length() - 1) : "";
-        Optional<String> page = read.containsKey(path) ? Optional.of(path) : find(path);
+        Optional<String> page = find(path);
         if (page.isPresent()) {
             answer(context, page.get());
         } else if (find(shorter).isPresent()) {
@@ -114,17 +115,24 @@ final class StaticPages {
                 .orElse(PAGES.getOrDefault(path, path));
         return Optional.of(file)
                 .filter(name -> PATH.matcher(name).matches() && TYPES.containsKey(extension(name)))
-                .filter(name ->
-                        read.containsKey(name) || StaticPages.class.getResource(FOLDER + name.substring(1)) != null);
+                .filter(this::exists);
+    }
+
+    private boolean exists(String file) {
+        if (!existing.contains(file) && StaticPages.class.getResource(FOLDER + file.substring(1)) != null) {
+            existing.add(file);
+        }
+        return existing.contains(file);
     }
 
     private void show(RoutingContext context, String file) {
         context.response()
                 .putHeader("Content-Security-Policy", file.equals("/api.html") ? POLICY_OF_API : POLICY)
                 .putHeader("Referrer-Policy", "same-origin");
-        EncodedMessage content = read.computeIfAbsent(file, StaticPages::read);
-        if (file.endsWith(".html") || file.endsWith(".webmanifest")) {
-            content = templates.filled(context, file);
+        boolean isTemplate = file.endsWith(".html") || file.endsWith(".webmanifest");
+        EncodedMessage content =
+                isTemplate ? templates.filled(context, file) : read.computeIfAbsent(file, StaticPages::read);
+        if (isTemplate) {
             context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
         }
         // Lets nginx answer from its own copy for a second. nginx 1.22 needs this header before Cache-Control.

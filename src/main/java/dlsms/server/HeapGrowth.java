@@ -23,7 +23,7 @@ final class HeapGrowth {
      */
     private final long growthBytesMin = ThreadLocalRandom.current().nextLong(48L << 20, 64L << 20);
 
-    /** The assumed live data before the first full GC: that of a node under load with a small state. */
+    /** The estimate of the live data until the first full GC has measured it. Typical of a small, busy node. */
     private static final long FIRST_LIVE_BYTES = 40L << 20;
 
     void collectIfDue() {

@@ -192,7 +192,7 @@ public final class Sessions {
         return !ending.isEmpty() && ending.contains(new Ending(user, signIn))
                 || revoked.contains(signIn, valid.byUniversity(), valid.staysSignedIn())
                 // Before level 4 a session was named by the second of its sign-in.
-                || revoked.lists(valid.made())
+                || revoked.contains(valid.made())
                 || !valid.staysSignedIn() && roles.endedSessions(user).contains(valid.made());
     }
 

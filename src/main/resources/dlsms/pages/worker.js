@@ -65,7 +65,8 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
 });
 
 /**
- * Returns a stored file to the student pages. Others would mix the unversioned files of release 0.4 with newer ones.
+ * Answers from the cache only for the student pages. The cache may still hold unversioned files of release 0.4, which
+ * other pages must not get.
  * @param {Request} request
  * @param {string} clientId
  */

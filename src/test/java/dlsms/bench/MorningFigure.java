@@ -43,11 +43,11 @@ enum MorningFigure {
     static Map<MorningFigure, Double> medians(List<Map<MorningFigure, Double>> rounds) {
         var medians = new EnumMap<MorningFigure, Double>(MorningFigure.class);
         for (MorningFigure figure : values()) {
-            var sorted = rounds.stream()
-                    .map(round -> round.getOrDefault(figure, Double.NaN))
-                    .sorted()
-                    .toList();
-            medians.put(figure, sorted.get(sorted.size() / 2));
+            medians.put(
+                    figure,
+                    Figure.median(rounds.stream()
+                            .mapToDouble(round -> round.getOrDefault(figure, Double.NaN))
+                            .toArray()));
         }
         return medians;
     }

@@ -51,7 +51,7 @@ class PageBundlesTest extends OnOneNode {
     }
 
     @Test
-    void addressOfAnotherBuildIsNotAnswered() {
+    void fileOfAnotherBuildIsNotFound() {
         assertThat(links("/"))
                 .allSatisfy(link -> assertThat(caching(link.replaceFirst("/static/\\w+", "/static/" + "0".repeat(16))))
                         .isEqualTo("404 no-store"));

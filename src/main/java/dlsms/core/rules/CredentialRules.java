@@ -43,7 +43,7 @@ final class CredentialRules {
                 .anyMatch(key -> key.issuer().equals(person.id()));
     }
 
-    /** Returns whether the caller is staff without a password who own this account, or a key that they created. */
+    /** Returns whether this account has no password, and the caller is either its staff owner or the owner's key. */
     private static boolean isOwnUniversityAccount(RuleContext context, User user) {
         return user.passwordHash().isEmpty()
                 && (user.isPrivileged() && context.actor().user().equals(user.id()) || isByKeyOf(context, user));

@@ -86,7 +86,7 @@ public final class MessageChoices {
         if (kind.isOnlyForWebhooks()) {
             return EnumSet.noneOf(MessageChannel.class);
         }
-        // These can't be turned off: the user may not visit the website in time, or an intruder may have the account.
+        // Users can't turn off warnings that their account ends or that somebody has set its password.
         boolean isMandatory = kind == PersonalNotice.Kind.ACCOUNT_ENDS || kind == PersonalNotice.Kind.PASSWORD_SET;
         return isMandatory ? Group.ACCOUNT.defaultChannels : of(user, Group.of(kind));
     }

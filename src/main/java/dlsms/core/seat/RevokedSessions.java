@@ -85,11 +85,11 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
                 || staysSignedIn && !signIn.isAfter(stayingUntil)) {
             return true;
         }
-        return lists(signIn);
+        return contains(signIn);
     }
 
     /** Returns whether the session was ended individually. */
-    public boolean lists(Instant signIn) {
+    public boolean contains(Instant signIn) {
         return Collections.binarySearch(sessions, new Session(signIn, signIn), Comparator.comparing(Session::signIn))
                 >= 0;
     }

@@ -97,7 +97,7 @@ final class KeyWithdrawals {
         return user.standing().signedOutAgain(now).with(Optional.empty());
     }
 
-    /** Returns whether access ended after the backup in a way that only signing the account out can preserve. */
+    /** Returns whether the restored account must be signed out, so that access revoked since the backup stays so. */
     private boolean needsSignOut(User user, User later) {
         // Somebody who got a session or a key after a demotion would get the earlier rights too.
         boolean hasLostRights = !later.rights().include(user.rights());

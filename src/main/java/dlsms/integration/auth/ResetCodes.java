@@ -25,7 +25,7 @@ public final class ResetCodes {
 
     private final boolean countsChanges;
 
-    /** Creates the codes of levels below 4. */
+    /** Creates codes in the format of levels 0 to 3. */
     public ResetCodes(byte[] secret) {
         this(secret, false);
     }
