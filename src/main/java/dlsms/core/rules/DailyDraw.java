@@ -259,8 +259,8 @@ final class DailyDraw {
     }
 
     /**
-     * Returns whether the winner has too little time to come, because the draw is delayed, or because a closure or a
-     * new time zone has moved the period to a day whose own draw is over.
+     * Returns whether the winner has too little time to come, because the draw is delayed, or because the period
+     * begins before its draw or on an earlier day, as after a change of the time zone.
      */
     private boolean isSurprise(DrawEntry served) {
         Slot slot = served.wish().slot();
@@ -268,9 +268,11 @@ final class DailyDraw {
                 || !slot.start().isBefore(context.now().plus(NOTICE_MIN))) {
             return false;
         }
+        Calendar calendar = open.calendar(served.area());
         Instant due = state.draws().servedAt(served.area(), served.day());
         return context.now().isAfter(due.plus(DELAY_MAX))
-                || dayOf(open.calendar(served.area()), slot).isBefore(served.day());
+                || served.requestedSlot(calendar.zone()).start().isBefore(due)
+                || calendar.openingDay(slot.start()).isBefore(served.day());
     }
 
     /** Marks the reservation that a decision makes as interrupted, so that missing it has no penalty. */

@@ -41,6 +41,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that closures, outages and time zones treat requests as they treat reservations. */
 class DisplacedRequestsTest {
@@ -354,12 +356,13 @@ class DisplacedRequestsTest {
         assertThat(library.state.draws().size()).isZero();
     }
 
-    @Test
-    void winThatANewTimeZoneMovesToTheMomentOfTheDrawCanBeMissedWithoutPenalty() {
+    @ParameterizedTest
+    @ValueSource(strings = {"02:00", "07:00"})
+    void winThatANewTimeZoneMovesToTheMomentOfTheDrawCanBeMissedWithoutPenalty(String end) {
         setsTimeZone("Asia/Tokyo");
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', no_shows_max: 1}");
         library.waitUntil(Instant.parse("2026-03-02T23:30:00Z"));
-        var wednesdayMorning = new Slot(Instant.parse("2026-03-03T23:00:00Z"), Instant.parse("2026-03-04T02:00:00Z"));
+        var wednesdayMorning = new Slot(Instant.parse("2026-03-03T23:00:00Z"), campus.at("2026-03-04 " + end));
         ann.enters(wednesdayMorning, anyIn(""));
 
         setsTimeZone("America/New_York");
