@@ -9,6 +9,7 @@ import dlsms.core.seat.LimitPeriod;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.User;
+import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
@@ -69,11 +70,18 @@ final class ChargeRules {
         return asked.request().instead().map(Reservation::stayId).equals(Optional.of(charge.stay()));
     }
 
-    /** Counts the distinct stays among the charges, excluding the stay that the request continues. */
+    /** Counts the distinct stays among the charges, except interrupted ones and the one that the request continues. */
     static int stays(RuledRequest asked, Stream<Charge> charges) {
-        return (int) charges.filter(each -> !each.interrupted() && !isOfOwnStay(asked, each))
+        List<Charge> all = charges.toList();
+        boolean excusesAllParts = asked.context().has(Behaviour.INTERRUPTED_STAYS_EXCUSED);
+        return (int) all.stream()
+                .filter(each -> !each.interrupted() && !isOfOwnStay(asked, each))
                 .map(Charge::stay)
                 .distinct()
+                .filter(stay -> !excusesAllParts
+                        || all.stream()
+                                .noneMatch(each ->
+                                        each.interrupted() && each.stay().equals(stay)))
                 .count();
     }
 

@@ -101,6 +101,19 @@ class PartyChangesTest {
     }
 
     @Test
+    void interruptedMeetingDoesNotCountForAGuestAlthoughItHasMoved() {
+        campus.sets("{day_reservations_max: 1, limits_for_guests: true}");
+        accepted(ben.confirms(room));
+        campus.waitsUntil("08:05");
+        Reservation moved = accepted(ann.reports(room));
+        campus.waitsUntil("08:10");
+        Reservation unusable = accepted(ann.reports(moved));
+        accepted(ann.checksOut(unusable));
+
+        accepted(ben.reserves(Campus.DESK, campus.from("14:00", "15:00")));
+    }
+
+    @Test
     void groupThatCameForAnImportedReservationStaysOn() {
         Reservation imported = campus.imports(campus.cem, Campus.OTHER_ROOM, campus.from("09:00", "11:00"));
         Reservation next = accepted(campus.cem.reserves(Campus.OTHER_ROOM, campus.from("11:00", "13:00")));

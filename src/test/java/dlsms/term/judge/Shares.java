@@ -2,13 +2,16 @@ package dlsms.term.judge;
 
 import dlsms.core.seat.Cause;
 import dlsms.core.seat.DrawEntry;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatNeeds;
 import dlsms.core.seat.SeatPreference;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.command.DrawCommand;
+import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.UserId;
 import java.util.Collection;
 import java.util.List;
@@ -77,9 +80,20 @@ public final class Shares {
         return wish.preferences().size() == 1
                 && only.place().area().isEmpty()
                 && !only.features().contains(Seat.POWER)
+                && (change.cause() == Cause.DRAW_WON || !isLimited(wish, needs))
                 && step.changes(Reservation.class).stream()
                         .anyMatch(won -> won.record().slot().overlaps(wish.slot())
                                 && needs.areMetBy(seen.seat(won.record().seat())));
+    }
+
+    /** Returns whether the user's own limits exclude a seat that would fit. */
+    private boolean isLimited(SeatWish wish, SeatNeeds needs) {
+        Scope place = wish.preferences().getFirst().place();
+        return seen.state.seats().stream()
+                .filter(seat -> place.has(seat) && needs.areMetBy(seat) && seen.isFree(seat, wish.slot()))
+                .map(seat -> new SeatCommand.Reserve(wish.user(), seat.id(), wish.slot(), false, wish.party()))
+                .anyMatch(reserve -> seen.facts.answerTo(wish.user(), reserve) instanceof Outcome.Rejected why
+                        && why.limit().isPresent());
     }
 
     private String rivals(SeatWish wish) {
