@@ -17,6 +17,10 @@ final class PageTemplates {
     private static final Pattern REFERENCE = Pattern.compile("\\{\\{([a-z]+:[\\w.-]+)}}");
     private static final int HEADER_CHARS_MAX = 250;
 
+    private static final String NOT_STARTED =
+            "<p class=\"not-started\" hidden>{{app:not-started}} <button>{{app:reload}}</button></p><script>"
+                    + StaticPages.INLINE_SCRIPT + "</script>";
+
     private final Supplier<Translations> translations;
     private final TranslatedResponses responses = new TranslatedResponses();
 
@@ -42,8 +46,7 @@ final class PageTemplates {
     }
 
     private static String fill(String file, Translations current, Language language) {
-        String template =
-                StaticPages.resource("pages" + file).replace("{{page:not-started}}", StaticPages.INLINE_SCRIPT);
+        String template = StaticPages.resource("pages" + file).replace("{{page:not-started}}", NOT_STARTED);
         return REFERENCE.matcher(template).replaceAll(found -> {
             String text = switch (found.group(1)) {
                 case "language:tag" -> language.tag();

@@ -25,8 +25,11 @@ const chosen = preferred.find((tag) => tag === stored && tag !== document.docume
 /** The address of all the page's texts. The page links to those in the browser's language. */
 export const textsAddress = chosen ? linked?.replace(/[^/]+$/, `${chosen},$&`) : linked;
 
+/** Falls back to the browser's language, because a language that was chosen offline is not stored. */
+const texts = textsAddress && import(textsAddress).catch(() => import(linked ?? ''));
+
 /** @param {string} name @returns {Promise<Section>} */
-export const loadSection = async (name) => (textsAddress ? (await import(textsAddress)).default[name]
+export const loadSection = async (name) => (texts ? (await texts).default[name]
   : (await import(`/texts/${preferred}/${name}.js`)).default); // the HTML of earlier releases has no link
 
 /** The sections that every page needs, and those that the page names in `data-texts`. */

@@ -138,6 +138,11 @@ public final class WebNode implements AutoCloseable {
         return paths;
     }
 
+    /** Leaves further requests for paths that match a pattern unanswered. */
+    public void neverAnswer(String path) {
+        port.currentRouter().routeWithRegex(path).order(StaticPages.ORDER - 2).handler(context -> {});
+    }
+
     /** Answers further requests for paths that match a pattern with 429, as nginx does in an overload. */
     public void refuseAsBusy(String path) {
         port.currentRouter()

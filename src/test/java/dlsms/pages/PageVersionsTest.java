@@ -53,11 +53,12 @@ class PageVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/staff", "/hall", "/hall/here.html", "/hall/codes.html"})
+    @ValueSource(strings = {"/", "/staff", "/hall", "/hall/here.html", "/hall/codes.html", "/api"})
     void pageWithoutItsFilesSaysSo(String page) {
-        alice.node.refuseAsBusy("/static/.*js");
+        alice.node.refuseAsBusy("/(static|lib)/.*js");
+        skipWaiting();
+
         browser.open(alice.node.uri(page));
-        browser.ask("document.getAnimations().forEach((each) => each.finish())");
 
         browser.await(".not-started", "Reload");
         assertThat(browser.ask(
@@ -66,11 +67,36 @@ class PageVersionsTest {
     }
 
     @Test
-    void screenWithoutItsFilesReloadsItself() {
+    void pageIsNotBlankWhileItsStyleSheetIsOnItsWay() {
+        alice.node.neverAnswer("/static/.*css");
+        skipWaiting();
+
+        browser.tell("Page.navigate", Map.of("url", alice.node.uri("/staff").toString()));
+
+        browser.awaitThat("return performance.getEntriesByName('first-contentful-paint').length > 0");
+        browser.await(".not-started", "Reload");
+    }
+
+    @Test
+    void languageThatCannotBeLoadedDoesNotLockTheStudentOut() {
+        visitAndStore();
         alice.node.refuseAsBusy("/static/.*");
-        browser.tell(
-                "Page.addScriptToEvaluateOnNewDocument",
-                Map.of("source", "window.setInterval = (work) => setTimeout(work, 100)"));
+        browser.ask("localStorage.setItem('dlsms.language', 'de')");
+
+        alice.open("/");
+
+        browser.await(".to-seats", "Seats");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void screenWithoutItsFilesReloadsItself(boolean hangs) {
+        if (hangs) {
+            alice.node.neverAnswer("/static/.*/hall.js");
+        } else {
+            alice.node.refuseAsBusy("/static/.*");
+        }
+        skipWaiting();
         List<String> requests = alice.node.recordRequests();
 
         browser.tell("Page.navigate", Map.of("url", alice.node.uri("/hall").toString()));
@@ -95,5 +121,14 @@ class PageVersionsTest {
         alice.open("/");
 
         browser.await(".to-seats", "Plätze");
+    }
+
+    private void skipWaiting() {
+        String script = """
+                {
+                  const later = setTimeout;
+                  window.setTimeout = window.setInterval = (work) => later(work, 100);
+                }""";
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
     }
 }
