@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.seat.Reservation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a passage counts as of the time at which it happened, however late its gate reports it. */
 class LateGateReportsTest {
@@ -34,6 +36,27 @@ class LateGateReportsTest {
         campus.passes(ann, false, "10:01");
 
         assertThat(campus.open(ann)).singleElement().matches(each -> !each.isAway());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void secondEntryBeforeTheStartWithdrawsThePenalty(boolean hasLeftSince) {
+        Student ben = campus.ben;
+        accepted(ben.reserves(Campus.OTHER_DESK, campus.from("12:00", "14:00")));
+        campus.waitsUntil("12:05");
+        campus.passes(ben, true, "09:30");
+        campus.waitsUntil("12:06");
+        campus.passes(ben, false, "09:35");
+        campus.waitsUntil("12:30");
+        assertThat(ben.standing().pausedUntil()).isPresent();
+        if (hasLeftSince) {
+            campus.waitsUntil("14:00");
+            campus.passes(ben, false, "14:00");
+        }
+
+        campus.passes(ben, true, "11:45");
+
+        assertThat(ben.standing().pausedUntil()).isEmpty();
     }
 
     @Test
