@@ -338,8 +338,12 @@ final class Attendance {
     private void leaveEarly(Reservation there, Dice dice) {
         if (person.kind() == Person.Kind.FORGETFUL) {
             notBefore.put(there.stayId(), Instant.MAX);
-        } else if (send(new SeatCommand.End(there.id())) instanceof Outcome.Changed && dice.percent(30)) {
-            withProof(proof -> new SeatCommand.Undo(there.id(), proof));
+        } else if (send(new SeatCommand.End(there.id())) instanceof Outcome.Changed) {
+            boolean stays = dice.percent(30)
+                    && !(withProof(proof -> new SeatCommand.Undo(there.id(), proof)) instanceof Outcome.Rejected);
+            if (!stays) {
+                building.standUp(person.id());
+            }
         }
     }
 

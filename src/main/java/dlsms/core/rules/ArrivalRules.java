@@ -314,7 +314,7 @@ final class ArrivalRules {
     }
 
     /** Returns the time of the check-in, or the start of the stay after a move, because a break continues across it. */
-    private static Optional<Instant> checkInOfStay(RuleContext context, Reservation reservation) {
+    static Optional<Instant> checkInOfStay(RuleContext context, Reservation reservation) {
         Instant start = reservation.staySlot().start();
         boolean isMoved = start.isBefore(reservation.slot().start()) && context.has(Behaviour.PARTY_PRESENCE);
         return reservation.checkedIn().map(time -> isMoved ? start : time);

@@ -100,7 +100,9 @@ final class PartyPresence {
             RuleContext context, Reservation room, UserId member, Instant exit, DoneSoFar done) {
         boolean wasLeftToGuests = member.equals(room.user())
                 && isTracked(context, room)
-                && room.checkedIn().filter(exit::isAfter).isPresent()
+                && ArrivalRules.checkInOfStay(context, room)
+                        .filter(exit::isAfter)
+                        .isPresent()
                 && room.details()
                         .report()
                         .filter(report -> report.isOpen() && report.time().isAfter(exit))
@@ -168,7 +170,9 @@ final class PartyPresence {
     private static boolean hasLeft(RuleContext context, Reservation room, UserId member) {
         return passage(context, member)
                 .filter(passage -> !passage.entered()
-                        && passage.time().isAfter(room.checkedIn().orElseThrow()))
+                        && passage.time()
+                                .isAfter(ArrivalRules.checkInOfStay(context, room)
+                                        .orElseThrow()))
                 .isPresent();
     }
 

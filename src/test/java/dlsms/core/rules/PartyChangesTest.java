@@ -114,6 +114,20 @@ class PartyChangesTest {
     }
 
     @Test
+    void hostWhoLeftBeforeStaffMovedTheGuestsIsNotPenalised() {
+        accepted(ben.confirms(room));
+        hostLeavesGuestInside();
+        campus.waitsUntil("10:10");
+        accepted(campus.library.does(new SeatCommand.Move(room.id(), Campus.OTHER_ROOM)));
+
+        campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
+        campus.waitsUntil("10:20");
+        accepted(campus.cem.does(new PresenceCommand.ReportEmpty(Campus.OTHER_ROOM, Optional.of(Proof.CODE))));
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @Test
     void groupThatCameForAnImportedReservationStaysOn() {
         Reservation imported = campus.imports(campus.cem, Campus.OTHER_ROOM, campus.from("09:00", "11:00"));
         Reservation next = accepted(campus.cem.reserves(Campus.OTHER_ROOM, campus.from("11:00", "13:00")));
