@@ -5,10 +5,12 @@ import { html, nothing, render } from './lib/lit-html.js';
 import { loadLibrary } from './library.js';
 import { comeBack, mayHaveSession } from './session.js';
 import { enter, refreshMine } from './student/data.js';
+import { leaveSheet, recordView, restoreTime } from './student/history.js';
 import { keepPages, showKept } from './student/kept.js';
 import { newsCount } from './student/news.js';
 import { arrive, drawWith, go, lazily, loadParts, page, show } from './student/page.js';
 import { asksDigits, scanNote, takeScan } from './student/presence/proof.js';
+import { refusalAtTop } from './student/refusal.js';
 import { isDue } from './student/reservations/card.js';
 import { isPlanningAhead } from './student/reservations/wish.js';
 import { closeSheet } from './student/seats/dock.js';
@@ -71,12 +73,13 @@ drawWith(() => {
   document.title = page.user && page.tab !== 'seats' ? `${say(`nav.${page.tab}`)} · ${title}` : title;
   root.toggleAttribute('aria-busy', page.isBusy);
   const hadFocus = root.contains(document.activeElement);
-  render(page.user ? shell() : page.isKnown ? entrance()?.signIn([notice(), scanNote()])
-    : page.isSlow ? waits() : nothing, root);
+  render(page.user ? shell(draw(asksDigits() ? 'digits' : page.desk ? 'desk' : page.tab))
+    : page.isSlow ? waits() : page.isKnown ? entrance()?.signIn([refusalAtTop(), scanNote()]) : nothing, root);
   if (hadFocus && !root.contains(document.activeElement)) {
     next()?.focus({ preventScroll: true });
   }
   settle();
+  recordView();
   probe();
 });
 
@@ -97,14 +100,16 @@ const waits = () => html`<main class="reads"><h1>${say('seats.title')}</h1><p ro
 const next = () => ['.undo .again', '.mine .next', '.offer .main', '.main', 'button']
   .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each))).find((each) => each);
 
-const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']);
+const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me'])
+  .filter((tab) => tab !== 'scan' || ('BarcodeDetector' in window && navigator.mediaDevices));
 
-const shell = () => html`
+/** @param {unknown} content */
+const shell = (content) => html`
   <div class="page">
-    ${notice()}
+    ${refusalAtTop()}
     <p class="unseen" role="status">${page.said}</p>
     <p class="unseen heard" aria-live="assertive">${page.heard}</p>
-    ${draw(asksDigits() ? 'digits' : page.desk ? 'desk' : page.tab)}
+    ${content}
     ${page.undo && !page.isBusy ? undo()?.undoBar() : nothing}
   </div>
   <nav aria-label=${say('nav.title')}>
@@ -128,10 +133,6 @@ function badge() {
 
 const undo = lazily(() => import('./student/reservations/undo.js'));
 
-const notice = () => (page.notice ? html`
-  <div class="alert notice" role="alert"><p>${page.notice}</p>
-    ${page.wayOut ? html`<button @click=${page.wayOut.act}>${page.wayOut.text}</button>` : nothing}</div>` : nothing);
-
 /** Starts the other pages' modules, and stores this version for offline use. */
 async function prepare() {
   page.isSettled = true;
@@ -146,10 +147,16 @@ const lookAfterPhone = () => import('./student/messages/phone.js').then((phone) 
 
 // Startup ------------------------------------------------------------------------------------------------------------
 
-window.addEventListener('popstate', () => { takeScan(); arrive(); });
+window.addEventListener('popstate', () => {
+  if (!leaveSheet()) {
+    takeScan();
+    arrive();
+  }
+});
 page.notice = comeBack();
 takeScan();
 arrive();
+restoreTime();
 
 // Render periodically, because the remaining time and the free seats depend on the clock.
 setInterval(() => { if (!document.hidden) { show(); } }, minute / 6);
@@ -222,7 +229,7 @@ async function begin() {
     }
   }
   clearTimeout(slow);
-  page.isKnown = true;
+  Object.assign(page, { isKnown: true, isSlow: false });
   show();
   if (!page.user) {
     loadLibrary(show);

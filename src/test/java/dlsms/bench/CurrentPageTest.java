@@ -102,7 +102,7 @@ class CurrentPageTest {
     private static void chooseLaterDay(Browser browser) {
         browser.find(".sheet.any");
         browser.press(".when");
-        browser.press("select[name=day] option:nth-child(3)");
+        browser.press("select[name=day] option:nth-child(2)");
     }
 
     private static List<String> takeRequests(Browser browser) {

@@ -166,7 +166,7 @@ class StudentsPageIT {
         reserveForAnotherUser(SEAT);
         browser.find("li[data-seat='" + SEAT + "'] .taken");
         browser.press(".options");
-        browser.pressText("Take a 30 min break");
+        browser.pressText("30 min break");
         browser.await(".mine", "Be back by");
         browser.pressText("I’m back");
         browser.await(".mine", "Checked in");

@@ -55,7 +55,6 @@ class FirstPageTest {
         browser.picture(PICTURES.resolve("away.png"));
         browser.press(".mine button.main");
         browser.await(".mine", "Checked in");
-        browser.press(".mine .options");
         browser.pressText("Check out");
         browser.awaitNo(".mine");
 

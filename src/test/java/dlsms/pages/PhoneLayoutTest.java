@@ -72,7 +72,7 @@ class PhoneLayoutTest {
         browser.find(".dock .mine.urgent");
         inviteAndAnnounce();
         alice.open("/");
-        browser.await(".badge", "2");
+        browser.await(".badge", "1");
         checkShare("busy");
         assertThat(browser.ask(TAPPABLE)).isEqualTo((long) SEATS);
         assertThat(browser.texts(".main")).containsExactly("Check in");
@@ -88,7 +88,7 @@ class PhoneLayoutTest {
     private void timeIsChosenInOneSheet() {
         browser.press(".when");
         browser.find(".asks:focus");
-        browser.press("[name=day] option:nth-child(8)");
+        browser.press("[name=day] option:nth-child(7)");
         browser.find("[name=weeks]");
         alice.check("phone-picker");
         checkOtherScreens("picker");

@@ -50,8 +50,8 @@ class StudentLooksTest {
         browser.press(".view");
         alice.check(name + "-list");
         for (String tab : List.of("mine", "scan", "me")) {
-            browser.press(".to-" + tab);
-            browser.find(".to-" + tab + "[aria-current=page]");
+            browser.ask("location.hash = arguments[0]", tab);
+            browser.find(tab.equals("scan") ? ".scan" : ".to-" + tab + "[aria-current=page]");
             alice.check(name + "-" + tab);
         }
         assertThat(browser.complaints()).isEmpty();

@@ -120,7 +120,7 @@ class StudentNewsTest {
                 + " window.fetch = (...all) => (isCut ? Promise.reject(new TypeError()) : send(...all)); }";
         alice.signIn("/");
         browser.find(".any");
-        browser.press(".to-scan");
+        browser.ask("location.hash = 'scan'");
         browser.fill("[name=seat]", "G4");
         browser.ask(cut);
         browser.press("form button");

@@ -42,7 +42,7 @@ class StudentPagesTest {
     void futureReservationCanBeCreatedAndCancelled() {
         alice.signIn("/");
         browser.press(".when");
-        browser.press("select[name=day] option:nth-child(3)");
+        browser.press("select[name=day] option:nth-child(2)");
         alice.check("later");
         browser.press(".sheet .main");
         browser.awaitNo(".sheet .main:focus");

@@ -5,8 +5,11 @@ import { sentence } from '../refusals.js';
 import { ending, libraryNow, period, shortDay, time } from '../times.js';
 import { say } from '../words.js';
 import { addOwn, refreshAfter } from './data.js';
-import { allCalled, areaName, attempt, called, go, isPending, page, rememberSeat, seatName } from './page.js';
+import {
+  afterAction, allCalled, areaName, attempt, called, go, isPending, page, rememberSeat, seatName,
+} from './page.js';
 import { withProof } from './presence/proof.js';
+import { offerInstead } from './reservations/instead.js';
 import { fromNow } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
@@ -106,10 +109,20 @@ async function makeSeveral(all, people) {
   }
 }
 
+/**
+ * Looks for a time that would work, once the refusal is shown.
+ * @type {(...given: Parameters<typeof offerInstead>) => void}
+ */
+function suggest(...given) {
+  afterAction(() => offerInstead(...given).catch(() => {})); // the refusal is enough
+}
+
 /** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
 export const reserveAll = (all, people) => act(() => create(all, people).then(showReserved).catch((error) => {
   if (all.length === 1 && ['SEAT_TAKEN', 'OFFERED'].includes(error.reason)) {
     page.chosen = all[0].seat_id; // the sheet then offers the nearest free seat
+  } else if (all.length === 1) {
+    suggest(error, { ...all[0], ...people }, (end) => reserveAll([{ ...all[0], end_time: end }], people));
   }
   throw error;
 }), true);
@@ -118,6 +131,7 @@ export const reserveAll = (all, people) => act(() => create(all, people).then(sh
  * Lets the server choose the seats, or joins the waitlist if nothing fits.
  * @param {{start_time: Date, end_time: Date, preferences: object[], together: number}} wish
  * @param {Wanted[]} instead the seats to reserve while an upgrade is in progress
+ * @returns {Promise<void>}
  */
 export const reserveAny = (wish, instead) => act(async () => {
   const { area } = page;
@@ -127,15 +141,15 @@ export const reserveAny = (wish, instead) => act(async () => {
   const { reservations, waitlist_entry: entry } = await postPersistently('/v1/reservations:any',
     { ...wish, join_waitlist: true }, intent).catch(async (error) => {
     if (!error.needsUpgrade) {
+      if (instead.length === 1) {
+        suggest(error, instead[0], (end) => reserveAny({ ...wish, end_time: end }, [{ ...instead[0], end_time: end }]));
+      }
       throw error;
     }
     return { reservations: await create(instead) };
   });
   if (entry) {
-    await addOwn([], [entry]);
-    const isTrue = () => page.waiting.some(({ id, held }) => id === entry.id && !held);
-    page.outcome = { text: say('any.full'), isTrue };
-    return page.outcome.text;
+    return showWaiting(entry, say('any.full'));
   }
   const said = await showReserved(reservations);
   const [first] = reservations;
@@ -303,9 +317,19 @@ export const changeEnd = (group, end) => act(async () => {
  */
 export const wait = (from, until, seat) => act(async () => {
   const place = seat ? { seat_id: seat } : { branch: page.branch, area: page.area };
-  await addOwn([], [await post('/v1/waitlist', { ...place, desired_time: from, desired_end_time: until })]);
-  return say('waiting.said');
+  const entry = await post('/v1/waitlist', { ...place, desired_time: from, desired_end_time: until });
+  return showWaiting(entry, say('waiting.said'));
 }, true);
+
+/**
+ * Shows a new waitlist entry, and the message for as long as the user waits.
+ * @param {WaitlistEntry} entry @param {string} text
+ */
+async function showWaiting(entry, text) {
+  await addOwn([], [entry]);
+  page.outcome = { text, isTrue: () => page.waiting.some(({ id, held }) => id === entry.id && !held) };
+  return text;
+}
 
 /** @param {WaitlistEntry} entry */
 export const waitNoLonger = (entry) => act(async () => {

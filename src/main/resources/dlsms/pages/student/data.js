@@ -113,7 +113,7 @@ async function load(query, isLatest) {
 
 /** @param {import('./overview.js').Overview} overview */
 function useOwn(overview) {
-  Object.assign(page, { overview, mine: overview.reservations, asOf: undefined });
+  Object.assign(page, { overview, user: page.user && overview.user, mine: overview.reservations, asOf: undefined });
   Object.entries(overview.seat_labels).forEach(([id, label]) => names.set(Number(id), label || id));
   overview.group_room_ids?.forEach((id) => roomIds.add(id));
   if (overview.invitations) {

@@ -118,7 +118,7 @@ export const page = {
   /** An announcement of a change made by someone else, for screen readers. */
   heard: '',
   /**
-   * An unexpected result of reserving any seat. It is shown for as long as it is true.
+   * A result that the bar below the plan may not show otherwise. It is shown for as long as it is true.
    * @type {{text: string, isTrue: () => boolean} | undefined}
    */
   outcome: undefined,
@@ -308,6 +308,9 @@ export async function attempt(work) {
   }
 }
 
+/** Runs `then` when the current action is over. @param {() => unknown} then */
+export const afterAction = (then) => lastAction.then(then);
+
 /** @param {() => Promise<void>} work */
 async function run(work) {
   page.isBusy = true;
@@ -388,7 +391,7 @@ export function go(tab) {
   page.said = '';
   const place = tab === 'seats' ? '/' : `/#${tab}`;
   if (location.pathname + location.hash !== place) {
-    history.pushState(null, '', place);
+    history[history.state?.isSheet ? 'replaceState' : 'pushState'](null, '', place);
   }
   show();
 }

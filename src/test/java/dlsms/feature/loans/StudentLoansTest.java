@@ -64,7 +64,6 @@ class StudentLoansTest {
         allocation = "/v1/allocations/" + announced.get("id");
         library.staff(allocation + ":takeOut", "{'place_id':%d,'reason':'No door'}".formatted(lockers.get(2)));
         phone.open("/");
-        browser.await(".badge", "1");
         browser.press(".to-mine");
         browser.await(".loan-entry", "Lockers for the summer: apply by");
         alice.check("hint");

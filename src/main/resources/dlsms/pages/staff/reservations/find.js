@@ -1,5 +1,6 @@
 /** The search box for a card, name, ID or seat. It also works with scanners, which type a number and press Enter. */
 
+import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { count, plain, say } from '../../words.js';
 import { bookFor } from './booking.js';
@@ -20,6 +21,8 @@ const state = {
   people: [],
   /** @type {Seat[]} */
   seats: [],
+  /** @type {User | undefined} the user whose open reservation has the typed number */
+  holder: undefined,
   at: -1,
   /** The query that produced the current results. */
   searched: '',
@@ -35,6 +38,7 @@ async function search() {
   const people = text.length > 1 ? await findPeople(text) : [];
   if (text === state.text) {
     state.people = people;
+    state.holder = undefined;
     state.seats = text ? seats().filter((each) => plain(seatName(each)).startsWith(plain(text)))
       .slice(0, seatsMax) : [];
     state.at = -1;
@@ -48,6 +52,7 @@ function clear() {
   state.searched = '';
   state.people = [];
   state.seats = [];
+  state.holder = undefined;
   /** @type {HTMLInputElement} */ (document.getElementById('find')).value = '';
   show();
 }
@@ -60,17 +65,34 @@ const found = () => [
   ...state.seats.map((each) => ({
     key: `s${each.id}`, name: sayOfSeat('staff.seat-named', each.id), more: areaName(each.area),
     go: () => { clear(); bookFor({ seat: each.id }); } })),
+  ...[state.holder ?? []].flat().map((each) => ({
+    key: 'r', name: say('staff.reservation-number', { number: state.searched }), more: each.name ?? '',
+    go: () => { clear(); openPerson(each); } })),
 ];
 
-/** Opens the user or seat that matches exactly, or the only result. */
+/** Finds the user by the reservation number that an offline phone shows. @param {string} text */
+async function holderOf(text) {
+  const reservation = /^\d{1,9}$/.test(text) && await ask(`/v1/reservations/${text}`)
+    .catch((error) => ([400, 403, 404].includes(error.status) ? undefined : Promise.reject(error)));
+  return ['CONFIRMED', 'CHECKED_IN'].includes(reservation?.status)
+    ? (await findPeople(reservation.student_id)).find(({ id }) => id === reservation.user_id) : undefined;
+}
+
+/** Opens the user, seat or reservation that matches exactly, or the only result. */
 const take = () => attempt(async () => {
   clearTimeout(state.next);
   await search();
   const { text } = state;
   const exact = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
   const seat = state.seats.findIndex((each) => isSame(seatName(each), text));
+  const holder = exact < 0 ? await holderOf(text) : undefined;
+  if (text !== state.text) {
+    return;
+  }
+  state.holder = holder;
   const all = found();
-  const one = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat] ?? (all.length === 1 ? all[0] : undefined);
+  const matches = [all[seat < 0 ? -1 : state.people.length + seat], holder && all[all.length - 1]].filter(Boolean);
+  const one = all[exact] ?? [matches, all].find((each) => each.length === 1)?.[0];
   if (one) {
     one.go();
   } else if (text && !all.length) {

@@ -5,11 +5,11 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { copyable } from '../../copy.js';
 import { brand, links, loadLibrary } from '../../library.js';
 import { isFromUniversity, leaveUniversity, newPassword, signInWays, staysSignedIn } from '../../session.js';
-import { clock, day, libraryNow, time } from '../../times.js';
 import { count, language, languages, say, speak } from '../../words.js';
 import { messages, writeIn } from '../messages/messages.js';
 import { attempt, page, show, showProblem, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
+import { suspensions } from './barred.js';
 import { currentRules, laterRules } from './later-rules.js';
 import { termsCard } from './terms-card.js';
 
@@ -126,7 +126,6 @@ export function meTab() {
   const password = newPassword(ways);
   const hasNoPassword = isFromUniversity() || (ways?.directory && user.linked_services?.length);
   const misses = user.no_show_times?.length ?? 0;
-  const pause = user.paused_until_time && time(user.paused_until_time);
   const branch = page.branches.find((each) => each.id === page.branch);
   const area = page.areas.find((each) => each.id === page.area);
   return html`
@@ -140,12 +139,7 @@ export function meTab() {
           <dt>${say('me.card')}</dt><dd>${user.card || say('me.no-card')}</dd>
           ${user.group ? html`<dt>${say('me.group')}</dt><dd>${user.group}</dd>` : nothing}
         </dl>
-        ${user.blocked ? html`<p class="alert">${say('me.blocked')}</p>` : nothing}
-        ${pause && pause > libraryNow() ? html`<p class="alert">
-          ${say('me.paused', { day: day(pause), time: clock(pause) })}</p>` : nothing}
-        ${user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()).map((each) => html`
-          <p class="alert">
-            ${say('me.paused-here', { place: each.area || (each.branch ?? ''), day: day(time(each.end_time)) })}</p>`)}
+        ${suspensions().map((each) => html`<p class="alert">${each}</p>`)}
         ${misses ? html`<p>${count('me.missed', misses)}</p>` : nothing}
       </section>
       <section class="card">

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../api.js';
 import { brand, languageButtons, links } from '../../library.js';
 import {
-  comeBackTo, linkForm, needsLink, newPassword, signInWays, signInWith, universityLinks,
+  comeBackTo, linkForm, needsLink, newPassword, sessionBegins, signInWays, signInWith, universityLinks,
 } from '../../session.js';
 import { say } from '../../words.js';
 import { enter } from '../data.js';
@@ -39,8 +39,32 @@ function submit(event) {
   return signInWith(ways[way].path, { ...body, stay_signed_in: stays || undefined }, attempt, () => {
     way = 'password';
     stays = false;
-    return enter();
+    return enterPatiently();
   });
+}
+
+const retryMillis = 1_500;
+
+/** Loads the first view, and retries until the server answers, because the user is already signed in. */
+async function enterPatiently() {
+  localStorage.removeItem('dlsms.kept'); // it may be another user's
+  sessionBegins();
+  try {
+    for (;;) {
+      try {
+        return await enter();
+      } catch (error) {
+        if (!(error instanceof Problem && error.isTemporary)) {
+          throw error;
+        }
+        page.isSlow = true;
+        show();
+        await new Promise((resolve) => setTimeout(resolve, retryMillis));
+      }
+    }
+  } finally {
+    page.isSlow = false;
+  }
 }
 
 /** @param {Way} other @param {string} text */
@@ -51,7 +75,7 @@ const change = (other, text) => html`
 const forgot = (here) => attempt(async () => {
   const { passwordReset } = await import('../../password-reset.js').catch(() => { throw new Problem(0, {}); });
   reset = await passwordReset({
-    ways: here, idLabel: say('me.student-id'), attempt, enter: () => enter(), leave: () => { reset = undefined; },
+    ways: here, idLabel: say('me.student-id'), attempt, enter: enterPatiently, leave: () => { reset = undefined; },
   });
 });
 

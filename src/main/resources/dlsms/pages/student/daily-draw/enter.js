@@ -10,6 +10,7 @@ import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../reservations/slots.js';
 import { rulesThen } from '../reservations/wish.js';
+import { refusalBesideButton } from '../refusal.js';
 import { timePicker } from '../seats/dock.js';
 import { cardFor } from './entries.js';
 import { editPreference, preferenceList, seatsOf, suggested } from './preferences.js';
@@ -107,6 +108,6 @@ export function drawPage(wish, area, drawTime) {
     : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`}
         <p class="small entries">${page.asOf ? say('offline.waits')
     : draw ? count('daily.entries', draw.entries, { seats: draw.seats }) : nothing}</p>
-      </div></div>
+      </div>${refusalBesideButton()}</div>
     </main>`;
 }

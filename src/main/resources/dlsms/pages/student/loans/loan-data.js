@@ -83,14 +83,8 @@ function loadedHints() {
   return hints;
 }
 
-/** Returns the storage key that holds the id of the newest open allocation that the user has seen. */
-export const seenKey = () => `dlsms.allocation-seen.${page.user?.id}`;
-
-const mayHaveHint = () => page.overview?.loans_need_attention
-  || (page.overview?.open_allocation_id ?? 0) > Number(localStorage.getItem(seenKey()));
-
-/** Counts the loans and allocations that need the user's attention. */
-export const loanCount = () => (mayHaveHint() && loadedHints()?.attentionCount()) || 0;
+/** Counts the offers and overdue keys. */
+export const loanCount = () => (page.overview?.loans_need_attention && loadedHints()?.attentionCount()) || 0;
 
 /** Renders the card under "My seats" that links to the loans page. */
 export const loanEntry = () => loadedHints()?.entry();

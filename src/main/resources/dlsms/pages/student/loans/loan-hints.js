@@ -3,11 +3,10 @@
 import { html } from '../../lib/lit-html.js';
 import { calendarDay } from '../../times.js';
 import { plain, say } from '../../words.js';
-import { seenKey } from './loan-data.js';
 import { deadlineName, placeName, tell } from './loan-words.js';
 import { go, page } from '../page.js';
 
-/** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'held', allocation?: number}} Line */
+/** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'held'}} Line */
 
 /**
  * Whether the user has a key to return. Lock codes don't count, because staff simply change them.
@@ -41,10 +40,9 @@ function lines() {
   return /** @type {Line[]} */ ([
     ...offers.map((text) => ({ text, kind: 'offer' })),
     ...overdue.map((text) => ({ text, kind: 'overdue' })),
-    ...open.map(({ id, terms, time_zone: zone }) => ({
+    ...open.map(({ terms, time_zone: zone }) => ({
       text: tell('hint-open', { title: terms.title, time: deadlineName(terms.apply_until_time, zone) }),
       kind: 'open',
-      allocation: id,
     })),
     ...held.map((text) => ({ text, kind: 'held' })),
   ]);
@@ -56,16 +54,11 @@ function open(event) {
   go('loans');
 }
 
-const seen = () => Number(localStorage.getItem(seenKey()));
+export const attentionCount = () => lines().filter(({ kind }) => kind === 'offer' || kind === 'overdue').length;
 
-/** An open allocation counts until the user has seen it, and an offer or an overdue key until it is dealt with. */
-export const attentionCount = () =>
-  lines().filter(({ kind, allocation = Infinity }) => kind !== 'held' && allocation > seen()).length;
-
-/** Renders the card under "My seats", and marks its allocations as seen. */
+/** Renders the card under "My seats". */
 export function entry() {
   const all = lines();
-  localStorage.setItem(seenKey(), String(Math.max(seen(), ...all.map((each) => each.allocation ?? 0))));
   return html`
     <section class="card loan-entry" aria-label=${say('nav.loans')}>
       <h2>${say('nav.loans')}</h2>

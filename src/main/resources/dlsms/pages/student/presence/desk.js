@@ -6,7 +6,8 @@ import { widthOf, words } from '../../room.js';
 import { isReported, isRoom, nameOf, overlaps, standing } from '../../standing.js';
 import { ending, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
-import { moveTo, reserve, sitDown, wait } from '../act.js';
+import { moveTo, reserve, sitDown } from '../act.js';
+import { whyBarred } from '../account/barred.js';
 import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
 import { invitations } from '../reservations/invitations.js';
 import { approvalWarning } from '../reservations/party.js';
@@ -15,7 +16,7 @@ import { rulesAt, watch } from '../data.js';
 import { reportButton } from './empty.js';
 import { areaName, attempt, called, go, learnSeat, page, whereIs } from '../page.js';
 import { ticket } from './proof.js';
-import { reportNote } from '../reservations/sheet.js';
+import { replaced, reportNote, waitFor } from '../reservations/sheet.js';
 import { isSittingOnly } from '../reservations/slots.js';
 import { lengthChips } from '../reservations/when.js';
 import { canHave, endAt, wanted } from '../reservations/wish.js';
@@ -27,6 +28,7 @@ const desk = {
   visit: -1,
   /** @type {Seat | undefined} */
   seat: undefined,
+  isUnknown: false,
   /** @type {import('dlsms/api').components['schemas']['SeatAction'][]} */
   actions: [],
 };
@@ -36,9 +38,14 @@ function loadSeat(id) {
   desk.visit = page.visit;
   desk.seat = undefined;
   desk.actions = [];
+  desk.isUnknown = false;
   page.start = undefined;
   attempt(async () => {
-    const [seat, { actions }] = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)]);
+    const [seat, { actions }] = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)])
+      .catch((error) => {
+        desk.isUnknown = error.status === 404 || error.status === 400;
+        throw error;
+      });
     desk.seat = seat;
     learnSeat({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) }); // the plan may load later
     desk.actions = actions;
@@ -56,8 +63,9 @@ export function deskPage() {
   }
   const seat = page.live?.seats.get(id) ?? desk.seat;
   if (!seat) {
-    return html`<main class="reads">${page.isBusy ? nothing : html`
-      <h1>${say('desk.unknown')}</h1>
+    return html`<main class="reads">${page.isBusy ? html`<p role="status">${say('here.wait')}</p>` : html`
+      ${desk.isUnknown ? html`<h1>${say('desk.unknown')}</h1>`
+    : html`<button class="wide" @click=${() => loadSeat(id)}>${say('here.again')}</button>`}
       <button class="main wide" @click=${() => go('seats')}>${say('desk.others')}</button>`}</main>`;
   }
   const wish = wanted();
@@ -79,6 +87,10 @@ export function deskPage() {
 /** @param {Seat} seat @param {Wish} wish */
 function offer(seat, wish) {
   const now = standing(seat, wish, page.mine);
+  const barred = page.mine.some((each) => overlaps(each, wish.from, wish.until)) ? undefined : whyBarred(rulesAt(seat));
+  if (barred) {
+    return html`<p class="state">${words(now)}</p><p class="barred">${barred}</p>`;
+  }
   if (!canHave({ now }, wish)) {
     return taken(seat, now, wish);
   }
@@ -138,13 +150,23 @@ function taken(seat, now, wish) {
     ${next ? html`
       <p>${next.seat.area === seat.area ? say('desk.next', called(next.seat.id))
     : say('desk.next-area', { ...called(next.seat.id), area })}</p>
-      ${isSittingOnly(rulesAt(next.seat)) ? html`<p class="small">${say('rule.only-sitting-down')}</p>` : html`
-        <button class="main wide" @click=${() => reserve(next.seat, wish.from, endAt(wish, next.now))}>
-          ${say('desk.reserve-next', { ...called(next.seat.id), time: ending(endAt(wish, next.now)) })}</button>`}`
-    : html`<p>${say('desk.none')}</p>`}
-    ${now.kind === 'taken' && !isSittingOnly(rulesAt(seat)) ? html`
-      <button class="wide" @click=${() => wait(wish.from, wish.until, seat.id)}>
-        ${say('seats.wait-this', called(seat.id))}</button>`
-    : nothing}
+      ${takeNext(next.seat, wish.from, endAt(wish, next.now))}`
+    : page.live?.isKnown ? html`<p>${say('desk.none')}</p>` : nothing}
+    ${now.kind === 'taken' && !isSittingOnly(rulesAt(seat)) ? waitFor(seat, wish) : nothing}
     ${reportButton(seat.id)}`;
+}
+
+/**
+ * Renders the button that reserves a seat, or moves the user to it.
+ * @param {Seat} seat @param {Date} from @param {Date} until
+ */
+function takeNext(seat, from, until) {
+  const old = replaced(seat, from, until);
+  if (old) {
+    return html`${approvalWarning(old)}
+      <button class="main wide" @click=${() => moveTo(old, seat)}>${say('out.move', called(seat.id))}</button>`;
+  }
+  return isSittingOnly(rulesAt(seat)) ? html`<p class="small">${say('rule.only-sitting-down')}</p>` : html`
+    <button class="main wide" @click=${() => reserve(seat, from, until)}>
+      ${say('desk.reserve-next', { ...called(seat.id), time: ending(until) })}</button>`;
 }

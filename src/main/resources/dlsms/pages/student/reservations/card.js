@@ -19,6 +19,7 @@ import { minutesMore } from './slots.js';
  * @property {string} text
  * @property {string} [why] the reason, if the action is not allowed
  * @property {boolean} [isLast] whether the button is shown without emphasis
+ * @property {boolean} [isCheckOut] checking out frees the seat for others, so it is never hidden under "Options"
  * @property {() => void} act
  */
 
@@ -117,13 +118,14 @@ function choices(group) {
   const back = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
   const leave = {
     text: say('mine.away', { span: span(away ?? 0) }), why: why('STEP_AWAY'), act: () => change(group, 'stepAway'),
+    isLast: true,
   };
   const more = minutesMore(rules, end, longer);
   const extend = {
     text: say('mine.extend', { span: span(more) }), why: why('EXTEND'),
     act: () => changeEnd(group, new Date(end.getTime() + more * minute)),
   };
-  const finish = { text: say('mine.end'), isLast: true, act: () => giveBack(group) };
+  const finish = { text: say('mine.end'), isLast: true, isCheckOut: true, act: () => giveBack(group) };
   const single = group.length === 1 ? [] : group.map((each) =>
     ({ text: say('several.give-back', called(each.seat_id)), act: () => giveBack([each]) }));
   const isAutomatic = reservation.no_check_in && !hasBegun;
@@ -136,7 +138,7 @@ function choices(group) {
       && !reservation.interrupted;
     return [
       ...(canCheckIn && !isAutomatic && !isPending(reservation) ? [checkIn] : []), ...(hasBegun ? [] : [edit]),
-      { ...extend, isLast: true }, { ...finish, text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel') },
+      { ...extend, isLast: true }, { text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel'), act: finish.act },
       ...(series.length > group.length ? [cancelAll] : []), ...single,
     ];
   }
@@ -245,13 +247,14 @@ export function card(reservation, later = []) {
   const kind = group.length > 1 ? 'several' : context ? 'room' : 'mine';
   const isInView = reservation.branch === page.branch && reservation.area === page.area;
   const [next, ...others] = [...choices(group), ...problems(group)];
+  const checkOut = others.find((each) => each.isCheckOut);
   const isOpen = open.id === reservation.id && !page.asOf;
   const isLocated = page.desk || (page.tab === 'seats' && isInView)
     || (group.length > 1 && !hasBegun); // such a group has this button among its options
   const passed = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
   return html`
-    <section class="card mine ${isDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''}"
+    <section class="card mine ${isDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''} ${checkOut ? 'two' : ''}"
         aria-label=${say('mine.card', { context, seat: hasBegun ? seat : `${seat}, ${when(start)}` })}>
       <div class="grow">
         <h2>${hasBegun ? say(`${kind}.until`, { seat, time: ending(end) })
@@ -265,13 +268,15 @@ export function card(reservation, later = []) {
       ${partyOf(reservation)}
       <button class=${next.isLast ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>
         ${next.text}</button>
+      ${checkOut ? html`
+        <button class="check-out" ?disabled=${!!page.asOf} @click=${checkOut.act}>${checkOut.text}</button>` : nothing}
       <button class="options" aria-label=${say('mine.options')} title=${say('mine.options')} aria-expanded=${isOpen}
         ?disabled=${!!page.asOf} @click=${() => toggle(reservation)}>···</button>
       ${page.asOf || isLocated ? nothing : html`
         <button class="quiet locate detail" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`}
       ${waitsNote()}
       ${hasBegun ? html`<progress class="detail" value=${progress} aria-hidden="true"></progress>` : nothing}
-      ${isOpen ? html`<ul class="choices">${others.map(choice)}</ul>` : nothing}
+      ${isOpen ? html`<ul class="choices">${others.filter((each) => each !== checkOut).map(choice)}</ul>` : nothing}
       ${laterDates(later.filter((each) => groupOf(each)[0] === each), aboutDate)}
     </section>`;
 }

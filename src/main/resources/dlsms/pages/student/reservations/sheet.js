@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
 import { isReported, isRoom, nameOf, overlaps } from '../../standing.js';
-import { clock, deadline, ending, period, time } from '../../times.js';
+import { clock, deadline, ending, libraryNow, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, wait } from '../act.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
@@ -23,6 +23,8 @@ import { canHave, endAt, rulesThen } from './wish.js';
 const graceMinutes = 15;
 
 const bar = lazily(() => import('./day.js'));
+
+export const waiting = lazily(() => import('./waits.js'));
 
 export const waysOut = lazily(() => import('./ways-out.js'));
 
@@ -64,10 +66,19 @@ export function sheet(group, wish, area) {
       ${isLost ? waysOut()?.neighbour(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
       ${isFree ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
-    : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? html`
-        <button class="wide wait" @click=${() => wait(wish.from, wish.until, seat.id)}>
-          ${say('seats.wait-this', called(seat.id))}</button>` : nothing}
+    : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? waitFor(seat, wish) : nothing}
     </section>`;
+}
+
+/**
+ * Renders the button that joins a seat's waitlist, or the user's place on it.
+ * @param {Seat} seat @param {Wish} wish
+ */
+export function waitFor({ id }, { from, until }) {
+  const entry = page.waiting.find((each) => each.seat_id === id
+    && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, from, until));
+  return entry ? waiting()?.waits([entry]) : html`
+    <button class="wide wait" @click=${() => wait(from, until, id)}>${say('seats.wait-this', called(id))}</button>`;
 }
 
 /** Renders a warning if the seat has an open report. @param {Seat} seat @param {Date} from */
@@ -127,6 +138,9 @@ export const sittingSheet = () => html`
     <p>${say('rule.only-sitting-down')}</p><p class="small">${say('desk.select-own')}</p>
   </section>`;
 
+/** Renders the explanation that replaces the main button for a user who can't reserve. @param {string} why */
+export const barredSheet = (why) => html`<section class="sheet barred"><p>${why}</p></section>`;
+
 /** Renders a disabled sheet while offline, because seats that were free may have been taken since. */
 export const waitingSheet = () => html`
   <div class="sheet">
@@ -151,6 +165,18 @@ function changeButton(old, seat, from, until) {
 }
 
 /**
+ * Returns the user's reservation that the seat would replace. For a later start, that is only so if the rules allow no
+ * further seat.
+ * @param {Seat} seat @param {Date} from @param {Date} until
+ */
+export function replaced(seat, from, until) {
+  const rules = rulesThen();
+  const own = page.mine.filter((each) => overlaps(each, from, until) && (!asksForPeople(seat, rules) || each.party));
+  return !page.start || (page.user?.role === 'STUDENT' && own.length >= (rules.seats_at_a_time_max ?? Infinity))
+    ? own[0] : undefined;
+}
+
+/**
  * Renders the reserve button. If the user already has a seat at that time, the button moves that reservation here.
  * @param {Seat[]} seats
  * @param {Date} from
@@ -164,8 +190,13 @@ function reserveButton(seats, from, until, isOpen) {
   }
   const rules = rulesThen();
   const isShared = asksForPeople(seat, rules);
-  const other = page.mine.find((each) => overlaps(each, from, until) && (!isShared || each.party));
-  if (other && !page.start && seats.length === 1) {
+  const other = seats.length === 1 && weeksWanted() === 1 ? replaced(seat, from, until) : undefined;
+  if (other && page.start) {
+    return other.status === 'CONFIRMED' && time(other.start_time) > libraryNow()
+      ? changeButton(other, seat, from, until)
+      : html`<p>${say('desk.has-other', { ...called(other.seat_id), time: ending(time(other.end_time)) })}</p>`;
+  }
+  if (other) {
     return html`${approvalWarning(other)}
       <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move', called(seat.id))}</button>`;
   }

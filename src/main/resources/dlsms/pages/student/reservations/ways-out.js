@@ -2,15 +2,16 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { contextOf, isReported, isRoom, standing } from '../../standing.js';
-import { clock, date, ending, libraryNow, shortDay } from '../../times.js';
+import { clock, ending } from '../../times.js';
 import { count, say } from '../../words.js';
-import { reserve, wait } from '../act.js';
+import { moveTo, reserve, wait } from '../act.js';
 import { nearestTo, neighbours } from '../seats/choice.js';
 import { watchArea } from '../data.js';
 import { areaName, called, page, show } from '../page.js';
 import { asksForPeople } from './party.js';
-import { daysAfter, isSittingOnly } from './slots.js';
-import { canHave, endAt, possibleStarts, rulesThen, startAt } from './wish.js';
+import { replaced } from './sheet.js';
+import { isSittingOnly } from './slots.js';
+import { canHave, endAt, laterStart, rulesThen } from './wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -36,9 +37,13 @@ export function neighbour({ seat }, wish, area) {
   if (!next) {
     return nothing;
   }
-  const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', called(next.seat.id));
-  const take = () => (asksForPeople(next.seat, rulesThen()) || page.changing || page.together > 1 || page.weeks > 1
-    || isSittingOnly(rulesThen()) ? choose(next) : reserve(next.seat, wish.from, endAt(wish, next.now)));
+  const until = endAt(wish, next.now);
+  const old = page.changing ? undefined : replaced(next.seat, wish.from, until);
+  const text = say(old ? 'out.move' : neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest',
+    called(next.seat.id));
+  const needsSheet = old ? page.start || old.party : asksForPeople(next.seat, rulesThen()) || page.changing
+    || page.together > 1 || page.weeks > 1 || isSittingOnly(rulesThen());
+  const take = () => (needsSheet ? choose(next) : old ? moveTo(old, next.seat) : reserve(next.seat, wish.from, until));
   return html`<button class="main wide beside" @click=${take}>${text}</button>`;
 }
 
@@ -47,15 +52,8 @@ export function neighbour({ seat }, wish, area) {
  * @param {Date} from
  */
 function later(from) {
-  const start = [...possibleStarts().values()].flat().find((each) => each >= from);
-  if (!start) {
-    return nothing;
-  }
-  const today = date(libraryNow());
-  const day = date(start) === today ? say('when.today')
-    : date(start) === daysAfter(today, 1) ? say('when.tomorrow') : shortDay(start);
-  return html`<button class="main then" @click=${() => startAt(start)}>
-    ${say('out.from', { day, time: clock(start) })}</button>`;
+  const start = laterStart(from);
+  return start ? html`<button class="main then" @click=${start.act}>${start.text}</button>` : nothing;
 }
 
 /**

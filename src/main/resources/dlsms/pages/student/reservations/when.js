@@ -46,7 +46,7 @@ export function timeChoice(wish, chosen) {
       <div class="days-near">
         <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
           @click=${() => startAt(undefined)}>${say('when.now')}</button>
-        ${quick('today', today)}${quick('tomorrow', daysAfter(today, 1))}
+        ${quick('today', today)}${quick('tomorrow', daysAfter(today, 1))}${laterDays(date(wish.from), days)}
       </div>
       ${lists({ ...wish, until }, days)}
       ${wish.closing > wish.from ? daySlider(chosen?.seat, wish.from, until) : nothing}
@@ -54,6 +54,19 @@ export function timeChoice(wish, chosen) {
       ${quota ? html`<p class="small">${say('rule.day-minutes', { span: span(quota) })}</p>` : nothing}
       ${weeksChoice()}
     </div>`;
+}
+
+/** Renders the list of the days after tomorrow. @param {string} chosen @param {Days} days */
+function laterDays(chosen, days) {
+  const later = [...days.keys()].filter((day) => day > daysAfter(date(libraryNow()), 1));
+  const isChosen = later.includes(chosen);
+  return later.length ? html`
+    <select name="day" class="chip ${isChosen ? 'chosen' : ''}" aria-label=${say('when.day')}
+        @change=${(/** @type {Event} */ e) => startOn(value(e), days)}>
+      <option value="" disabled .selected=${!isChosen}>${say('when.later')}</option>
+      ${later.map((day) => html`
+        <option value=${day} .selected=${day === chosen}>${shortDay(moment(day, '12:00'))}</option>`)}
+    </select>` : nothing;
 }
 
 /** @param {Wish} wish @param {import('../../standing.js').Standing} [now] the state of the selected seat */
@@ -72,13 +85,12 @@ const option = (at, chosen) =>
   html`<option value=${at.getTime()} .selected=${at.getTime() === chosen?.getTime()}>${clock(at)}</option>`;
 
 /**
- * Renders drop-down lists for the day, start and end, as an alternative to dragging.
+ * Renders drop-down lists for the start and end, as an alternative to dragging.
  * @param {Wish} wish
  * @param {Days} days
  */
 function lists(wish, days) {
   const [today, chosen] = [date(libraryNow()), date(wish.from)];
-  const all = [...new Set([...(canStartNow() ? [today] : []), ...days.keys()])];
   const starts = new Set([...(days.get(chosen) ?? []), page.start ?? []].flat().map(Number)); // may be off-step
   const chooseStart = (/** @type {Event} */ e) => startAt(value(e) ? new Date(Number(value(e))) : undefined);
   const chooseEnd = (/** @type {Event} */ e) => {
@@ -87,11 +99,6 @@ function lists(wish, days) {
   };
   return html`
     <div class="lists">
-      <label>${say('when.day')}
-        <select name="day" @change=${(/** @type {Event} */ e) => startOn(value(e), days)}>
-          ${all.map((day) => html`
-            <option value=${day} .selected=${day === chosen}>${shortDay(moment(day, '12:00'))}</option>`)}
-        </select></label>
       <label>${say('when.start')}
         <select name="start" @change=${chooseStart}>
           ${chosen === today && canStartNow() ? html`

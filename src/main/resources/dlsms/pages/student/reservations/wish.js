@@ -1,7 +1,7 @@
 /** Computes the user's requested period and the available durations. */
 
 import { closes } from '../../standing.js';
-import { date, ending, libraryNow, moment, span, time } from '../../times.js';
+import { clock, date, ending, libraryNow, moment, shortDay, span, time } from '../../times.js';
 import { say } from '../../words.js';
 import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { daysAfter, isSittingOnly, possibleEnds } from './slots.js';
@@ -129,6 +129,21 @@ export function possibleStarts() {
   const rules = (/** @type {string} */ day) =>
     (openDraw(day) ? { ...rulesOn(day), ahead_days_max: undefined } : rulesOn(day));
   return starts(page.open ?? [], rules, libraryNow());
+}
+
+/**
+ * Returns the action that selects the first allowed start at or after `from`, if there is one.
+ * @param {Date} from
+ */
+export function laterStart(from) {
+  const start = [...possibleStarts().values()].flat().find((each) => each >= from);
+  if (!start) {
+    return undefined;
+  }
+  const today = date(libraryNow());
+  const day = date(start) === today ? say('when.today')
+    : date(start) === daysAfter(today, 1) ? say('when.tomorrow') : shortDay(start);
+  return { text: say('out.from', { day, time: clock(start) }), act: () => startAt(start) };
 }
 
 /** Whether the rules allow a stay that starts now. */

@@ -5,15 +5,16 @@ import { overlaps } from '../../standing.js';
 import { period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { called, drawEntryOn, go, lazily, openingDay, page, show } from '../page.js';
+import { refusalBesideButton } from '../refusal.js';
 import { card, closeOptions, isDue } from '../reservations/card.js';
 import { seatsWanted } from '../reservations/several.js';
+import { waiting } from '../reservations/sheet.js';
 import { isPlanningAhead } from '../reservations/wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 const picker = lazily(() => import('../reservations/when.js'));
-const waiting = lazily(() => import('../reservations/waits.js'));
 const entries = lazily(() => import('../daily-draw/entries.js'), false);
 
 /** Returns the module for the user's entries in the daily draw, if they have any. */
@@ -48,6 +49,7 @@ export function dock(wish, area, reserving) {
       ${page.outcome?.isTrue() && !chosen ? html`<p class="outcome">${page.outcome.text}</p>` : nothing}
       ${own ?? reserving}
       ${held ? card(held) : nothing}
+      ${refusalBesideButton()}
     </div>`;
 }
 

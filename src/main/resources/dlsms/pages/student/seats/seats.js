@@ -5,6 +5,7 @@ import { arrange, room } from '../../room.js';
 import { isReported, isRoom, nameOf, opensNext, overlaps, standing } from '../../standing.js';
 import { clock, day } from '../../times.js';
 import { count, say } from '../../words.js';
+import { whyBarred } from '../account/barred.js';
 import { asOf } from '../reservations/card.js';
 import { best, favourites, nearestTo, together } from './choice.js';
 import { dock, drawEntries } from './dock.js';
@@ -14,7 +15,7 @@ import { drawEntryOn, lazily, openingDay, page, show } from '../page.js';
 import { sizeWanted } from './rooms.js';
 import { asksForPeople } from '../reservations/party.js';
 import { seatsWanted, weeksWanted } from '../reservations/several.js';
-import { anySheet, sheet, sittingSheet, waitingSheet, waysOut } from '../reservations/sheet.js';
+import { anySheet, barredSheet, sheet, sittingSheet, waitingSheet, waysOut } from '../reservations/sheet.js';
 import { isSittingOnly } from '../reservations/slots.js';
 import { drawThen, fitStart, rulesThen, wanted } from '../reservations/wish.js';
 
@@ -166,12 +167,13 @@ function seatsPage(wish, seats, isOld) {
   const any = isSitting ? [] : anySeats(wish, seats, found ?? []);
   const group = any.length ? [] : found ?? [];
   leading = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  const alternatives = isOld || group.length ? nothing : isSitting ? sittingSheet()
+  const barred = hasOne(wish) || page.changing ? undefined : whyBarred(rulesThen());
+  const alternatives = isOld || barred || group.length ? nothing : isSitting ? sittingSheet()
     : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
     : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats, !any.length) : nothing;
   const isList = page.isList[kindOf(seats)];
   // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
-  lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet()
+  lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet() : barred ? barredSheet(barred)
     : any.length ? anySheet(any, wish, free) : group.length ? sheet(group, wish, seats) : nothing;
   return html`
     <main class=${isOld ? 'find old' : 'find'}>

@@ -1,0 +1,36 @@
+/** Says why the user can't reserve, where the page knows it without asking. */
+
+import { clock, day, libraryNow, time } from '../../times.js';
+import { plain, say } from '../../words.js';
+import { page } from '../page.js';
+import { items } from '../reservations/slots.js';
+
+/**
+ * Returns a sentence for a block and for each current suspension.
+ * @param {(place: {branch?: string, area?: string}) => boolean} isOfInterest selects the local suspensions
+ */
+export function suspensions(isOfInterest = () => true) {
+  const { blocked, paused_until_time: until, local_suspensions: local = [] } = page.user ?? {};
+  const end = time(until);
+  return [
+    ...(blocked ? [say('me.blocked')] : []),
+    ...(until && end > libraryNow() ? [say('me.paused', { day: day(end), time: clock(end) })] : []),
+    ...local.filter((each) => time(each.end_time) > libraryNow() && isOfInterest(each))
+      .map((each) => say('me.paused-here', { place: each.area || (each.branch ?? ''), day: day(time(each.end_time)) })),
+  ];
+}
+
+/**
+ * Returns why a student can't reserve in the area on the page, or undefined. Staff may be exempt.
+ * @param {import('../page.js').BookingRules} rules
+ */
+export function whyBarred({ groups_only: only, groups_excluded: excluded }) {
+  if (page.user?.role !== 'STUDENT') {
+    return undefined;
+  }
+  const { group = '' } = page.user;
+  const lists = (/** @type {string | undefined} */ groups) => items(groups).map(plain).includes(plain(group));
+  return suspensions(({ branch, area }) => branch === page.branch && (!area || area === page.area))[0]
+    ?? (only && !lists(only) ? say('rule.groups-only', { groups: only })
+      : lists(excluded) ? say('rule.group-excluded', { group }) : undefined);
+}

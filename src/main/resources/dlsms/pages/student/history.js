@@ -1,0 +1,45 @@
+/** Makes the browser's Back button close a sheet, and keeps the chosen time across a reload. */
+
+import { page } from './page.js';
+import { isPlanningAhead } from './reservations/wish.js';
+import { closeSheet } from './seats/dock.js';
+
+const timeKey = 'dlsms.chosen-time';
+
+/** Whether the current history entry was added for a sheet. It remains after the sheet is closed by other means. */
+let isAtSheet = Boolean(history.state?.isSheet);
+
+const isSheetOpen = () => Boolean(page.user && page.tab === 'seats' && !page.desk && (page.isAsking || page.chosen));
+
+/** Records the open sheet and the chosen time. Call it after each render. */
+export function recordView() {
+  if (isSheetOpen() && !history.state?.isSheet) {
+    history.pushState({ isSheet: true }, '');
+  }
+  isAtSheet = Boolean(history.state?.isSheet);
+  if (isPlanningAhead() && !page.changing) {
+    sessionStorage.setItem(timeKey, JSON.stringify({ start: page.start, minutes: page.minutes }));
+  } else {
+    sessionStorage.removeItem(timeKey);
+  }
+}
+
+/** Handles a step back from a sheet's history entry. Returns false for other steps. */
+export function leaveSheet() {
+  const isLeft = isAtSheet && !history.state?.isSheet && location.pathname + location.hash === '/';
+  isAtSheet = Boolean(history.state?.isSheet);
+  if (isLeft && isSheetOpen()) {
+    closeSheet();
+  } else if (isLeft) {
+    history.back();
+  }
+  return isLeft;
+}
+
+export function restoreTime() {
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  const chosen = navigation?.type !== 'navigate' && JSON.parse(sessionStorage.getItem(timeKey) ?? 'null');
+  if (chosen) {
+    Object.assign(page, { start: new Date(chosen.start), minutes: chosen.minutes });
+  }
+}

@@ -1,0 +1,187 @@
+package dlsms.pages;
+
+import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the student pages offer only what works, and claim nothing that the server hasn't said. */
+@NeedsBrowser
+@PageFixture(height = 844)
+class TruePagesTest {
+
+    /** Holds back or fails the reads that {@link #setReads} selects, also after a reload. */
+    private static final String NETWORK = """
+            {
+              const send = window.fetch;
+              window.fetch = async (path, how) => {
+                const isRead = how.method !== 'POST' && new RegExp(localStorage.paths).test(path);
+                while (isRead && localStorage.reads === 'held') {
+                  window.isHeld = true;
+                  await new Promise(resolve => setTimeout(resolve, 20));
+                }
+                if (isRead && localStorage.reads === 'failing') {
+                  throw new TypeError();
+                }
+                return send(path, { ...how, signal: null });
+              };
+            }
+            """;
+
+    private static final String CLAIMS =
+            "(?is).*\\b(no reservations|no seats|no other|not found|none|nothing|no one)\\b.*";
+
+    private StudentAtPage alice;
+    private Browser browser;
+
+    @BeforeEach
+    void start() {
+        long fromNoon = alice.node.one.clock.now().getEpochSecond() / 3_600 % 24 - 12;
+        alice.staff("/v1/openingHours:set", "{\"time_zone\":\"Etc/GMT%+d\"}".formatted(fromNoon));
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", NETWORK));
+    }
+
+    @Test
+    void slowFirstReadDoesNotSendTheStudentBackToTheForm() {
+        alice.open("/");
+        browser.fill("input[name=student_id]", "S2021001");
+        browser.fill("input[name=password]", "password123");
+        setReads("failing", "overview");
+
+        browser.press("button.main");
+
+        browser.await("[role=status]", "taking longer than usual");
+        setReads("working", "");
+        browser.find(".any .main");
+    }
+
+    @Test
+    void pagesClaimNothingWhileReadsAreHeldOrFail() {
+        alice.signIn("/");
+        for (String address : List.of("/s/" + FIRST_SEAT, "/#loans", "/s/" + FIRST_SEAT, "/#mine")) {
+            setReads("held", "/v1/(seats|allocations|users/me/(loans|reservations))");
+            alice.open(address);
+            browser.awaitThat("return window.isHeld === true");
+            boolean isMine = address.equals("/#mine"); // the overview has answered for it
+            assertThat(browser.text().replace(isMine ? "You have no reservations." : "", ""))
+                    .doesNotMatch(CLAIMS);
+            setReads("failing", "/v1/(seats|allocations|users/me/(loans|reservations))");
+            if (!isMine) {
+                browser.await("main button", "Try again");
+                assertThat(browser.text()).doesNotMatch(CLAIMS);
+            }
+        }
+        setReads("failing", "/v1/");
+        browser.ask("localStorage.removeItem('dlsms.kept')");
+        alice.open("/");
+        browser.await("[role=status]", "taking longer than usual");
+        assertThat(browser.text()).doesNotMatch(CLAIMS);
+    }
+
+    @Test
+    void studentWithASeatMovesWaitsAndChecksOutFromTheBar() {
+        alice.staff("/v1/bookingRules:set", "{\"seats_at_a_time_max\":1,\"away_minutes\":30}");
+        alice.othersTake(FIRST_SEAT + 3, Duration.ofHours(4));
+        alice.signIn("/");
+        browser.press(".any .main");
+        browser.pressText("Check in");
+        browser.await(".dock .next", "30 min break");
+        alice.check("checked-in-bar");
+
+        browser.press("[data-seat='%d'] button".formatted(FIRST_SEAT + 3));
+        browser.press(".sheet .wait");
+        browser.await(".outcome", "You are on the waitlist");
+        browser.press("[data-seat='%d'] button".formatted(FIRST_SEAT + 3));
+        browser.await(".sheet .waits", "You are number 1");
+        browser.await(".beside", "Move to");
+        alice.check("waiting-beside");
+        String seat = browser.texts(".beside").getFirst().replaceAll("\\D", "");
+        browser.press(".beside");
+        browser.await(".mine", "Seat " + seat);
+        assertThat(alice.reservations()).hasSize(1);
+
+        browser.press(".dock .check-out");
+        browser.await(".undo", "released");
+        assertThat(alice.reservations()).isEmpty();
+    }
+
+    @Test
+    void refusalAppearsBesideTheButtonAndOffersWhatIsLeft() {
+        alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":180}");
+        Instant tomorrow = alice.node.one.clock.now().plus(Duration.ofDays(1));
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
+        alice.staff(
+                "/v1/reservations", body.formatted(WebNode.ALICE, FIRST_SEAT, tomorrow, tomorrow.plusSeconds(7_200)));
+        alice.signIn("/");
+        browser.press(".when");
+        browser.press(".asks .tomorrow");
+        alice.check("when");
+        browser.press(".asks .finish");
+
+        browser.press(".any .main");
+
+        browser.await(".dock .notice", "You can reserve up to 3 hours a day");
+        browser.await(".dock .notice button", " instead");
+        alice.check("refusal-beside-button");
+        browser.press(".notice button");
+        browser.find(".mine");
+        assertThat(alice.reservations())
+                .extracting(each -> Duration.between(
+                        Instant.parse(each.get("start_time").getAsString()),
+                        Instant.parse(each.get("end_time").getAsString())))
+                .containsExactly(Duration.ofHours(1), Duration.ofHours(2));
+    }
+
+    @Test
+    void backClosesASheetAndAReloadKeepsTheDay() {
+        alice.signIn("/");
+        browser.press(".when");
+        browser.press("[name=day] option:nth-child(3)");
+        browser.find("[name=day].chosen");
+        String chosen = browser.texts(".when").getFirst();
+
+        browser.back();
+
+        browser.awaitNo(".asks");
+        browser.ask("window.isOld = true; location.reload()");
+        browser.awaitThat("return !window.isOld");
+        browser.await(".when", chosen);
+        assertThat(browser.texts(".to-scan"))
+                .hasSize(Boolean.TRUE.equals(browser.ask("return 'BarcodeDetector' in window")) ? 1 : 0);
+    }
+
+    @Test
+    void studentOfAnotherGroupGetsTheReasonInsteadOfAButton() {
+        alice.staff("/v1/bookingRules:set", "{\"groups_only\":\"doctoral\"}");
+
+        alice.signIn("/");
+
+        browser.await(".barred", "Only these groups can reserve here: doctoral.");
+        assertThat(browser.texts(".dock .main")).isEmpty();
+    }
+
+    @Test
+    void deskFindsAReservationByItsNumber() throws Exception {
+        alice.othersTake(FIRST_SEAT, alice.node.one.clock.now().plus(Duration.ofDays(2)), Duration.ofHours(1));
+        browser.resize(1280, 820);
+        Librarian.signIn(alice.node, browser);
+
+        browser.fill("#find", "1");
+        browser.enter();
+
+        browser.await("dialog, #found", "Bob Smith");
+    }
+
+    private void setReads(String state, String paths) {
+        browser.ask("Object.assign(localStorage, { reads: arguments[0], paths: arguments[1] })", state, paths);
+    }
+}
