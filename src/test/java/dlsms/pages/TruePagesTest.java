@@ -102,10 +102,10 @@ class TruePagesTest {
         browser.await(".outcome", "You are on the waitlist");
         browser.press("[data-seat='%d'] button".formatted(FIRST_SEAT + 3));
         browser.await(".sheet .waits", "You are number 1");
-        browser.await(".beside", "Move to");
+        browser.await(".sheet .move", "Move to");
         alice.check("waiting-beside");
-        String seat = browser.texts(".beside").getFirst().replaceAll("\\D", "");
-        browser.press(".beside");
+        String seat = browser.texts(".sheet .move").getFirst().replaceAll("\\D", "");
+        browser.press(".sheet .move");
         browser.await(".mine", "Seat " + seat);
         assertThat(alice.reservations()).hasSize(1);
 
@@ -115,12 +115,33 @@ class TruePagesTest {
     }
 
     @Test
+    void laterReservationShortensAWalkInAndKeepsItsTimesWhenItMoves() {
+        alice.staff("/v1/bookingRules:set", "{\"seats_at_a_time_max\":1}");
+        Instant start = alice.node.one.clock.now().plus(Duration.ofMinutes(90));
+        reserveForAlice(start, Duration.ofHours(8));
+        alice.signIn("/s/" + (FIRST_SEAT + 1));
+
+        browser.await(".desk .main", "Sit here until");
+        browser.awaitNo(".desk .lengths [aria-pressed=true]"); // the rules have arrived, and cut the usual two hours
+        browser.press(".desk .main");
+
+        browser.await(".desk .mine", "Checked in");
+        assertThat(alice.reservations()).hasSize(2);
+        browser.press(".to-seats");
+        browser.press(".when");
+        browser.press(".asks .today");
+        browser.press("[name=start] option:nth-child(14)");
+        browser.press("[data-seat='%d'] button".formatted(FIRST_SEAT + 2));
+        browser.await(".has-other", "You have reserved " + FIRST_SEAT);
+        browser.press(".sheet .move");
+        browser.find(".undo");
+        assertThat(lengths().getLast()).isEqualTo(Duration.ofHours(8));
+    }
+
+    @Test
     void refusalAppearsBesideTheButtonAndOffersWhatIsLeft() {
         alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":180}");
-        Instant tomorrow = alice.node.one.clock.now().plus(Duration.ofDays(1));
-        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
-        alice.staff(
-                "/v1/reservations", body.formatted(WebNode.ALICE, FIRST_SEAT, tomorrow, tomorrow.plusSeconds(7_200)));
+        reserveForAlice(alice.node.one.clock.now().plus(Duration.ofDays(1)), Duration.ofHours(2));
         alice.signIn("/");
         browser.press(".when");
         browser.press(".asks .tomorrow");
@@ -134,11 +155,7 @@ class TruePagesTest {
         alice.check("refusal-beside-button");
         browser.press(".notice button");
         browser.find(".mine");
-        assertThat(alice.reservations())
-                .extracting(each -> Duration.between(
-                        Instant.parse(each.get("start_time").getAsString()),
-                        Instant.parse(each.get("end_time").getAsString())))
-                .containsExactly(Duration.ofHours(1), Duration.ofHours(2));
+        assertThat(lengths()).containsExactly(Duration.ofHours(1), Duration.ofHours(2));
     }
 
     @Test
@@ -178,10 +195,24 @@ class TruePagesTest {
         browser.fill("#find", "1");
         browser.enter();
 
-        browser.await("dialog, #found", "Bob Smith");
+        browser.await("dialog", "Bob Smith");
+        browser.await("dialog", "Reservation 1");
     }
 
     private void setReads(String state, String paths) {
         browser.ask("Object.assign(localStorage, { reads: arguments[0], paths: arguments[1] })", state, paths);
+    }
+
+    private void reserveForAlice(Instant start, Duration length) {
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
+        alice.staff("/v1/reservations", body.formatted(WebNode.ALICE, FIRST_SEAT, start, start.plus(length)));
+    }
+
+    private List<Duration> lengths() {
+        return alice.reservations().stream()
+                .map(each -> Duration.between(
+                        Instant.parse(each.get("start_time").getAsString()),
+                        Instant.parse(each.get("end_time").getAsString())))
+                .toList();
     }
 }

@@ -9,6 +9,7 @@ import {
   afterAction, allCalled, areaName, attempt, called, go, isPending, page, rememberSeat, seatName,
 } from './page.js';
 import { withProof } from './presence/proof.js';
+import { currentSelection } from './refusal.js';
 import { offerInstead } from './reservations/instead.js';
 import { fromNow } from './reservations/wish.js';
 
@@ -110,22 +111,25 @@ async function makeSeveral(all, people) {
 }
 
 /**
- * Looks for a time that would work, once the refusal is shown.
- * @type {(...given: Parameters<typeof offerInstead>) => void}
+ * Runs an action that reserves, and lets it suggest another time after a refusal.
+ * @param {(suggest: (refusal: Problem, wanted: Wanted, retry: (end: Date) => void) => void) => Promise<string>} work
  */
-function suggest(...given) {
-  afterAction(() => offerInstead(...given).catch(() => {})); // the refusal is enough
+function reserving(work) {
+  const selection = currentSelection();
+  return act(() => work((refusal, wanted, retry) => {
+    afterAction(() => offerInstead(refusal, { wanted, selection }, retry).catch(() => {})); // the refusal is enough
+  }), true);
 }
 
 /** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
-export const reserveAll = (all, people) => act(() => create(all, people).then(showReserved).catch((error) => {
+export const reserveAll = (all, people) => reserving((suggest) => create(all, people).then(showReserved, (error) => {
   if (all.length === 1 && ['SEAT_TAKEN', 'OFFERED'].includes(error.reason)) {
     page.chosen = all[0].seat_id; // the sheet then offers the nearest free seat
-  } else if (all.length === 1) {
-    suggest(error, { ...all[0], ...people }, (end) => reserveAll([{ ...all[0], end_time: end }], people));
+  } else if (all.length === 1 && !people) { // an offer would ignore later changes in the form for guests
+    suggest(error, all[0], (end) => reserveAll([{ ...all[0], end_time: end }]));
   }
   throw error;
-}), true);
+}));
 
 /**
  * Lets the server choose the seats, or joins the waitlist if nothing fits.
@@ -133,7 +137,7 @@ export const reserveAll = (all, people) => act(() => create(all, people).then(sh
  * @param {Wanted[]} instead the seats to reserve while an upgrade is in progress
  * @returns {Promise<void>}
  */
-export const reserveAny = (wish, instead) => act(async () => {
+export const reserveAny = (wish, instead) => reserving(async (suggest) => {
   const { area } = page;
   // The wish itself also changes with the clock and with the free seats.
   const intent = JSON.stringify([page.branch, area, page.start, page.minutes, wish.together, [...page.features]]);
@@ -159,7 +163,7 @@ export const reserveAny = (wish, instead) => act(async () => {
     return `${text} ${said}`;
   }
   return said;
-}, true);
+});
 
 /** @param {{id?: number}} seat @param {Date} from @param {Date} until @param {People} [people] */
 export const reserve = (seat, from, until, people) =>

@@ -18,7 +18,8 @@ export function recordView() {
   }
   isAtSheet = Boolean(history.state?.isSheet);
   if (isPlanningAhead() && !page.changing) {
-    sessionStorage.setItem(timeKey, JSON.stringify({ start: page.start, minutes: page.minutes }));
+    const { start, minutes, weeks, together } = page;
+    sessionStorage.setItem(timeKey, JSON.stringify({ start, minutes, weeks, together }));
   } else {
     sessionStorage.removeItem(timeKey);
   }
@@ -30,6 +31,7 @@ export function leaveSheet() {
   isAtSheet = Boolean(history.state?.isSheet);
   if (isLeft && isSheetOpen()) {
     closeSheet();
+    page.chosen = undefined; // browsers skip an entry that is added without a tap, so both sheets close at once
   } else if (isLeft) {
     history.back();
   }
@@ -40,6 +42,6 @@ export function restoreTime() {
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
   const chosen = navigation?.type !== 'navigate' && JSON.parse(sessionStorage.getItem(timeKey) ?? 'null');
   if (chosen) {
-    Object.assign(page, { start: new Date(chosen.start), minutes: chosen.minutes });
+    Object.assign(page, chosen, { start: new Date(chosen.start) });
   }
 }

@@ -14,9 +14,13 @@ const refusal = () => (page.notice ? html`
     ${page.wayOut ? html`<button class="main wide" @click=${page.wayOut.act}>${page.wayOut.text}</button>` : nothing}
   </div>` : nothing);
 
-/** Renders the refusal until the user selects another seat or time. */
+/** Returns a text that changes with the seat, time and filters that the user has selected. */
+export const currentSelection = () =>
+  [page.area, page.chosen, page.start, page.minutes, page.together, page.weeks, ...page.features].join();
+
+/** Renders the refusal, and discards it once the selection has changed. */
 export function refusalBesideButton() {
-  const selection = [page.area, page.chosen, page.start, page.minutes, page.together, page.weeks].join();
+  const selection = currentSelection();
   if (refused.text === page.notice && refused.selection !== selection) {
     Object.assign(page, { notice: '', wayOut: undefined });
   }

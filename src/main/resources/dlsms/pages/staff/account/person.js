@@ -25,8 +25,8 @@ const programsMax = 1_000;
 const post = (user, /** @type {string} */ what, body = {}) =>
   ask(`/v1/users/${user.id}:${what}`, { verb: 'POST', body });
 
-/** @param {User} user */
-export function openPerson(user) {
+/** @param {User} user @param {string} [foundBy] names the match, if it was neither the card nor the name */
+export function openPerson(user, foundBy) {
   /** @type {Reservation[] | undefined} */
   let reservations;
   /** @type {import('../loans/person-loans.js').Lent | undefined} */
@@ -37,6 +37,7 @@ export function openPerson(user) {
   open(() => form(user.name ?? '', html`
     <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${user.group
       ? ` · ${user.group}` : ''}</p>
+    ${foundBy ? html`<p><b>${foundBy}</b></p>` : nothing}
     ${standingOf(user)}
     ${user.email_bounce_time ? bounced(user, isAdministrator) : nothing}
     <h3>${say('staff.seats-of')}</h3>

@@ -2,6 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { libraryNow, time } from '../../times.js';
 import { count, plain, say } from '../../words.js';
 import { bookFor } from './booking.js';
 import { areaName, attempt, desk, look, may, sayOfSeat, seatName, seats, show } from '../desk.js';
@@ -15,13 +16,16 @@ import { openPerson } from '../account/person.js';
 const debounceMillis = 120;
 const seatsMax = 6;
 
+/** How long after its end a reservation is found. An offline phone doesn't know that it was released or moved. */
+const shownMillisMax = 12 * 3_600_000;
+
 const state = {
   text: '',
   /** @type {User[]} */
   people: [],
   /** @type {Seat[]} */
   seats: [],
-  /** @type {User | undefined} the user whose open reservation has the typed number */
+  /** @type {User | undefined} the user whose reservation has the typed number */
   holder: undefined,
   at: -1,
   /** The query that produced the current results. */
@@ -57,6 +61,9 @@ function clear() {
   show();
 }
 
+/** @param {User} user @param {string} name @returns {Found} */
+const byNumber = (user, name) => ({ key: 'r', name, more: user.name, go: () => { clear(); openPerson(user, name); } });
+
 /** @returns {Found[]} */
 const found = () => [
   ...state.people.map((each) => ({
@@ -65,16 +72,14 @@ const found = () => [
   ...state.seats.map((each) => ({
     key: `s${each.id}`, name: sayOfSeat('staff.seat-named', each.id), more: areaName(each.area),
     go: () => { clear(); bookFor({ seat: each.id }); } })),
-  ...[state.holder ?? []].flat().map((each) => ({
-    key: 'r', name: say('staff.reservation-number', { number: state.searched }), more: each.name ?? '',
-    go: () => { clear(); openPerson(each); } })),
+  ...(state.holder ? [byNumber(state.holder, say('staff.reservation-number', { number: state.searched }))] : []),
 ];
 
 /** Finds the user by the reservation number that an offline phone shows. @param {string} text */
 async function holderOf(text) {
-  const reservation = /^\d{1,9}$/.test(text) && await ask(`/v1/reservations/${text}`)
+  const reservation = /^[1-9]\d{0,8}$/.test(text) && await ask(`/v1/reservations/${text}`)
     .catch((error) => ([400, 403, 404].includes(error.status) ? undefined : Promise.reject(error)));
-  return ['CONFIRMED', 'CHECKED_IN'].includes(reservation?.status)
+  return reservation && time(reservation.end_time).getTime() > libraryNow().getTime() - shownMillisMax
     ? (await findPeople(reservation.student_id)).find(({ id }) => id === reservation.user_id) : undefined;
 }
 

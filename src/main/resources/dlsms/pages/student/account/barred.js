@@ -21,16 +21,26 @@ export function suspensions(isOfInterest = () => true) {
 }
 
 /**
- * Returns why a student can't reserve in the area on the page, or undefined. Staff may be exempt.
+ * Returns why a student can never reserve under these rules, or undefined. Staff may be exempt.
  * @param {import('../page.js').BookingRules} rules
  */
-export function whyBarred({ groups_only: only, groups_excluded: excluded }) {
-  if (page.user?.role !== 'STUDENT') {
-    return undefined;
-  }
-  const { group = '' } = page.user;
+export function whyExcluded({ groups_only: only, groups_excluded: excluded }) {
+  const { role, blocked, group = '' } = page.user ?? {};
   const lists = (/** @type {string | undefined} */ groups) => items(groups).map(plain).includes(plain(group));
-  return suspensions(({ branch, area }) => branch === page.branch && (!area || area === page.area))[0]
-    ?? (only && !lists(only) ? say('rule.groups-only', { groups: only })
-      : lists(excluded) ? say('rule.group-excluded', { group }) : undefined);
+  return role !== 'STUDENT' ? undefined : blocked ? say('me.blocked')
+    : only && !lists(only) ? say('rule.groups-only', { groups: only })
+      : lists(excluded) ? say('rule.group-excluded', { group }) : undefined;
+}
+
+/**
+ * Returns why a student can't make another reservation in the area on the page now, or undefined.
+ * @param {import('../page.js').BookingRules} rules
+ */
+export function whyBarred(rules) {
+  const isHere = (/** @type {{branch?: string, area?: string}} */ { branch, area }) =>
+    branch === page.branch && (!area || area === page.area);
+  const most = rules.open_reservations_max;
+  const isFull = most && page.mine.filter((each) => isHere(each) && time(each.end_time) > libraryNow()).length >= most;
+  return page.user?.role !== 'STUDENT' ? undefined : whyExcluded(rules) ?? suspensions(isHere)[0]
+    ?? (isFull ? say('TOO_MANY_OPEN', { open_reservations_max: most }) : undefined);
 }

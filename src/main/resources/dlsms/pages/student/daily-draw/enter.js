@@ -10,6 +10,7 @@ import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../reservations/slots.js';
 import { rulesThen } from '../reservations/wish.js';
+import { whyExcluded } from '../account/barred.js';
 import { refusalBesideButton } from '../refusal.js';
 import { timePicker } from '../seats/dock.js';
 import { cardFor } from './entries.js';
@@ -104,7 +105,8 @@ export function drawPage(wish, area, drawTime) {
       </div>
       <div class="dock">${timePicker(wish)}<div class="sheet">
         ${approvalHint(rules)}
-        ${isShared ? peopleForm({ seat: undefined, rules, known }, button, send)
+        ${whyExcluded(rules) ? html`<p class="barred">${whyExcluded(rules)}</p>`
+    : isShared ? peopleForm({ seat: undefined, rules, known }, button, send)
     : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`}
         <p class="small entries">${page.asOf ? say('offline.waits')
     : draw ? count('daily.entries', draw.entries, { seats: draw.seats }) : nothing}</p>

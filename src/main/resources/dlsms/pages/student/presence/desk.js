@@ -6,17 +6,17 @@ import { widthOf, words } from '../../room.js';
 import { isReported, isRoom, nameOf, overlaps, standing } from '../../standing.js';
 import { ending, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
-import { moveTo, reserve, sitDown } from '../act.js';
+import { reserve, sitDown } from '../act.js';
 import { whyBarred } from '../account/barred.js';
 import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
 import { invitations } from '../reservations/invitations.js';
-import { approvalWarning } from '../reservations/party.js';
+import { besideOwn, canMove, moveOffer } from '../reservations/own-seat.js';
 import { nearestTo } from '../seats/choice.js';
 import { rulesAt, watch } from '../data.js';
 import { reportButton } from './empty.js';
 import { areaName, attempt, called, go, learnSeat, page, whereIs } from '../page.js';
 import { ticket } from './proof.js';
-import { replaced, reportNote, waitFor } from '../reservations/sheet.js';
+import { reportNote, waitFor } from '../reservations/sheet.js';
 import { isSittingOnly } from '../reservations/slots.js';
 import { lengthChips } from '../reservations/when.js';
 import { canHave, endAt, wanted } from '../reservations/wish.js';
@@ -87,15 +87,14 @@ export function deskPage() {
 /** @param {Seat} seat @param {Wish} wish */
 function offer(seat, wish) {
   const now = standing(seat, wish, page.mine);
-  const barred = page.mine.some((each) => overlaps(each, wish.from, wish.until)) ? undefined : whyBarred(rulesAt(seat));
+  const barred = besideOwn(seat, wish.from, wish.until).old ? undefined : whyBarred(rulesAt(seat));
   if (barred) {
     return html`<p class="state">${words(now)}</p><p class="barred">${barred}</p>`;
   }
   if (!canHave({ now }, wish)) {
     return taken(seat, now, wish);
   }
-  const end = endAt(wish, now);
-  const other = page.mine.find((each) => overlaps(each, wish.from, end));
+  const { until: end, old: other } = besideOwn(seat, wish.from, endAt(wish, now));
   const sitting = desk.actions.find((each) => each.kind === 'SIT_DOWN');
   if (!other && sitting?.reason === 'RESERVATION_NEEDED') {
     return reserveFirst(seat, now, whyNot(sitting));
@@ -106,11 +105,7 @@ function offer(seat, wish) {
   return html`
     <p class="state free">${words(now)}</p>
     ${reportNote(seat, wish.from)}
-    ${other ? html`
-      <p>${say('desk.has-other', { ...called(other.seat_id), time: ending(new Date(other.end_time ?? 0)) })}</p>
-      ${approvalWarning(other)}
-      <button class="main wide" @click=${() => moveTo(other, seat)}>
-        ${say('seats.move', called(seat.id))}</button>` : html`
+    ${other ? moveOffer(other, seat) : html`
       ${lengthChips(wish, now)}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: ending(end) })}</button>
       <p class="small">${why ?? say('desk.at-once')}</p>`}`;
@@ -140,9 +135,11 @@ function reserveFirst(seat, now, why) {
  * @param {Wish} wish
  */
 function taken(seat, now, wish) {
+  const { old } = besideOwn(seat, wish.from, wish.until);
   const free = [...(page.live?.seats.values() ?? [])]
     .map((each) => ({ seat: each, now: standing(each, wish, page.mine), fits: true }))
-    .filter((each) => each.now.kind === 'free' && !isReported(each.seat, wish.from));
+    .filter((each) => each.now.kind === 'free' && !isReported(each.seat, wish.from)
+      && (!old || canMove(old, each.seat)));
   const next = nearestTo(seat, free);
   const area = areaName(next?.seat.area);
   return html`
@@ -158,13 +155,12 @@ function taken(seat, now, wish) {
 
 /**
  * Renders the button that reserves a seat, or moves the user to it.
- * @param {Seat} seat @param {Date} from @param {Date} until
+ * @param {Seat} seat @param {Date} from @param {Date} wanted the end
  */
-function takeNext(seat, from, until) {
-  const old = replaced(seat, from, until);
+function takeNext(seat, from, wanted) {
+  const { until, old } = besideOwn(seat, from, wanted);
   if (old) {
-    return html`${approvalWarning(old)}
-      <button class="main wide" @click=${() => moveTo(old, seat)}>${say('out.move', called(seat.id))}</button>`;
+    return moveOffer(old, seat, say('out.move', called(seat.id)));
   }
   return isSittingOnly(rulesAt(seat)) ? html`<p class="small">${say('rule.only-sitting-down')}</p>` : html`
     <button class="main wide" @click=${() => reserve(seat, from, until)}>

@@ -1,4 +1,4 @@
-/** A reservation's card. The most likely action is a large button, and the other actions are under "Options". */
+/** A reservation's card. The most likely action and checking out are buttons, and the rest is under "Options". */
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
@@ -18,7 +18,7 @@ import { minutesMore } from './slots.js';
  * @typedef {object} Choice
  * @property {string} text
  * @property {string} [why] the reason, if the action is not allowed
- * @property {boolean} [isLast] whether the button is shown without emphasis
+ * @property {boolean} [isPlain] whether the button is shown without emphasis
  * @property {boolean} [isCheckOut] checking out frees the seat for others, so it is never hidden under "Options"
  * @property {() => void} act
  */
@@ -118,27 +118,27 @@ function choices(group) {
   const back = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
   const leave = {
     text: say('mine.away', { span: span(away ?? 0) }), why: why('STEP_AWAY'), act: () => change(group, 'stepAway'),
-    isLast: true,
+    isPlain: true,
   };
   const more = minutesMore(rules, end, longer);
   const extend = {
     text: say('mine.extend', { span: span(more) }), why: why('EXTEND'),
     act: () => changeEnd(group, new Date(end.getTime() + more * minute)),
   };
-  const finish = { text: say('mine.end'), isLast: true, isCheckOut: true, act: () => giveBack(group) };
+  const finish = { text: say('mine.end'), isPlain: true, isCheckOut: true, act: () => giveBack(group) };
   const single = group.length === 1 ? [] : group.map((each) =>
     ({ text: say('several.give-back', called(each.seat_id)), act: () => giveBack([each]) }));
   const isAutomatic = reservation.no_check_in && !hasBegun;
   if (reservation.status !== 'CHECKED_IN') {
     const series = madeWith(reservation).filter((each) => each.status !== 'CHECKED_IN');
     const edit = group.length > 1 ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
-      : { text: say('change.act'), isLast: true, act: () => beginChange(reservation) };
+      : { text: say('change.act'), isPlain: true, act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => giveBack(series) };
     const isMissed = hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation)
       && !reservation.interrupted;
     return [
       ...(canCheckIn && !isAutomatic && !isPending(reservation) ? [checkIn] : []), ...(hasBegun ? [] : [edit]),
-      { ...extend, isLast: true }, { text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel'), act: finish.act },
+      { ...extend, isPlain: true }, { text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel'), act: finish.act },
       ...(series.length > group.length ? [cancelAll] : []), ...single,
     ];
   }
@@ -254,7 +254,8 @@ export function card(reservation, later = []) {
   const passed = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
   return html`
-    <section class="card mine ${isDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''} ${checkOut ? 'two' : ''}"
+    <section class="card mine ${isDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''}
+        ${checkOut ? 'with-check-out' : ''}"
         aria-label=${say('mine.card', { context, seat: hasBegun ? seat : `${seat}, ${when(start)}` })}>
       <div class="grow">
         <h2>${hasBegun ? say(`${kind}.until`, { seat, time: ending(end) })
@@ -266,7 +267,7 @@ export function card(reservation, later = []) {
         ${isDue(reservation) ? html`<small class="detail">${say('mine.released', { context })}</small>` : nothing}
       </div>
       ${partyOf(reservation)}
-      <button class=${next.isLast ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>
+      <button class=${next.isPlain ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>
         ${next.text}</button>
       ${checkOut ? html`
         <button class="check-out" ?disabled=${!!page.asOf} @click=${checkOut.act}>${checkOut.text}</button>` : nothing}

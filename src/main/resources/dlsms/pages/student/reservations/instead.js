@@ -1,13 +1,15 @@
 /** Offers a time that would work after the requested time was refused. */
 
 import { ask, Problem } from '../../api.js';
+import { sentence } from '../../refusals.js';
 import { period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
+import { currentSelection } from '../refusal.js';
 import { endsToChoose, laterStart } from './wish.js';
 
 /** The refusals that an earlier end may overcome. */
-const tooLong = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED_THEN|LONGER_THAN_ALLOWED)$/;
+const dependsOnEnd = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED_THEN|LONGER_THAN_ALLOWED)$/;
 
 /** The refusals by a quota, which name the start of its next period. */
 const usedUp = /^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/;
@@ -15,17 +17,25 @@ const usedUp = /^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/;
 /**
  * Offers the latest end that the server would accept, or else the first start after a quota has been renewed.
  * @param {Problem} refusal
- * @param {import('../act.js').Wanted} wanted
+ * @param {{wanted: import('../act.js').Wanted, selection: string}} request what the user had selected when asking
  * @param {(end: Date) => void} reserveUntil
  */
-export async function offerInstead(refusal, wanted, reserveUntil) {
-  const end = tooLong.test(refusal.reason) ? await latestEnd(wanted) : undefined;
-  if (page.notice === refusal.message) {
-    page.wayOut = end
-      ? { text: say('out.instead', { when: period(wanted.start_time, end) }), act: () => reserveUntil(end) }
-      : usedUp.test(refusal.reason) && !page.desk ? laterStart(time(refusal.details.possible_from_time)) : undefined;
-    show();
+export async function offerInstead(refusal, { wanted, selection }, reserveUntil) {
+  const end = dependsOnEnd.test(refusal.reason) ? await latestEnd(wanted) : undefined;
+  if (page.notice !== refusal.message || selection !== currentSelection()) {
+    return;
   }
+  const { possible_from_time: renewal, ...details } = refusal.details;
+  if (end) {
+    const text = say('out.instead', { when: period(wanted.start_time, end) });
+    page.wayOut = { text, act: () => reserveUntil(end) };
+    page.notice = usedUp.test(refusal.reason) ? sentence({ reason: refusal.reason, details }) : page.notice;
+  } else if (usedUp.test(refusal.reason) && !page.desk) {
+    page.wayOut = laterStart(time(renewal));
+  }
+  show();
+  // The offer replaces the button that has the focus.
+  requestAnimationFrame(() => /** @type {HTMLElement | null} */ (document.querySelector('.notice button'))?.focus());
 }
 
 /**

@@ -3,12 +3,14 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { words } from '../../room.js';
 import { isReported, isRoom, nameOf, overlaps } from '../../standing.js';
-import { clock, deadline, ending, libraryNow, period, time } from '../../times.js';
+import { clock, deadline, ending, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, wait } from '../act.js';
+import { whyBarred } from '../account/barred.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
 import { featureName, toggleTimePicker } from '../seats/header.js';
 import { called, lazily, page, show } from '../page.js';
+import { besideOwn, moveOffer } from './own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
 import { weekly, weeksWanted } from './several.js';
@@ -49,6 +51,8 @@ export function sheet(group, wish, area) {
   if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesThen()) === 1) {
     return roomBar(seat, wish.from, endAt(wish, now));
   }
+  const isBarred = now.kind !== 'yours' && !page.changing && Boolean(whyBarred(rulesThen()))
+    && !besideOwn(seat, wish.from, wish.until).old;
   const isLost = !isFree ? now.kind !== 'yours' : now.kind === 'short' && page.notice;
   return html`
     <section class="sheet" aria-label=${title}>
@@ -63,9 +67,9 @@ export function sheet(group, wish, area) {
       ${isOpen ? html`<div class="row bar"><div class="grow">
         ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.from)}${bar()?.dayAxis(wish.from)}</div>
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}
-      ${isLost ? waysOut()?.neighbour(shown, wish, area) : nothing}
+      ${isLost && !isBarred ? waysOut()?.neighbour(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
-      ${isFree ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
+      ${isFree || isBarred ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
     : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? waitFor(seat, wish) : nothing}
     </section>`;
 }
@@ -165,40 +169,27 @@ function changeButton(old, seat, from, until) {
 }
 
 /**
- * Returns the user's reservation that the seat would replace. For a later start, that is only so if the rules allow no
- * further seat.
- * @param {Seat} seat @param {Date} from @param {Date} until
- */
-export function replaced(seat, from, until) {
-  const rules = rulesThen();
-  const own = page.mine.filter((each) => overlaps(each, from, until) && (!asksForPeople(seat, rules) || each.party));
-  return !page.start || (page.user?.role === 'STUDENT' && own.length >= (rules.seats_at_a_time_max ?? Infinity))
-    ? own[0] : undefined;
-}
-
-/**
  * Renders the reserve button. If the user already has a seat at that time, the button moves that reservation here.
  * @param {Seat[]} seats
  * @param {Date} from
- * @param {Date} until
+ * @param {Date} wanted the end
  * @param {boolean} isOpen whether there is room for the form for guests
  */
-function reserveButton(seats, from, until, isOpen) {
+function reserveButton(seats, from, wanted, isOpen) {
   const [seat] = seats;
   if (page.changing) {
-    return changeButton(page.changing, seat, from, until);
+    return changeButton(page.changing, seat, from, wanted);
   }
   const rules = rulesThen();
   const isShared = asksForPeople(seat, rules);
-  const other = seats.length === 1 && weeksWanted() === 1 ? replaced(seat, from, until) : undefined;
-  if (other && page.start) {
-    return other.status === 'CONFIRMED' && time(other.start_time) > libraryNow()
-      ? changeButton(other, seat, from, until)
-      : html`<p>${say('desk.has-other', { ...called(other.seat_id), time: ending(time(other.end_time)) })}</p>`;
+  const { until, old } = seats.length > 1 || weeksWanted() > 1 ? { until: wanted, old: undefined }
+    : besideOwn(seat, from, wanted);
+  if (old) {
+    return moveOffer(old, seat);
   }
-  if (other) {
-    return html`${approvalWarning(other)}
-      <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move', called(seat.id))}</button>`;
+  const barred = whyBarred(rules);
+  if (barred) {
+    return html`<p class="barred">${barred}</p>`;
   }
   if (isSittingOnly(rules)) {
     return html`

@@ -4,12 +4,12 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { contextOf, isReported, isRoom, standing } from '../../standing.js';
 import { clock, ending } from '../../times.js';
 import { count, say } from '../../words.js';
-import { moveTo, reserve, wait } from '../act.js';
+import { reserve, wait } from '../act.js';
 import { nearestTo, neighbours } from '../seats/choice.js';
 import { watchArea } from '../data.js';
 import { areaName, called, page, show } from '../page.js';
+import { besideOwn, canMove, moveOffer } from './own-seat.js';
 import { asksForPeople } from './party.js';
-import { replaced } from './sheet.js';
 import { isSittingOnly } from './slots.js';
 import { canHave, endAt, laterStart, rulesThen } from './wish.js';
 
@@ -32,18 +32,20 @@ function choose({ seat }) {
  * @param {Shown[]} area
  */
 export function neighbour({ seat }, wish, area) {
+  const { old } = besideOwn(seat, wish.from, wish.until);
   const next = nearestTo(seat, area.filter((each) => each.fits && each.now.kind === 'free'
-    && !isReported(each.seat, wish.from) && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)));
+    && !isReported(each.seat, wish.from) && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)
+    && (!old || canMove(old, each.seat))));
   if (!next) {
     return nothing;
   }
-  const until = endAt(wish, next.now);
-  const old = page.changing ? undefined : replaced(next.seat, wish.from, until);
-  const text = say(old ? 'out.move' : neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest',
-    called(next.seat.id));
-  const needsSheet = old ? page.start || old.party : asksForPeople(next.seat, rulesThen()) || page.changing
-    || page.together > 1 || page.weeks > 1 || isSittingOnly(rulesThen());
-  const take = () => (needsSheet ? choose(next) : old ? moveTo(old, next.seat) : reserve(next.seat, wish.from, until));
+  if (old) {
+    return moveOffer(old, next.seat, say('out.move', called(next.seat.id)));
+  }
+  const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', called(next.seat.id));
+  const { until } = besideOwn(next.seat, wish.from, endAt(wish, next.now));
+  const take = () => (asksForPeople(next.seat, rulesThen()) || page.changing || page.together > 1 || page.weeks > 1
+    || isSittingOnly(rulesThen()) ? choose(next) : reserve(next.seat, wish.from, until));
   return html`<button class="main wide beside" @click=${take}>${text}</button>`;
 }
 

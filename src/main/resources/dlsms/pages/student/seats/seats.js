@@ -137,7 +137,7 @@ export function seatsTab() {
   }
   if (!page.live?.isKnown) {
     return html`<main class="reads"><h1>${say('seats.title')}</h1>
-      ${page.live?.isOld() || page.asOf ? html`<p role="status">${say('seats.unknown')}</p>` : nothing}</main>`;
+      <p role="status">${say(page.live?.isOld() || page.asOf ? 'seats.unknown' : 'here.wait')}</p></main>`;
   }
   page.changing = page.mine.find((each) => each.id === page.changing?.id);
   fitStart();
@@ -167,7 +167,7 @@ function seatsPage(wish, seats, isOld) {
   const any = isSitting ? [] : anySeats(wish, seats, found ?? []);
   const group = any.length ? [] : found ?? [];
   leading = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  const barred = hasOne(wish) || page.changing ? undefined : whyBarred(rulesThen());
+  const barred = hasOne(wish) || page.changing || page.chosen ? undefined : whyBarred(rulesThen());
   const alternatives = isOld || barred || group.length ? nothing : isSitting ? sittingSheet()
     : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
     : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats, !any.length) : nothing;

@@ -1,0 +1,60 @@
+/** Decides what taking a seat means for a user who already has a reservation at that time. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { overlaps, standing } from '../../standing.js';
+import { ending, libraryNow, period, time } from '../../times.js';
+import { say } from '../../words.js';
+import { moveTo } from '../act.js';
+import { called, page } from '../page.js';
+import { isDue } from './card.js';
+import { approvalWarning, asksForPeople } from './party.js';
+import { endsToChoose, fromNow, rulesThen } from './wish.js';
+
+/** @typedef {import('../page.js').Reservation} Reservation */
+/** @typedef {import('../page.js').Seat} Seat */
+
+/** A reservation without a party doesn't move to a room. @param {Reservation} own @param {Seat} seat */
+const suits = (own, seat) => Boolean(own.party) || !asksForPeople(seat, rulesThen());
+
+/**
+ * Returns the end of a further reservation that is possible, or else the reservation that would have to move. A current
+ * stay always moves. A later one is in the way only if the rules allow no further seat.
+ * @param {Seat} seat @param {Date} from @param {Date} until
+ * @returns {{until: Date, old?: Reservation}}
+ */
+export function besideOwn(seat, from, until) {
+  const own = page.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
+  const current = own.find((each) => suits(each, seat) && (time(each.start_time) <= libraryNow() || isDue(each)));
+  if (current && !page.start) {
+    return { until, old: current };
+  }
+  const most = (page.user?.role === 'STUDENT' && rulesThen().seats_at_a_time_max) || Infinity;
+  const old = own.find(({ start_time: start }) => {
+    const at = Math.max(+time(start), +from);
+    return own.filter((each) => overlaps(each, new Date(at), new Date(at + 1))).length >= most;
+  });
+  const start = time(old?.start_time);
+  const before = old && endsToChoose({ from, until: from, closing: start }).filter((end) => end > from && end <= start);
+  return before?.length ? { until: before[before.length - 1] } : { until, old };
+}
+
+/** Whether the seat is free for the rest of a reservation. @param {Reservation} old @param {Seat} seat */
+export function canMove(old, seat) {
+  const until = time(old.end_time);
+  return suits(old, seat)
+    && standing(seat, { from: fromNow(time(old.start_time)), until, closing: until }, []).kind === 'free';
+}
+
+/**
+ * Names the user's reservation, and offers to move it to the seat if that is possible. It keeps its times.
+ * @param {Reservation} old @param {Seat} seat @param {string} text
+ */
+export function moveOffer(old, seat, text = say('seats.move', called(seat.id))) {
+  const [start, end] = [time(old.start_time), time(old.end_time)];
+  return html`
+    <p class="has-other">${start > libraryNow()
+    ? say('seats.said-reserved', { ...called(old.seat_id), when: period(start, end) })
+    : say('desk.has-other', { ...called(old.seat_id), time: ending(end) })}</p>
+    ${canMove(old, seat) ? html`${approvalWarning(old)}
+      <button class="main wide move" @click=${() => moveTo(old, seat)}>${text}</button>` : nothing}`;
+}
