@@ -122,7 +122,7 @@ class TruePagesTest {
         alice.signIn("/s/" + (FIRST_SEAT + 1));
 
         browser.await(".desk .main", "Sit here until");
-        browser.awaitNo(".desk .lengths [aria-pressed=true]"); // the rules have arrived, and cut the usual two hours
+        browser.await(".desk .lengths [aria-pressed=true]", "to "); // instead of the usual two hours
         browser.press(".desk .main");
 
         browser.await(".desk .mine", "Checked in");

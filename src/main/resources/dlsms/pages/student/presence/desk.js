@@ -19,7 +19,7 @@ import { ticket } from './proof.js';
 import { reportNote, waitFor } from '../reservations/sheet.js';
 import { isSittingOnly } from '../reservations/slots.js';
 import { lengthChips } from '../reservations/when.js';
-import { canHave, endAt, wanted } from '../reservations/wish.js';
+import { canHave, endAt, latest, wanted } from '../reservations/wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -106,7 +106,7 @@ function offer(seat, wish) {
     <p class="state free">${words(now)}</p>
     ${reportNote(seat, wish.from)}
     ${other ? moveOffer(other, seat) : html`
-      ${lengthChips(wish, now)}
+      ${lengthChips(wish, { ...now, until: besideOwn(seat, wish.from, latest(wish, now)).until })}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: ending(end) })}</button>
       <p class="small">${why ?? say('desk.at-once')}</p>`}`;
 }
