@@ -40,6 +40,14 @@ test('a write without a response is repeated with the same key', async () => {
   assert.equal(distinctKeys(), 1);
 });
 
+test('a read that timed out on the node is repeated, and does not ask the user to check an outcome', async () => {
+  const timedOut = [504, { reason: 'OUTCOME_UNKNOWN' }];
+  respond(timedOut, timedOut, timedOut);
+  await assert.rejects(ask('/v1/seats'), (error) => error.isPassing && /right now/.test(error.message));
+  respond(timedOut);
+  await assert.rejects(write(), /confirm that this worked/);
+});
+
 test('separate writes have separate keys', async () => {
   respond(created, created);
   await write();

@@ -188,7 +188,9 @@ async function repeat(path, request, millisMax, isPersistent = false) {
     if (status >= 200 && status < 300) {
       return useLocalNames(answer);
     }
-    const problem = new Problem(status, answer);
+    // A read has no outcome to confirm. If the node timed out, it is only unable to answer right now.
+    const isSlowRead = request.method === 'GET' && answer.reason === 'OUTCOME_UNKNOWN';
+    const problem = isSlowRead ? new Problem(503, { reason: 'NOT_LEADER' }) : new Problem(status, answer);
     if (problem.reason === 'DRAW_UNDER_WAY') { // the old key would only get this refusal again
       request.headers = { ...request.headers, 'Idempotency-Key': key() };
     }

@@ -95,7 +95,7 @@ export const path = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
 /** The error message of the last failed request in `look`. */
 let unseen = '';
 
-const againMillis = 3_000;
+export const againMillis = 3_000;
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let again;
@@ -110,8 +110,8 @@ const underWay = new Set();
 export const looked = () => Promise.allSettled(underWay);
 
 /**
- * Loads page data in the background, without blocking actions. After a transient failure, retries for as long as the
- * page is open.
+ * Refreshes page data in the background, without blocking actions. After a transient failure, retries for as long as
+ * the page is open.
  * @param {() => Promise<void>} work
  */
 export async function look(work) {

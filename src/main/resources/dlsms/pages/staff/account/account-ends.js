@@ -10,6 +10,7 @@ import { capacity, figure } from '../cluster/capacity.js';
 import { attempt, close, desk, look, open, show } from '../desk.js';
 import { fields, form, save, select } from '../parts.js';
 import { progressBar, readTable, upload } from '../imports/upload.js';
+import { load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
@@ -21,25 +22,25 @@ const usualDays = [7, 14, 30, 60, 90];
 const state = {
   /** @type {User[]} */
   ending: [],
-  isKnown: false,
 };
 
-const refresh = () => look(async () => {
+async function read() {
   const [known, ending] = await Promise.all([ask('/v1/accountEnds'), ask('/v1/users:ending')]);
   capacity.known = known;
   state.ending = ending.users;
-  state.isKnown = true;
-});
+}
+
+const refresh = () => look(read);
 
 /** @type {import('../desk.js').Page} */
 export const accountEnds = {
-  enter: () => { refresh(); },
+  enter: () => load(read),
   view: () => html`
     <div class="title"><h1>${say('ends.title')}</h1></div>
     <p class="lead">${say('ends.how')}</p>
-    ${state.isKnown && capacity.known ? html`
+    ${loaded(() => (capacity.known ? html`
       <div class="ends">${unused(capacity.known)}${missing()}${room(capacity.known)}</div>
-      ${endingList(capacity.known)}` : nothing}`,
+      ${endingList(capacity.known)}` : nothing))}`,
 };
 
 /** @param {AccountEnds} known */

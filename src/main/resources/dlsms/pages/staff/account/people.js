@@ -10,6 +10,7 @@ import { codes, hasCodes, showCodes } from './codes.js';
 import { openPerson } from './person.js';
 import { jobOf, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
+import { load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
@@ -23,7 +24,8 @@ const state = {
   /** @type {User[]} */
   users: [],
   more: '',
-  isKnown: false,
+  /** The query that `users` were found for. */
+  found: '',
   /**
    * The users whose card another account has too.
    * @type {User[]}
@@ -33,7 +35,7 @@ const state = {
   next: undefined,
 };
 
-const refresh = (token = '') => look(async () => {
+async function read(token = '') {
   const { query } = state;
   const answer = await ask(
     `/v1/users?page_size=${pageSize}&query=${encodeURIComponent(query)}&page_token=${encodeURIComponent(token)}`);
@@ -42,19 +44,21 @@ const refresh = (token = '') => look(async () => {
     const users = answer.users.filter((/** @type {User} */ each) => each.name);
     state.users = token ? [...state.users, ...users] : users;
     state.more = answer.next_page_token;
-    state.isKnown = true;
+    state.found = query;
   }
-});
+}
+
+const refresh = (token = '') => look(() => read(token));
 
 /** @type {import('../desk.js').Page} */
 export const people = {
-  enter: () => {
-    refresh();
+  enter: () => load(() => {
     glance(async () => {
       state.sharing = (await ask(`/v1/users?shared_cards=true&page_size=${sharingMax}`)).users;
       state.sharing.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
     });
-  },
+    return read();
+  }),
   view: () => (hasCodes() ? codes() : html`
     <div class="title"><h1>${say('staff.people')}</h1>
       ${may('administer') ? html`
@@ -69,7 +73,7 @@ export const people = {
         clearTimeout(state.next);
         state.next = setTimeout(refresh, debounceMillis);
       }}></p>
-    ${state.isKnown ? results() : nothing}`),
+    ${loaded(results, state.users.length ? '' : say('staff.nobody-found', { text: state.found }))}`),
 };
 
 const sharedCards = () => html`
@@ -87,10 +91,9 @@ const table = (users, label) => html`
       <td>${each.student_id}</td><td>${each.card}</td><td>${each.group}</td><td>${standing(each)}</td></tr>`)}</tbody>
   </table></div>`;
 
-const results = () => (state.users.length ? html`
+const results = () => html`
   ${table(state.users, say('staff.people'))}
-  ${state.more ? html`<p><button @click=${() => refresh(state.more)}>${say('staff.more')}</button></p>` : nothing}`
-  : html`<p class="lead">${say('staff.nobody-found', { text: state.query })}</p>`);
+  ${state.more ? html`<p><button @click=${() => refresh(state.more)}>${say('staff.more')}</button></p>` : nothing}`;
 
 /** @param {User} each */
 const standing = (each) => [

@@ -14,6 +14,7 @@ import { lentLists, loadLent } from '../loans/person-loans.js';
 import {
   checkIn, isFarAhead, isOpen, openReservation, roomAnswer, span, standing,
 } from '../reservations/reservation.js';
+import { loading, reload } from '../view-state.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -41,7 +42,7 @@ export function openPerson(user, foundBy) {
     ${standingOf(user)}
     ${user.email_bounce_time ? bounced(user, isAdministrator) : nothing}
     <h3>${say('staff.seats-of')}</h3>
-    ${reservations === undefined ? html`<ul class="seats-of waits"></ul>`
+    ${reservations === undefined ? (desk.problem ? nothing : loading())
       : reservations.length ? html`<ul class="seats-of">${reservations.map((each) => html`<li>
         <b id="seat-${each.id}"><span class="unseen">${seatKind(each.seat_id)} </span>${seatNameOf(each.seat_id)}</b>
         <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}
@@ -128,7 +129,7 @@ const removeSecondFactor = (user) => open(() => form(say('staff.remove-factor'),
   send: async () => {
     await post(user, 'removeSecondFactor');
     close();
-    desk.page?.enter?.();
+    reload();
   },
 }));
 
@@ -157,7 +158,7 @@ const bounced = (user, mayResume) => html`
 const resumeMail = (user) => attempt(async () => {
   await post(user, 'resumeMail');
   close();
-  desk.page?.enter?.();
+  reload();
 }, say('staff.said-resumed', { email: user.email ?? '' }));
 
 /**
@@ -201,7 +202,7 @@ function edit(user) {
       };
       await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });
       close();
-      desk.page?.enter?.();
+      reload();
     },
   }, html`
     <button type="button" @click=${() => attempt(async () => { await post(user, 'signOut'); },
@@ -240,6 +241,6 @@ const erase = (user) => open(() => form(say('staff.erase'), html`
   send: async (values) => {
     await post(user, 'erase', { reason: values.reason });
     close();
-    desk.page?.enter?.();
+    reload();
   },
 }));

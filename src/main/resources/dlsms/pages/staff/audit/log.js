@@ -5,10 +5,11 @@ import { ask } from '../../api.js';
 import { labelCharsMax } from '../../standing.js';
 import { clock, date, day, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { count, plain, say } from '../../words.js';
-import { areaName, attempt, desk, look, may, path, seatName, seats } from '../desk.js';
+import { areaName, attempt, desk, may, path, seatName, seats } from '../desk.js';
 import { tell } from './happened.js';
 import { field, fields, findPeople, save } from '../parts.js';
 import { serverLog } from './server-log.js';
+import { isLoaded, load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['AuditEntry']} Entry */
 /** @typedef {import('./happened.js').Told & {entry: Entry}} Line */
@@ -80,7 +81,7 @@ const isSameMove = (one, other) => Boolean(one.previous_seat) && one.index === o
   && !other?.before && one.previous_seat?.id === other?.previous_seat?.id && one.person?.id === other?.person?.id;
 
 /** @param {Line[]} shown the lines already shown, to which the next page is appended */
-async function load(shown) {
+async function read(shown) {
   const { search } = state;
   const token = shown.length ? state.next : '';
   const page = await ask(`/v1/auditEntries?${search}&page_token=${token}`, { millisMax: 60_000 });
@@ -133,7 +134,7 @@ async function search() {
     seat_id: String(chosen.seat_id?.id ?? 0), start_time: start.toISOString(),
     end_time: (end ?? new Date(libraryNow().getTime() + dayMillis)).toISOString(),
   });
-  await load([]);
+  await read([]);
 }
 
 /** @param {Record<string, string>} typed */
@@ -143,10 +144,10 @@ function searchFor(typed) {
 }
 
 const searchForm = () => html`
-  <form class="card log-search" role="search" @reset=${() => attempt(() => searchFor({}))}
+  <form class="card log-search" role="search" @reset=${() => load(() => searchFor({}))}
       @submit=${(/** @type {SubmitEvent} */ event) => {
     const typed = fields(event);
-    return attempt(() => searchFor(typed));
+    return load(() => searchFor(typed));
   }}>
     ${field(say('log.person'), 'who', '', { max: 100, hint: say('staff.who-hint') })}
     ${field(say('staff.seat'), 'seat', '', { max: labelCharsMax, hint: 'A5' })}
@@ -216,7 +217,7 @@ function list(lines) {
   return html`${drawn.days}
     ${isCut ? html`<p class="lead">${say('log.kept-since', { day: day(time(state.keptSince)) })}</p>` : nothing}
     ${!state.next ? nothing : lines.length < entriesMax
-      ? html`<p><button @click=${() => attempt(() => load(lines))}>${say('staff.more')}</button></p>`
+      ? html`<p><button @click=${() => attempt(() => read(lines))}>${say('staff.more')}</button></p>`
       : html`<p class="lead">${say('log.too-many')}</p>`}`;
 }
 
@@ -236,15 +237,15 @@ export const log = {
     }
     // Keep the input if the form is still shown, as after switching branches. A newly rendered form is empty.
     const typed = document.querySelector('.log-search') ? state.typed : {};
-    Object.assign(state, { lines: undefined, hint: '', areas: new Map() });
-    look(() => searchFor(typed));
+    Object.assign(state, { typed, lines: undefined, hint: '', areas: new Map() });
+    load(() => searchFor(state.typed));
   },
   view: () => (!may('administer') ? serverLog.view() : html`
     <div class="title"><h1>${say('staff.log')}</h1>
       <button @click=${() => save('log.csv', table())}>${say('staff.save-codes')}</button>
-      <button @click=${() => look(search)}>${say('staff.look-again')}</button></div>
+      <button @click=${() => load(search)}>${say('staff.look-again')}</button></div>
     ${searchForm()}
-    <p id="log-summary" role="status" tabindex="-1">${summary()}</p>
+    <p id="log-summary" role="status" tabindex="-1">${isLoaded() ? summary() : nothing}</p>
     ${state.choices?.all.length ? choiceButtons(state.choices) : nothing}
-    ${state.lines ? list(state.lines) : nothing}`),
+    ${loaded(() => (state.lines ? list(state.lines) : nothing))}`),
 };

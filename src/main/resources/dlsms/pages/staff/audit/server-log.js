@@ -6,6 +6,7 @@ import { clock, shortDay, time } from '../../times.js';
 import { plain, say } from '../../words.js';
 import { look, show } from '../desk.js';
 import { save, value } from '../parts.js';
+import { load, loaded } from '../view-state.js';
 
 const [few, many] = [200, 1000];
 
@@ -14,17 +15,20 @@ const [few, many] = [200, 1000];
 const state = {
   /**
    * The log entries, newest first.
-   * @type {Entry[] | undefined}
+   * @type {Entry[]}
    */
-  entries: undefined,
+  entries: [],
   size: few,
   words: '',
 };
 
-const refresh = (size = state.size) => look(async () => {
+/** @param {number} size */
+async function read(size) {
   state.entries = (await ask(`/v1/node/log?page_size=${size}`)).entries.reverse();
   state.size = size;
-});
+}
+
+const refresh = (size = state.size) => look(() => read(size));
 
 /** @param {Entry[]} those */
 const table = (those) => [['index', 'time', 'text'],
@@ -32,28 +36,25 @@ const table = (those) => [['index', 'time', 'text'],
 
 /** @type {import('../desk.js').Page} */
 export const serverLog = {
-  enter() {
-    refresh(few);
-  },
+  enter: () => load(() => read(few)),
   view() {
     const words = plain(state.words).split(' ');
-    const found = state.entries?.filter((each) => words.every((word) => plain(each.text ?? '').includes(word)));
+    const found = state.entries.filter((each) => words.every((word) => plain(each.text ?? '').includes(word)));
     return html`
       <div class="title"><h1>${say('staff.log')}</h1>
-        <button @click=${() => save('log.csv', table(found ?? []))}>${say('staff.save-codes')}</button>
+        <button @click=${() => save('log.csv', table(found))}>${say('staff.save-codes')}</button>
         <button @click=${() => refresh()}>${say('staff.look-again')}</button></div>
       <p class="lead">${say('staff.log-how')}</p>
       <p><input type="search" class="search" aria-label=${say('staff.log-find')} placeholder=${say('staff.log-find')}
         .value=${state.words} @input=${(/** @type {Event} */ event) => { state.words = value(event); show(); }}></p>
-      ${found ? html`
+      ${loaded(() => html`
         <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.log')}><table class="table log">
           <thead><tr><th scope="col">${say('staff.time')}</th><th scope="col">${say('staff.what')}</th>
             <th scope="col" class="number">${say('staff.entry')}</th></tr></thead>
           <tbody>${found.map((each) => html`<tr>
             <td>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</td>
-            <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`)}</tbody></table></div>`
-        : nothing}
-      ${state.entries?.length === few && state.size === few ? html`
+            <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`)}</tbody></table></div>`)}
+      ${state.entries.length === few && state.size === few ? html`
         <p><button @click=${() => refresh(many)}>${say('staff.more')}</button></p>` : nothing}`;
   },
 };

@@ -8,6 +8,7 @@ import { attempt, desk, look } from '../desk.js';
 import { keepNames } from '../privacy/keep-names.js';
 import { field, fields } from '../parts.js';
 import { diagnose, diagnosis } from './doctor.js';
+import { isLoaded, load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -40,23 +41,26 @@ const state = {
   keepNamesDays: 0,
 };
 
-const refresh = () => look(async () => {
+async function read() {
   const [node, members, settings] = await Promise.all([ask('/v1/node'), ask('/v1/members'), ask('/v1/settings')]);
   Object.assign(state, { node, members: members.members, retention: settings.retention_days });
   state.keepNamesDays = settings.keep_names_days ?? 0;
-});
+}
+
+const refresh = () => look(read);
 
 setInterval(() => desk.page === cluster && !document.hidden && !desk.isBusy && refresh(), everyMillis);
 
 /** @type {import('../desk.js').Page} */
 export const cluster = {
-  enter: () => { refresh(); diagnose(); },
+  enter: () => { load(read); diagnose(); },
   view: () => html`
     <div class="title"><h1>${say('staff.cluster')}</h1>
       <a class="button" href="/v1/node/backup" download="dlsms.backup" @click=${beforeBackup}>${say('staff.backup')}</a>
     </div>
-    ${state.node ? summary(state.node) : nothing}${diagnosis()}
-    ${state.node ? html`${table(state.node)}${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
+    ${loaded(() => (state.node ? summary(state.node) : nothing))}${diagnosis()}
+    ${isLoaded() && state.node
+    ? html`${table(state.node)}${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
 };
 
 /** @param {Schemas['Node']} node */

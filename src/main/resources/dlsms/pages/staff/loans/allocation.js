@@ -6,7 +6,7 @@ import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { termFacts } from './allocations.js';
 import { acceptAction, applicationState, removeAction } from './application.js';
-import { areaName, choose, desk, glance, look, open } from '../desk.js';
+import { areaName, choose, desk, glance, open } from '../desk.js';
 import { actionButton } from './loan.js';
 import {
   change, deadlineName, facts, filters, holderName, inGroups, Listing, momentName, placeInArea, placeName,
@@ -14,6 +14,7 @@ import {
 } from './loan-parts.js';
 import { numberEntry } from './number-entry.js';
 import { form, select } from '../parts.js';
+import { loaded } from '../view-state.js';
 
 /** @typedef {import('./allocations.js').Allocation} Allocation */
 /** @typedef {import('./application.js').Application} Application */
@@ -41,7 +42,7 @@ const isRunning = ({ stage }) => stage === 'DRAWN' || beforeDraw.includes(stage)
 /** @param {Allocation} allocation */
 const hasApplicants = (allocation) => Boolean(allocation.draw_time) && allocation.stage !== 'ARCHIVED';
 
-async function load() {
+async function read() {
   const number = ++state.asked;
   const address = `/v1/allocations/${state.id}`;
   /** @type {Allocation} */
@@ -77,7 +78,7 @@ async function leaveBranch(/** @type {string} */ branch) {
 // Poll until the draw, because the stage changes over time and colleagues may enter the public number.
 setInterval(() => {
   const isShown = desk.user && !document.hidden && location.hash === `#loans/allocations/${state.id}`;
-  return isShown && beforeDraw.includes(state.allocation?.stage ?? '') && glance(load);
+  return isShown && beforeDraw.includes(state.allocation?.stage ?? '') && glance(read);
 }, everyMillis);
 
 /** @type {import('./lending.js').Part} */
@@ -86,10 +87,10 @@ export const allocationPage = {
     Object.assign(state, { id: Number(detail), allocation: undefined });
     Object.assign(applicants, { query: '', filter: 'ALL' });
   },
-  load: () => look(load),
+  read,
   title: () => state.allocation?.terms.title ?? say('lending.allocation-number', { number: state.id }),
   buttons: () => html`<a class="button" href="/draw/${state.id}">${say('lending.public-page')}</a>`,
-  view: () => (state.allocation ? view(state.allocation) : nothing),
+  view: () => loaded(() => (state.allocation ? view(state.allocation) : nothing)),
 };
 
 /** @param {Allocation} allocation */

@@ -3,29 +3,30 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { count, say } from '../../words.js';
-import { desk, look } from '../desk.js';
+import { desk } from '../desk.js';
 import { deadlineName, table, termName, wordFor } from './loan-parts.js';
 import { sourceFact } from './number-source.js';
+import { loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 
 /**
- * The allocations of all branches, or undefined until loaded.
- * @type {Allocation[] | undefined}
+ * The allocations of all branches.
+ * @type {Allocation[]}
  */
-let known;
+let known = [];
 
 /** @type {import('./lending.js').Part} */
 export const allocations = {
-  load: () => look(async () => { known = (await ask('/v1/allocations')).allocations; }),
+  read: async () => { known = (await ask('/v1/allocations')).allocations; },
   buttons: () => html`<a class="button" href="#loans/announce">${say('lending.announce')}</a>`,
   view() {
-    const own = known?.filter((each) => each.terms.branch === desk.branch);
+    const own = known.filter((each) => each.terms.branch === desk.branch);
     return html`
       <p class="lead">${say('lending.allocations-how')}</p>
-      ${!own ? nothing : own.length ? table(say('lending.allocations'),
-        ['lending.title-field', 'staff.standing', 'lending.places', 'lending.tickets'], own.map(row))
-        : html`<p>${say('lending.no-allocations')}</p>`}`;
+      ${loaded(() => table(say('lending.allocations'),
+    ['lending.title-field', 'staff.standing', 'lending.places', 'lending.tickets'], own.map(row)),
+  own.length ? '' : say('lending.no-allocations'))}`;
   },
 };
 

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
-import { all, desk, look, path, show } from '../desk.js';
+import { all, desk, path, show } from '../desk.js';
 import { branchPlaces } from './lend.js';
 import { inGroups } from './loan-parts.js';
 import { box } from '../parts.js';
@@ -37,7 +37,7 @@ export function forgetPlaces() {
   Object.assign(state, { branch: '', ticked: new Set(), unfolded: new Set() });
 }
 
-export const loadPlaces = () => look(async () => {
+export async function loadPlaces() {
   const { branch } = desk;
   /** @type {[Place[], import('./loan.js').Loan[], {allocations: import('./allocations.js').Allocation[]}]} */
   const [places, loans, { allocations }] = await Promise.all([
@@ -48,7 +48,7 @@ export const loadPlaces = () => look(async () => {
     state.loans = new Map(loans.map((each) => [each.id, each]));
     state.allocations = new Map(allocations.map((each) => [each.id, each.terms]));
   }
-});
+}
 
 /** Whether a place is available for the whole period. The API refuses an allocation with an already committed place. */
 function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
@@ -69,9 +69,8 @@ export const chosenGroups = (term) => (state.branch === desk.branch ? state.grou
   .filter((group) => group.places.length);
 
 /** @param {Term} term */
-export const placeChoice = (term) => (state.branch !== desk.branch ? nothing
-  : state.groups.length ? state.groups.map((group) => groupChoice(group, term))
-    : html`<p>${say('lending.no-places')} <a href="#loans/places">${say('lending.add-places')}</a></p>`);
+export const placeChoice = (term) => (state.groups.length ? state.groups.map((group) => groupChoice(group, term))
+  : html`<p>${say('lending.no-places')} <a href="#loans/places">${say('lending.add-places')}</a></p>`);
 
 /** @param {Place[]} places */
 const tick = (places) => (/** @type {Event} */ event) => {

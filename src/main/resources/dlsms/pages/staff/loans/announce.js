@@ -14,6 +14,7 @@ import {
 } from './loan-parts.js';
 import { momentField, momentOf, sourceFields, sourceOf } from './number-source.js';
 import { field, fields, form, select, valuesOf } from '../parts.js';
+import { loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['AllocationTerms']} Terms */
 /** @typedef {import('./loan-parts.js').Group} Group */
@@ -58,7 +59,7 @@ export const announcement = {
     Object.assign(state, { today, values: {}, weightRows: 0, proposed: { deadline }, touched: new Set() });
     forgetPlaces();
   },
-  load: loadPlaces,
+  read: loadPlaces,
   title: () => say('lending.announce'),
   view: () => html`
     <p class="lead">${say('lending.announce-how')}</p>
@@ -112,7 +113,8 @@ const what = () => html`
   <section class="card"><h2>${say('lending.what')}</h2>
     ${field(say('lending.title-field'), 'title', '', { isNeeded: true, max: 120, hint: say('lending.title-hint') })}
     ${termFields(daysAfter(state.today, usual.beginDays))}
-    <fieldset><legend>${say('lending.places')}</legend>${placeChoice(termOf(state.values))}</fieldset>
+    <fieldset><legend>${say('lending.places')}</legend>
+      ${loaded(() => html`${placeChoice(termOf(state.values))}`)}</fieldset>
     <div class="pair">
       ${numberField(say('lending.answer-hours'), 'answer_hours', usual.answerHours, [1, answerHoursMax])}
       ${extensionField()}</div>

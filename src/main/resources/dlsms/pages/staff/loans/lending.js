@@ -8,11 +8,12 @@ import { announcement } from './announce.js';
 import { close, desk, may } from '../desk.js';
 import { loanPlaces } from './loan-places.js';
 import { loans } from './loans.js';
+import { load } from '../view-state.js';
 
 /**
  * @typedef {object} Part
  * @property {(detail: string) => void} [arrive] called with the last segment of the URL when the part is opened
- * @property {() => unknown} load called after `arrive`, after each change, and when another branch is chosen
+ * @property {() => Promise<void>} read called after `arrive`, after each change, and when another branch is chosen
  * @property {() => string} [title]
  * @property {() => import('../desk.js').Drawn} [buttons] renders the buttons beside the title
  * @property {() => import('../desk.js').Drawn} view
@@ -45,7 +46,7 @@ function enter() {
     shown.part.arrive?.(shown.detail);
   }
   if (desk.branch) {
-    shown.part.load();
+    load(shown.part.read);
   }
 }
 

@@ -7,6 +7,7 @@ import { byName, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, close, desk, look, show } from '../desk.js';
 import { box, field, value } from '../parts.js';
+import { reload } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {import('../desk.js').Drawn} Drawn */
@@ -92,7 +93,7 @@ export function changed() {
   if (desk.dialog) {
     close();
   }
-  desk.page?.enter?.();
+  reload();
   refreshAttention();
 }
 
@@ -197,20 +198,22 @@ export class Listing {
   }
 
   /** Reloads the visible items or, given a page token, loads the next page. */
-  refresh(token = '') {
+  async read(token = '') {
     clearTimeout(this.next);
     const { address } = this;
     const number = ++this.asked;
     const isSame = address === this.loaded;
     const size = isSame && !token ? Math.min(Math.max(this.items.length, pageSize), pageSizeMax) : pageSize;
-    return look(async () => {
-      const answer = await ask(`${address}&page_size=${size}&page_token=${encodeURIComponent(isSame ? token : '')}`);
-      if (number === this.asked) {
-        this.items = isSame && token ? [...this.items, ...answer[this.name]] : answer[this.name];
-        this.more = answer.next_page_token;
-        this.loaded = address;
-      }
-    });
+    const answer = await ask(`${address}&page_size=${size}&page_token=${encodeURIComponent(isSame ? token : '')}`);
+    if (number === this.asked) {
+      this.items = isSame && token ? [...this.items, ...answer[this.name]] : answer[this.name];
+      this.more = answer.next_page_token;
+      this.loaded = address;
+    }
+  }
+
+  refresh(token = '') {
+    return look(() => this.read(token));
   }
 
   /** @param {string} filter */

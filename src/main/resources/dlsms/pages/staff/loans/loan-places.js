@@ -3,13 +3,14 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { count, plain, say } from '../../words.js';
-import { all, areaName, attempt, desk, look, open, path, seatName, seats, show } from '../desk.js';
+import { all, areaName, attempt, desk, open, path, seatName, seats, show } from '../desk.js';
 import { branchPlaces, lend, placeState } from './lend.js';
 import { allocationLink, openLoan } from './loan.js';
 import {
   change, changed, filters, holderName, inGroups, placeInArea, placeName, publicReason, termName, wordFor,
 } from './loan-parts.js';
 import { areaChoices, box, form, select, value } from '../parts.js';
+import { loaded } from '../view-state.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 /** @typedef {import('./loan-parts.js').Group} Group */
@@ -36,17 +37,16 @@ const state = {
 
 /** @type {import('./lending.js').Part} */
 export const loanPlaces = {
-  load: () => look(async () => {
+  async read() {
     const { branch } = desk;
     const groups = inGroups(await branchPlaces());
     if (branch === desk.branch) {
       Object.assign(state, { branch, groups });
     }
-  }),
+  },
   buttons: () => html`<button id="add-places" class="main" ?disabled=${state.branch !== desk.branch}
     @click=${add}>${say('lending.add-places')}</button>`,
-  view: () => (state.branch !== desk.branch ? nothing
-    : state.groups.length ? list() : html`<p class="lead">${say('lending.no-places')}</p>`),
+  view: () => loaded(list, state.groups.length ? '' : say('lending.no-places')),
 };
 
 function list() {

@@ -7,6 +7,7 @@ import { lendAny } from './lend.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
 import { filters, holderName, Listing, placeName, table, termName, wordFor } from './loan-parts.js';
 import { save } from '../parts.js';
+import { loaded } from '../view-state.js';
 
 /** @typedef {import('./loan.js').Loan} Loan */
 
@@ -20,16 +21,17 @@ export const loans = {
     list.query = '';
     list.filter = detail === 'overdue' ? 'OVERDUE' : 'CURRENT';
   },
-  load: () => list.refresh(),
+  read: () => list.read(),
   buttons: () => html`
     ${may('manage') ? html`<button id="save" @click=${saveList}>${say('staff.export')}</button>` : nothing}
     <button id="lend" class="main" @click=${lendAny}>${say('lending.lend')}</button>`,
   view: () => html`
     ${list.search(say('lending.find-loan'), openLoan)}
     ${filters('loans', ['CURRENT', 'WITHOUT_KEY', 'OVERDUE', 'ALL'], list.filter, (each) => list.choose(each))}
-    ${list.isKnown && list.items.length ? table(say('lending.loans'),
-      ['lending.holder', 'lending.place', 'lending.term', 'lending.key'], list.items.map(row)) : nothing}
-    ${list.end(say(list.query || list.filter !== 'CURRENT' ? 'lending.no-loan-found' : 'lending.no-loans'))}`,
+    ${loaded(() => html`
+      ${list.isKnown && list.items.length ? table(say('lending.loans'),
+        ['lending.holder', 'lending.place', 'lending.term', 'lending.key'], list.items.map(row)) : nothing}
+      ${list.end(say(list.query || list.filter !== 'CURRENT' ? 'lending.no-loan-found' : 'lending.no-loans'))}`)}`,
 };
 
 /** @param {Loan} loan */

@@ -7,6 +7,7 @@ import { clock, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { attempt, close, look, open, show } from '../desk.js';
 import { box, field, form } from '../parts.js';
+import { load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {Schemas['Webhook']} Webhook */
@@ -19,15 +20,16 @@ const state = {
   dropped: 0,
   /** @type {Webhook[]} */
   webhooks: [],
-  isKnown: false,
   mailProblem: '',
 };
 
-const refresh = () => look(async () => {
+async function read() {
   const [queue, known] = await Promise.all([ask('/v1/waitingMessages'), ask('/v1/webhooks')]);
-  Object.assign(state, { waiting: queue.messages, total: queue.total, webhooks: known.webhooks, isKnown: true });
+  Object.assign(state, { waiting: queue.messages, total: queue.total, webhooks: known.webhooks });
   Object.assign(state, { sent: Number(queue.sent ?? 0), dropped: Number(queue.dropped ?? 0) });
-});
+}
+
+const refresh = () => look(read);
 
 /** A node waits up to 8 seconds for the mail server, so the check has its own request and a longer timeout. */
 async function checkMail() {
@@ -38,19 +40,19 @@ async function checkMail() {
 
 /** @type {import('../desk.js').Page} */
 export const messages = {
-  enter: () => { refresh(); checkMail(); },
+  enter: () => { load(read); checkMail(); },
   view: () => html`
     <div class="title"><h1>${say('staff.messages')}</h1>
       ${failed().length ? html`<button class="main" @click=${retry}>${say('staff.messages-retry')}</button>` : nothing}
     </div>
     ${state.mailProblem ? html`<p class="alert" role="alert"><span><strong>${say('staff.mail-down')}</strong>
       <span lang="en">${state.mailProblem}</span></span></p>` : nothing}
-    ${state.isKnown ? html`
+    ${loaded(() => html`
       <p class="lead">${state.total ? count('staff.messages-wait', state.total)
     : say('staff.messages-none')}</p>
       <p class="totals">${say('staff.messages-totals', { sent: state.sent, dropped: state.dropped })}</p>
       ${failed().length ? queue() : nothing}
-      ${webhooks()}` : nothing}`,
+      ${webhooks()}`)}`,
 };
 
 const failed = () => state.waiting.filter((each) => each.attempts);

@@ -6,9 +6,10 @@ import { copyable } from '../../copy.js';
 import { isRoom } from '../../standing.js';
 import { lastDay, time } from '../../times.js';
 import { language, say } from '../../words.js';
-import { areaName, attempt, desk, look, may, open, path, show } from '../desk.js';
+import { areaName, attempt, desk, may, open, path, show } from '../desk.js';
 import { areaChoices, box, field, form, seatChoices, select, value } from '../parts.js';
 import { dayAndTime } from '../reservations/reservation.js';
+import { load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -29,9 +30,8 @@ async function refresh() {
 /** @type {import('../desk.js').Page} */
 export const screens = {
   enter() {
-    status = undefined;
     displayed = '';
-    look(refresh);
+    load(refresh);
   },
   view() {
     const branch = `branch=${encodeURIComponent(desk.branch)}`;
@@ -46,7 +46,7 @@ export const screens = {
         </section>
         <section class="card"><h2>${say('screens.kiosk')}</h2><p>${say('screens.kiosk-how')}</p>
           ${copyable(`${location.origin}/hall?kiosk&${branch}`)}</section>
-        ${status ? presence(status) : nothing}
+        ${loaded(() => (status ? presence(status) : nothing))}
         ${seatChoices(isRoom).length ? rooms() : nothing}</div>`;
   },
 };

@@ -15,12 +15,13 @@ import { picture } from './report-picture.js';
 import { board } from './report-year.js';
 import { proofs } from '../reservations/reservation.js';
 import { clockName, weekdayName } from '../weekdays.js';
+import { load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {import('./report-figures.js').Report} Report */
 
 /**
- * @typedef {object} Loaded the responses received so far for one branch and period
+ * @typedef {object} Received the responses received so far for one branch and period
  * @property {Report} [report]
  * @property {Report} [before] the report on the preceding period of the same length
  * @property {import('./report-answers.js').Place[]} [branches]
@@ -35,7 +36,7 @@ const earliestDay = '2000-01-01';
 /** The request timeout. It is long because a full-year report for a large branch is slow. */
 const timeoutMillis = 60_000;
 
-const state = { first: '', last: '', loaded: /** @type {Loaded} */ ({}) };
+const state = { first: '', last: '', received: /** @type {Received} */ ({}) };
 
 const query = (first = state.first, last = state.last) => `first_day=${first}&last_day=${last}`;
 
@@ -43,47 +44,49 @@ const isPeriod = () => state.first >= earliestDay && state.first <= state.last
   && dayCount(state.first, state.last) <= daysMax;
 
 /** @param {string} branch @param {string} days @returns {Promise<Report>} */
-const load = (branch, days) => ask(`${path(branch)}/report?${days}`, { millisMax: timeoutMillis });
+const read = (branch, days) => ask(`${path(branch)}/report?${days}`, { millisMax: timeoutMillis });
 
 /** @param {{first?: string, last?: string}} days */
 function turnTo(days) {
-  const loaded = {};
-  Object.assign(state, days, { loaded });
+  const received = {};
+  Object.assign(state, days, { received });
   forgetTrial();
   if (desk.branch && isPeriod()) {
-    look(() => fill(loaded));
+    load(() => readPeriod(received));
   }
   show();
 }
 
+/** @param {Received} received */
+async function readPeriod(received) {
+  const [report, library] = await Promise.all([read(desk.branch, query()), ask('/v1/library')]);
+  report.areas.sort((one, other) => byName(areaName(one.area), areaName(other.area)));
+  Object.assign(received, { report, library });
+  look(() => readComparisons(received, report));
+}
+
 /**
- * Loads the reports sequentially, because each scans the history. Stops if the period or the page has changed.
- * @param {Loaded} loaded
+ * Loads the other reports sequentially, because each scans the history. Stops if the period or the page has changed.
+ * @param {Received} received
+ * @param {Report} report
  */
-async function fill(loaded) {
+async function readComparisons(received, report) {
   const { branch } = desk;
   const { first, last } = state;
-  const isWanted = () => loaded === state.loaded && desk.page === reports;
-  if (!isWanted()) {
-    return;
-  }
-  const [report, library] = await Promise.all([load(branch, query(first, last)), ask('/v1/library')]);
-  report.areas.sort((one, other) => byName(areaName(one.area), areaName(other.area)));
-  Object.assign(loaded, { report, library });
-  show();
+  const isWanted = () => received === state.received && desk.page === reports;
   if (!isWanted() || !hasHistory(report)) {
     return;
   }
-  loaded.before = await load(branch, query(plus(first, -dayCount(first, last)), plus(first, -1)));
+  received.before = await read(branch, query(plus(first, -dayCount(first, last)), plus(first, -1)));
   show();
   const branches = [];
   for (const { id, name } of desk.branches) {
     if (!isWanted()) {
       return;
     }
-    branches.push({ name: name || id, ...totals(id === branch ? report : await load(id, query(first, last))) });
+    branches.push({ name: name || id, ...totals(id === branch ? report : await read(id, query(first, last))) });
   }
-  loaded.branches = branches;
+  received.branches = branches;
 }
 
 /** @param {Report} report */
@@ -117,11 +120,10 @@ export const reports = {
           <button class="chip" aria-pressed=${first === state.first && last === state.last}
             @click=${() => turnTo({ first, last })}>${text}</button>`)}</div>
       ${!isPeriod() ? html`<p class="alert" role="alert">${say('report.bad-period', { max: daysMax })}</p>`
-        : state.loaded.report ? answers(state.loaded.report, state.loaded)
-          : desk.problem ? nothing : html`<p role="status">${say('report.loading')}</p>`}</div>`,
+        : loaded(() => (state.received.report ? answers(state.received.report, state.received) : nothing))}</div>`,
 };
 
-/** @param {Report} report @param {Loaded} loaded */
+/** @param {Report} report @param {Received} received */
 const answers = (report, { before, branches = [], library = {} }) => html`
   ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
   ${report.nameless_reservations ? html`<p class="card nameless">${count('report.nameless',

@@ -9,10 +9,11 @@ import { attention, lendingNotices, loadAttention } from '../attention.js';
 import { approvals } from './approvals.js';
 import { bookFor } from './booking.js';
 import { dayGrid, keepNearNow, returnToNow } from './day.js';
-import { all, areaName, attempt, desk, look, path, seatKind, seatNameOf, seats } from '../desk.js';
+import { all, areaName, attempt, desk, look, path, seatKind, seatNameOf, seats, show } from '../desk.js';
 import { finder } from './find.js';
 import { closedNotice, forgetOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, dayAndTime, openReservation } from './reservation.js';
+import { load, loaded, loading, withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 /** @typedef {import('../desk.js').Seat} Seat */
@@ -31,6 +32,8 @@ const everyMillis = 10_000;
 
 const state = {
   date: '',
+  /** The branch and the date that `day` and `reservations` were loaded for. */
+  asked: '',
   /** @type {Schemas['OpenDay'] | undefined} */
   day: undefined,
   /**
@@ -59,7 +62,7 @@ const state = {
  */
 const isWaiting = (entry) => !entry.notify_time;
 
-async function refresh() {
+async function read() {
   clearTimeout(state.next);
   state.next = undefined;
   const asked = [desk.branch, state.date].join();
@@ -67,29 +70,29 @@ async function refresh() {
     return;
   }
   const began = performance.now();
-  await look(async () => {
-    const branch = path(desk.branch);
-    const now = libraryNow().getTime();
-    const soonest = `start_time=${new Date(now).toISOString()}&end_time=${new Date(now + soon).toISOString()}`;
-    const from = state.date && `&from_date=${state.date}`;
-    const day = (await ask(`${branch}/openDays?day_count=1${from}`)).days[0];
-    const isToday = time(day.start_time).getTime() <= now && time(day.end_time).getTime() > now;
-    const [reservations, waitlist, current, openTimes] = await Promise.all([
-      all(`${branch}/reservations?start_time=${day.start_time}&end_time=${day.end_time}&over=true`, 'reservations'),
-      all(`${branch}/waitlist?`, 'entries'),
-      isToday ? undefined : all(`${branch}/reservations?${soonest}`, 'reservations'),
-      loadOpenTimes(day),
-      attention().needsApproval ? loadAttention() : undefined,
-    ]);
-    if (asked === [desk.branch, state.date].join()) {
-      const waiting = waitlist.filter(isWaiting);
-      Object.assign(state, { day, reservations, waiting, current: current ?? reservations });
-      useOpenTimes(openTimes);
-      desk.waiting = waiting.length;
-    }
-  });
+  const branch = path(desk.branch);
+  const now = libraryNow().getTime();
+  const soonest = `start_time=${new Date(now).toISOString()}&end_time=${new Date(now + soon).toISOString()}`;
+  const from = state.date && `&from_date=${state.date}`;
+  const day = (await ask(`${branch}/openDays?day_count=1${from}`)).days[0];
+  const isToday = time(day.start_time).getTime() <= now && time(day.end_time).getTime() > now;
+  const [reservations, waitlist, current, openTimes] = await Promise.all([
+    all(`${branch}/reservations?start_time=${day.start_time}&end_time=${day.end_time}&over=true`, 'reservations'),
+    all(`${branch}/waitlist?`, 'entries'),
+    isToday ? undefined : all(`${branch}/reservations?${soonest}`, 'reservations'),
+    loadOpenTimes(day),
+    attention().needsApproval ? loadAttention() : undefined,
+  ]);
+  if (asked === [desk.branch, state.date].join()) {
+    const waiting = waitlist.filter(isWaiting);
+    Object.assign(state, { day, asked, reservations, waiting, current: current ?? reservations });
+    useOpenTimes(openTimes);
+    desk.waiting = waiting.length;
+  }
   state.tookMillis = performance.now() - began;
 }
+
+const refresh = () => look(read);
 
 function refreshSoon() {
   state.next ??= setTimeout(refresh, Math.max(restMillis, restTimes * state.tookMillis));
@@ -102,11 +105,8 @@ setInterval(() => desk.page === today && !document.hidden && refresh(), everyMil
 export const today = {
   enter() {
     state.day = undefined;
-    state.reservations = [];
-    state.current = [];
-    state.waiting = [];
     forgetOpenTimes();
-    refresh();
+    load(read);
   },
   drawn() {
     keepNearNow();
@@ -124,12 +124,18 @@ export const today = {
       ${dayChoice()}
       <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
+    ${loaded(() => withSeats(work))}`,
+};
+
+function work() {
+  const day = state.asked === [desk.branch, state.date].join() ? state.day : undefined;
+  return !state.day ? loading() : html`
     <div class="work">
       <div class="todo" @focusin=${keepFocus}>${approvals()}${problems()}${due()}${away()}${waiting()}</div>
-      <div class="day-sheet"><div role="status">${state.day ? closedNotice(state.day) : nothing}</div>
-        ${state.day ? dayGrid(state.day, state.reservations) : html`<div class="grid empty"></div>`}</div>
-    </div>`,
-};
+      <div class="day-sheet"><div role="status">${day ? closedNotice(day) : nothing}</div>
+        ${day ? dayGrid(day, state.reservations) : loading()}</div>
+    </div>`;
+}
 
 /**
  * The list button that last had the focus.
@@ -165,12 +171,14 @@ function summary() {
 function turn(days) {
   const noon = moment(state.date || date(libraryNow()), '12:00').getTime();
   state.date = date(new Date(noon + days * 24 * hour));
+  show();
   refresh();
 }
 
 function backToNow() {
   state.date = '';
   returnToNow();
+  show();
   refresh();
 }
 

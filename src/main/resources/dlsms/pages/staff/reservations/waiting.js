@@ -7,6 +7,7 @@ import { say } from '../../words.js';
 import { bookFor } from './booking.js';
 import { dailyDraws, loadDraws } from './daily-draws.js';
 import { all, areaName, attempt, desk, look, path, sayOfSeat, seatNameOf } from '../desk.js';
+import { load, loaded } from '../view-state.js';
 
 const restMillis = 500;
 
@@ -18,35 +19,33 @@ const state = {
   entries: [],
   /** @type {import('./daily-draws.js').Draw[]} */
   draws: [],
-  isKnown: false,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
 };
 
-const refresh = () => look(async () => {
+async function read() {
   clearTimeout(state.next);
   state.next = undefined;
   if (desk.branch) {
     [state.entries, state.draws] = await Promise.all([all(`${path(desk.branch)}/waitlist?`, 'entries'), loadDraws()]);
-    state.isKnown = true;
     desk.waiting = state.entries.filter((each) => !each.notify_time).length;
   }
-});
+}
+
+const refresh = () => look(read);
 
 /** @type {import('../desk.js').Page} */
 export const waiting = {
-  enter() {
-    state.isKnown = false;
-    refresh();
-  },
+  enter: () => load(read),
   seatsChanged() {
     state.next ??= setTimeout(refresh, restMillis);
   },
   view: () => html`
     <div class="title"><h1>${say('staff.waiting')}</h1></div>
-    ${state.isKnown && state.draws.length ? dailyDraws(state.draws) : nothing}
-    <p class="lead">${say('staff.waiting-how')}</p>
-    ${!state.isKnown ? nothing : state.entries.length ? table() : html`<p>${say('staff.none-waiting')}</p>`}`,
+    ${loaded(() => html`
+      ${state.draws.length ? dailyDraws(state.draws) : nothing}
+      <p class="lead">${say('staff.waiting-how')}</p>
+      ${state.entries.length ? table() : html`<p>${say('staff.none-waiting')}</p>`}`)}`,
 };
 
 /** @param {string | undefined} text */

@@ -13,6 +13,7 @@ import { openPlan, planEditor } from './plan.js';
 import { whoSatHere } from '../audit/stays.js';
 import { importTable } from '../imports/tables.js';
 import { watchTold, whoWasTold } from '../messages/told.js';
+import { withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
 
@@ -62,7 +63,7 @@ export const seatsPage = {
       ${desk.branch ? html`<p class="lead">${say('staff.seats-how')}</p>`
         : html`<p class="lead">${say('staff.branch-how')}</p>`}
       ${whoWasTold()}
-      ${desk.areas.map(section)}
+      ${withSeats(() => html`${desk.areas.map(section)}`)}
       ${chosen.size ? actions() : nothing}`;
   },
 };

@@ -4,9 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { allRules, ask } from '../../api.js';
 import { libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
-import { desk, glance, look, may, open, path, seatCount, show } from '../desk.js';
+import { desk, glance, may, open, path, seatCount, show } from '../desk.js';
 import { keep, kept } from '../kept.js';
 import { box, form } from '../parts.js';
+import { load, loaded, loading, withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -35,6 +36,7 @@ let ways = {};
 
 /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
 let asked = 0;
+let answered = 0;
 
 const isKnown = () => found !== undefined && foundOf === desk.branch;
 const isAway = () => kept(ticks).includes('away');
@@ -61,7 +63,7 @@ const isScreen = (user) => /^screen-[0-9a-z]{10,}$/i.test(user.student_id ?? '')
 const isReader = (user) => user.role === 'STUDENT' && Boolean(user.name) && !user.staff_role
   && !isScreen(user) && !user.student_id?.startsWith('api:');
 
-async function load() {
+async function read() {
   const { branch } = desk;
   const number = ++asked;
   const around = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
@@ -70,9 +72,10 @@ async function load() {
     ask('/v1/openingHours'), allRules(), ask('/v1/users'), ask('/v1/users?query=screen-'),
     ask('/v1/sessions:ways'), branch ? ask(`${path(branch)}/reservations?${lately}`) : { reservations: [] },
   ]);
-  if (number !== asked) {
+  if (number < answered) {
     return;
   }
+  answered = number;
   const applies = (/** @type {{branch?: string}} */ each) => !each.branch || each.branch === branch;
   ways = signIn;
   foundOf = branch;
@@ -95,7 +98,7 @@ async function load() {
 /** Loads the checklist's progress for the menu, unless the checklist has been dismissed. */
 export function refreshSteps() {
   if (may('administer') && (!isAway() || desk.page === firstSteps || !desk.branch)) {
-    glance(load);
+    glance(read);
   }
 }
 
@@ -114,12 +117,13 @@ addEventListener('focus', refreshSteps); // a screen may have been set up in ano
 
 /** @type {import('../desk.js').Page} */
 export const firstSteps = {
-  enter: () => { look(load); },
+  enter: () => load(read),
   view: () => html`
     <div class="title"><h1>${say('steps.title')}</h1>
       ${isAway() ? nothing : html`<button @click=${putAway}>${say('steps.put-away')}</button>`}</div>
-    <p class="lead">${say(nextStep() ? 'steps.how' : 'steps.all-done')}</p>
-    ${stepList()}`,
+    ${loaded(() => withSeats(() => html`
+      <p class="lead">${say(nextStep() ? 'steps.how' : 'steps.all-done')}</p>
+      ${stepList()}`))}`,
 };
 
 function putAway() {
@@ -134,7 +138,7 @@ function putAway() {
  */
 export function stepsLink(isShown) {
   const next = nextStep();
-  const isOpen = next && !isAway() && isKnown();
+  const isOpen = next && !isAway() && isKnown() && (!desk.branch || desk.live?.isKnown);
   return html`
     <a class="to-steps ${isOpen ? 'open' : ''}" href="#start" aria-current=${isShown ? 'page' : nothing}>
       ${say('steps.title')}
@@ -145,10 +149,10 @@ const progress = () => html`
   <span class="progress" aria-hidden="true">${steps.map((step) => html`<i class=${isDone(step) ? 'done' : ''}></i>`)}
   </span><small class="count">${say('steps.count', { done: doneCount(), all: steps.length })}</small>`;
 
-export const stepList = () => html`
-  <div class="steps" aria-busy=${!isKnown()}><p role="status">${isKnown() ? progress() : nothing}</p>
+export const stepList = () => (!isKnown() ? loading() : html`
+  <div class="steps"><p role="status">${progress()}</p>
     <ol>${steps.map(item)}</ol></div>
-  <p class="lead"><a href="#import">${say('steps.switching')}</a></p>`;
+  <p class="lead"><a href="#import">${say('steps.switching')}</a></p>`);
 
 /** @param {Step} step @param {number} at */
 function item(step, at) {

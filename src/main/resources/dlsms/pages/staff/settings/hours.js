@@ -14,6 +14,7 @@ import { watchTold, whoWasTold } from '../messages/told.js';
 import { editWeek, proposedWeek } from './week.js';
 import { clockName, weekdayName, weekdays } from '../weekdays.js';
 import { browserZone } from './time-zone.js';
+import { load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -40,7 +41,7 @@ function firstShown() {
   return plus(first, -((new Date(first).getUTCDay() + 6) % 7));
 }
 
-const refresh = () => look(async () => {
+async function read() {
   if (!desk.branch) {
     return;
   }
@@ -51,29 +52,30 @@ const refresh = () => look(async () => {
   state.days = calendar.days;
   state.all = all.opening_hours;
   desk.lacksZone = !zoneOf(state.all, desk.branch);
-});
+}
+
+const refresh = () => look(read);
 
 /** @type {import('../desk.js').Page} */
 export const hours = {
   enter() {
     watchTold();
     state.area = '';
-    state.days = [];
-    refresh();
+    load(read);
   },
   view: () => html`
     <div class="title"><h1>${say('staff.hours')}</h1>
       ${select(say('staff.place'), 'area', [{ id: '', text: say('staff.whole-library') }, ...areaChoices()], state.area,
-        (event) => { state.area = value(event); refresh(); })}
+        (event) => { state.area = value(event); load(read); })}
       <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
       <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
       <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
     ${whoWasTold()}
-    <section class="card week"><div class="row"><h2 class="grow">${say('staff.usual-week')}</h2>
-      ${state.days.length ? weekButton() : nothing}</div>
-      ${week()}
-      <p class="small">${say('zone.named', { zone: zoneNow() ?? '' })}</p></section>
-    ${state.days.length ? calendar() : html`<div class="calendar"></div>`}`,
+    ${loaded(() => html`
+      <section class="card week"><div class="row"><h2 class="grow">${say('staff.usual-week')}</h2>${weekButton()}</div>
+        ${week()}
+        <p class="small">${say('zone.named', { zone: zoneNow() ?? '' })}</p></section>
+      ${calendar()}`)}`,
 };
 
 const place = () => ({ branch: desk.branch, area: state.area });

@@ -4,8 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { brand, links, useLibrary } from '../../library.js';
 import { say } from '../../words.js';
-import { attempt, look, show } from '../desk.js';
+import { attempt, show } from '../desk.js';
 import { field, inBase64, value } from '../parts.js';
+import { load, loaded } from '../view-state.js';
 
 /** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
 const logoBytesMax = 74_900;
@@ -24,21 +25,15 @@ const state = {
    * @type {import('../../library.js').Library}
    */
   draft: {},
-  isKnown: false,
 };
 
 /** @type {import('../desk.js').Page} */
 export const library = {
-  enter: () => {
-    state.isKnown = false; // hide the form, as the response would overwrite any input
-    look(async () => {
-      Object.assign(state, { draft: await ask('/v1/library'), isKnown: true });
-    });
-  },
+  enter: () => load(async () => { state.draft = await ask('/v1/library'); }),
   view: () => html`
     <div class="title"><h1>${say('staff.library')}</h1></div>
     <p class="lead">${say('staff.library-how')}</p>
-    ${state.isKnown ? settings() : html`<div class="with-preview"></div>`}`,
+    ${loaded(settings)}`,
 };
 
 const settings = () => html`

@@ -16,11 +16,11 @@ import { clearFilter, ruleList, ruleSearch } from './rule-list.js';
 import { choosePreset } from './rule-presets.js';
 import { effect, refreshEffect, studentText } from './rule-preview.js';
 import { scopeChips } from './rule-scopes.js';
+import { isLoaded, load, loaded } from '../view-state.js';
 
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 
 const state = {
-  isKnown: false,
   /**
    * The id of the user who made the edits.
    * @type {number | undefined}
@@ -35,11 +35,11 @@ export const rules = {
       state.editor = desk.user?.id;
       draft.edits.clear();
     }
-    turnTo({ branch: desk.branch });
+    turnTo({ branch: desk.branch }, load);
   },
   view: () => html`
-    <div class="title"><h1>${say('staff.rules')}</h1>${state.isKnown ? scopeChips(turnTo) : nothing}</div>
-    ${state.isKnown ? editor() : nothing}`,
+    <div class="title"><h1>${say('staff.rules')}</h1>${isLoaded() ? scopeChips(turnTo) : nothing}</div>
+    ${loaded(editor)}`,
   drawn: refreshEffect,
 };
 
@@ -50,11 +50,11 @@ addEventListener('beforeunload', (event) => {
 });
 
 /** @param {Scope} scope */
-function turnTo(scope) {
+function turnTo(scope, request = look) {
   draft.scope = scopeOf(scope);
   clearFilter();
   show();
-  return desk.branch ? look(refresh) : undefined;
+  return desk.branch ? request(refresh) : undefined;
 }
 
 async function refresh() {
@@ -62,7 +62,6 @@ async function refresh() {
   const day = hasDays(scope) ? firstOn(scope.first_day || date(libraryNow()), scope.weekdays) : '';
   const query = new URLSearchParams({ area: scope.area ?? '', group: scope.group ?? '', day });
   const [inEffect] = await Promise.all([ask(`${path(desk.branch)}/bookingRules?${query}`), loadRules()]);
-  state.isKnown = true;
   if (scope === draft.scope) {
     draft.sources = inEffect.sources ?? [];
   }

@@ -3,8 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
-import { attempt, close, look, open, show } from '../desk.js';
+import { attempt, close, open, show } from '../desk.js';
 import { field, form, value } from '../parts.js';
+import { load, loaded } from '../view-state.js';
 
 const textCharactersMax = 20_000;
 
@@ -21,14 +22,11 @@ function use(saved) {
 
 /** @type {import('../desk.js').Page} */
 export const terms = {
-  enter: () => {
-    state.saved = undefined; // hide the form, as the response would overwrite any input
-    look(async () => use(await ask('/v1/terms')));
-  },
+  enter: () => load(async () => use(await ask('/v1/terms'))),
   view: () => html`
     <div class="title"><h1>${say('staff.terms')}</h1></div>
     <p class="lead">${say('staff.terms-how')}</p>
-    ${state.saved ? editor(state.saved) : nothing}`,
+    ${loaded(() => (state.saved ? editor(state.saved) : nothing))}`,
 };
 
 /** @param {import('../../terms.js').Terms} saved */

@@ -6,6 +6,7 @@ import { saveFile } from '../../save-file.js';
 import { count, language, plain, say } from '../../words.js';
 import { attempt, close, look, open, show } from '../desk.js';
 import { field, form, inBase64, value } from '../parts.js';
+import { load, loaded } from '../view-state.js';
 
 /** @typedef {Required<import('../desk.js').Schemas['TextForm']>} Form */
 /** @typedef {Omit<Required<import('../desk.js').Schemas['TextEntry']>, 'forms'> & {forms: Form[]}} Entry */
@@ -31,7 +32,7 @@ let wanted = language;
 
 const path = (tag = state.language) => `/v1/texts/${encodeURIComponent(tag)}`;
 
-async function load(tag = state.language) {
+async function read(tag = state.language) {
   wanted = tag;
   const answer = await ask(path(tag));
   if (tag === wanted) {
@@ -42,13 +43,12 @@ async function load(tag = state.language) {
 
 /** @type {import('../desk.js').Page} */
 export const textsPage = {
-  enter: () => { look(() => load()); },
+  enter: () => load(read),
   view: () => html`
     <div class="title"><h1>${say('texts.title')}</h1>
       <button @click=${() => upload('')}>${say('texts.add')}</button></div>
     <p class="lead">${say('texts.how')}</p>
-    ${state.texts.length ? html`<div class="own-texts">${languageCard()}${paragraphCard()}${searchCard()}</div>`
-    : nothing}`,
+    ${loaded(() => html`<div class="own-texts">${languageCard()}${paragraphCard()}${searchCard()}</div>`)}`,
 };
 
 /** @param {Entry} entry */
@@ -63,7 +63,7 @@ function languageCard() {
   return html`
     <section class="card">
       <label class="field">${say('staff.language')}
-        <select name="language" @change=${(/** @type {Event} */ event) => look(() => load(value(event)))}>
+        <select name="language" @change=${(/** @type {Event} */ event) => look(() => read(value(event)))}>
           ${Object.entries(state.languages).map(([tag, name]) => html`
             <option value=${tag} lang=${tag} .selected=${tag === state.language}>${name}</option>`)}</select></label>
       ${missing ? html`<p class="coverage">${count('texts.missing', missing, { total })}</p>` : nothing}
@@ -192,7 +192,7 @@ function remove() {
     said: say('texts.saved'),
     send: async () => {
       await ask(path(), { verb: 'DELETE' });
-      await load(state.bundled ? state.language : 'en');
+      await read(state.bundled ? state.language : 'en');
       close();
     },
   }));
@@ -207,6 +207,6 @@ async function change(to, verb, body) {
     throw error.reason === 'BAD_VALUE' ? new Problem(400, { detail: say('texts.refused', { problem: error.detail }) })
       : error;
   });
-  await load(changed.language);
+  await read(changed.language);
   close();
 }

@@ -1,0 +1,144 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Checks that no staff page states a result while one of its reads is unanswered or has failed. */
+@NeedsBrowser
+@PageFixture(width = 1280, height = 820, librarian = true)
+class StaffViewStatesTest {
+
+    /** Holds back the reads that {@code reads.matches} accepts, and can let them time out as a node would. */
+    private static final String READS = """
+            {
+              const send = window.fetch;
+              const timeOut = () => new Response('{"reason": "OUTCOME_UNKNOWN"}', { status: 504 });
+              window.reads = { matches: () => false, fails: false, held: [], open: 0, paths: new Set() };
+              window.fetch = async (address, how) => {
+                const path = String(address).split('?')[0];
+                if (how?.method !== 'GET') {
+                  return send(address, how);
+                }
+                reads.paths.add(path);
+                if (reads.matches(path) && !reads.fails) {
+                  await new Promise(resolve => reads.held.push(resolve));
+                }
+                if (reads.matches(path)) {
+                  return timeOut();
+                }
+                reads.open++;
+                const response = await send(address, how);
+                const text = await response.text();
+                setTimeout(() => reads.open--);
+                return new Response(text, response);
+              };
+              // Retries need not wait.
+              const later = window.setTimeout;
+              window.setTimeout = (work, millis) => later(work, reads.fails && millis <= 600 ? 0 : millis);
+            }
+            """;
+
+    private static final Pattern CLAIM = Pattern.compile(
+            "(?im)\\b(none|no one|nobody|nothing|done|not set up|confirm that)\\b|^no |\\b0 (of|seats)\\b");
+
+    private static final List<String> UNLISTED = List.of("#accounts", "#loans/places", "#loans/allocations");
+
+    /** The pages that show only what the browser has stored, or what the stream of seats delivers. */
+    private static final List<String> WITHOUT_READS = List.of("#import", "#seats");
+
+    private WebNode node;
+    private Browser browser;
+
+    @Test
+    void everyPageSaysThatItIsLoadingOrHasFailedAndClaimsNothing() {
+        open(READS, "#import");
+        for (String page : pages()) {
+            visit(page, "() => true");
+            browser.find("#content .loading");
+            assertThat(content()).as(page).doesNotContainPattern(CLAIM);
+
+            browser.run("reads.fails = true; reads.held.splice(0).forEach(release => release())");
+            browser.await("#content .not-loaded", "right now");
+            assertThat(content()).as(page).doesNotContainPattern(CLAIM).doesNotContain("Loading");
+
+            browser.run("reads.matches = () => false; document.querySelector('.not-loaded button')?.click()");
+            awaitLoaded();
+        }
+    }
+
+    @Test
+    @Tier.Release
+    void noSingleSlowReadMakesAPageClaimWhatItWouldNotClaimWithTheAnswer() {
+        open(READS, "#import");
+        for (String page : pages()) {
+            visit(page, "() => false");
+            awaitLoaded();
+            List<String> truths = claims();
+            for (Object path : (List<?>) browser.run("return [...reads.paths]")) {
+                visit(page, "path => path === '%s'".formatted(path));
+                browser.awaitThat("return reads.open === 0");
+                assertThat(claims()).as("%s without %s", page, path).isSubsetOf(truths);
+            }
+        }
+    }
+
+    @Test
+    void pagesWaitForTheStreamOfSeats() {
+        open("window.EventSource = class { close() {} };", "#import");
+        for (String page : List.of("#today", "#seats", "#start")) {
+            browser.run("location.hash = arguments[0]", page);
+            browser.find(".menu [aria-current][href='" + page + "']");
+            browser.awaitResponses();
+            browser.find("#content .loading");
+            assertThat(content()).as(page).doesNotContainPattern(CLAIM);
+        }
+    }
+
+    private void open(String script, String page) {
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+        browser.open(node.uri("/staff?again" + page));
+        browser.find("#content h1");
+    }
+
+    private List<String> pages() {
+        var pages = new ArrayList<>(UNLISTED);
+        ((List<?>) browser.run("return [...document.querySelectorAll('.menu a[href^=\"#\"]')].map(each => each.hash)"))
+                .forEach(each -> pages.add(each.toString()));
+        pages.removeAll(WITHOUT_READS);
+        assertThat(pages).contains("#today", "#people", "#start");
+        return pages;
+    }
+
+    /** Opens a page anew, and holds back the reads whose path a function accepts. */
+    private void visit(String page, String matches) {
+        browser.run("reads.matches = () => false; reads.held.splice(0).forEach(release => release());"
+                + "location.hash = '#import'");
+        browser.find(".transfer");
+        browser.awaitThat("return reads.open === 0");
+        browser.run("reads.matches = %s; reads.fails = false; reads.paths.clear(); location.hash = '%s'"
+                .formatted(matches, page));
+        browser.awaitNo(".transfer");
+    }
+
+    private void awaitLoaded() {
+        browser.awaitThat("return reads.open === 0 && !document.querySelector('#content :is(.loading, .not-loaded)')");
+    }
+
+    private String content() {
+        return browser.texts("#content").getFirst();
+    }
+
+    private List<String> claims() {
+        return content().lines().filter(CLAIM.asPredicate()).toList();
+    }
+}
