@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +84,43 @@ class StaffOfficeTest {
         browser.press(".seat-chip[aria-label^='Seat 1,']");
         browser.pressText("Reopen");
         browser.awaitNo(".seat-chip.shut[aria-label^='Seat 1,']");
+    }
+
+    @Test
+    void plannedClosuresAreListedReplacedOnlyOnRequestAndKeptByReopening() {
+        var day = node.one.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(20);
+        String planned = "{'closing':{'start_time':'%1$sT08:00:00Z','end_time':'%1$sT12:00:00Z','reason':'Painting'}}";
+        JsonCalls staff = JsonCalls.staff(node);
+        staff.ok("PATCH /v1/seats/17", planned.formatted(day));
+        open("seats");
+        closeDialogOfTwoSeats();
+        browser.await("dialog .closures", "Painting");
+        browser.pressText("Close seats");
+        browser.awaitNo("dialog");
+        browser.find(".seat-chip.shut[aria-label^='Seat 17,']");
+
+        browser.press(".seat-chip[aria-label^='Seat 17']");
+        browser.pressText("Reopen");
+        browser.await(".said", "Seats reopened.");
+        browser.awaitNo(".seat-chip.shut[aria-label^='Seat 17,']");
+        assertThat(seat(17)).contains("Painting");
+
+        closeDialogOfTwoSeats();
+        browser.set("dialog [name=lastDay]", day.plusDays(1).toString());
+        browser.set("dialog [name=day]", day.toString());
+        browser.set("dialog [name=from]", "08:00");
+        browser.await("dialog .replaces", "This replaces the closure that starts at the same time: 17 ·");
+        checkLayout("replace-closure");
+        browser.pressText("Replace closure");
+        browser.awaitNo("dialog");
+        assertThat(seat(17)).doesNotContain("Painting");
+        List.of(17, 18).forEach(id -> staff.ok("PATCH /v1/seats/" + id, "{'closing':{}}"));
+    }
+
+    private static void closeDialogOfTwoSeats() {
+        browser.press(".seat-chip[aria-label^='Seat 17']");
+        browser.press(".seat-chip[aria-label^='Seat 18']");
+        browser.pressText("Close seats");
     }
 
     @Test

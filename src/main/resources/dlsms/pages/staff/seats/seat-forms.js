@@ -6,20 +6,23 @@ import { clock, date, libraryNow, moment, shortDay, time, timeOfDay } from '../.
 import { count, languages, say } from '../../words.js';
 import { affectedCount, effects } from '../change-preview.js';
 import {
-  areaName, attempt, close, desk, look, open, path, refreshAreas, refreshBranches, sayOfSeat, seatCount, seats,
+  areaName, attempt, close, desk, look, open, path, refreshAreas, refreshBranches, sayOfSeat, seatCount, seatName,
+  seats, show,
 } from '../desk.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
 import { box, field, form, reason } from '../parts.js';
-import { isRoom, labelCharsMax } from '../../standing.js';
+import { isClosed, isRoom, labelCharsMax } from '../../standing.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../desk.js').Schemas['SeatClosing']} Closure */
 
 export const features = /** @type {const} */ ([
   'power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room',
 ]);
 const seatsAtOnceMax = 500;
+const namesMax = 5;
 const hour = 3_600_000;
 
 /** @param {string[]} [has] @param {readonly typeof features[number][]} [offered] */
@@ -218,6 +221,7 @@ export const closeSeats = (those, done) => attempt(async () => {
     day: date(now), from: timeOfDay(now), lastDay: date(later), until: timeOfDay(later), isForGood: false };
   const set = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
     times[name] = /** @type {HTMLInputElement} */ (event.target).value;
+    show();
     return update();
   };
   const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
@@ -233,18 +237,22 @@ export const closeSeats = (those, done) => attempt(async () => {
   const update = () => (times.isForGood || (Object.values(times).every((each) => each !== '')
     && `${times.day} ${times.from}` < `${times.lastDay} ${times.until}` && times.day > '2000')
     ? look(preview.refresh) : undefined);
+  const replaced = () => (times.isForGood || !times.day || !times.from ? [] : closuresOf(those)
+    .filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from)));
   await preview.refresh();
   open(() => form(`${say('staff.close-seats')} · ${titleOf(those)}`, html`
     ${times.isForGood ? nothing : html`
       <div class="pair">${input('day', say('staff.from'))}${input('from', say('staff.time'))}</div>
       <div class="pair">${input('lastDay', say('staff.until'))}${input('until', say('staff.time'))}</div>`}
     <label class="box"><input type="checkbox" .checked=${times.isForGood}
-      @change=${() => { times.isForGood = !times.isForGood; return update(); }}>
+      @change=${() => { times.isForGood = !times.isForGood; show(); return update(); }}>
       ${say('staff.until-opened')}</label>
     ${reason()}
     ${preview.view()}
-    ${those.length === 1 ? closureList(those[0]) : nothing}`, {
-    text: say('staff.close-seats'),
+    ${closureList(those)}
+    ${replaced().map(({ closure, closed }) => html`<p class="warning replaces" role="status">
+      ${say('staff.closure-replaces', { closure: `${namesOf(closed)} · ${periodOf(closure)}` })}</p>`)}`, {
+    text: say(replaced().length ? 'staff.replace-closure' : 'staff.close-seats'),
     said: say('staff.said-closed'),
     send: async (values) => {
       for (const seat of those) {
@@ -256,31 +264,70 @@ export const closeSeats = (those, done) => attempt(async () => {
   }));
 });
 
-/** @param {Seat} seat */
-const comingClosures = (seat) => (seat.closings ?? []).filter((each) => time(each.end_time) > libraryNow());
-
 /**
- * Lists a seat's current and planned closures, each with a button that removes it.
- * @param {Seat} seat
+ * Returns the seats' current and planned closures by start. A closure that several seats share is listed once.
+ * @param {Seat[]} those
  */
-function closureList(seat) {
-  const at = (/** @type {string | undefined} */ text) => `${shortDay(time(text))}, ${clock(time(text))}`;
-  const remove = (/** @type {string | undefined} */ start) => attempt(async () => {
-    await change(seat, { remove_closing_time: start });
-    close();
-  }, say('staff.said-closure-removed'));
-  return comingClosures(seat).length ? html`
-    <fieldset class="closures"><legend>${say('staff.closures')}</legend>${comingClosures(seat).map((each) => html`
-      <div class="row"><span class="grow">${at(each.start_time)} – ${at(each.end_time)}
-        <small>${each.reason}</small></span>
-        <button type="button" aria-label="${say('staff.remove')}: ${at(each.start_time)}"
-          @click=${() => remove(each.start_time)}>${say('staff.remove')}</button></div>`)}</fieldset>` : nothing;
+function closuresOf(those) {
+  /** @type {Map<string, {closure: Closure, closed: Seat[]}>} */
+  const found = new Map();
+  for (const seat of those) {
+    for (const closure of (seat.closings ?? []).filter((each) => time(each.end_time) > libraryNow())) {
+      const key = [closure.start_time, closure.end_time, closure.reason].join();
+      found.set(key, { closure, closed: [...found.get(key)?.closed ?? [], seat] });
+    }
+  }
+  return [...found.values()].sort((one, other) => +time(one.closure.start_time) - +time(other.closure.start_time));
 }
 
-/** @param {Seat[]} those @param {() => void} done */
+/** @param {Closure} closure */
+const periodOf = (closure) => [closure.start_time, closure.end_time]
+  .map((text) => `${shortDay(time(text))}, ${clock(time(text))}`).join(' – ');
+
+/** @param {Seat[]} those */
+export const namesOf = (those) =>
+  those.slice(0, namesMax).map(seatName).join(', ') + (those.length > namesMax ? ' …' : '');
+
+/**
+ * Lists the seats' current and planned closures, each with a button that removes it.
+ * @param {Seat[]} those
+ */
+function closureList(those) {
+  const closures = closuresOf(those);
+  const remove = (/** @type {Closure} */ closure, /** @type {Seat[]} */ closed) => attempt(async () => {
+    for (const seat of closed) {
+      await change(seat, { remove_closing_time: closure.start_time });
+    }
+    close();
+  }, say('staff.said-closure-removed'));
+  return closures.length ? html`
+    <fieldset class="closures"><legend>${say('staff.closures')}</legend>${closures.map(({ closure, closed }) => html`
+      <div class="row"><span class="grow">${those.length > 1 ? html`<b>${namesOf(closed)}</b><br>` : nothing}
+        ${periodOf(closure)} <small>${closure.reason}</small></span>
+        <button type="button" aria-label="${say('staff.remove')}: ${namesOf(closed)}, ${periodOf(closure)}"
+          @click=${() => remove(closure, closed)}>${say('staff.remove')}</button></div>`)}</fieldset>` : nothing;
+}
+
+/** @param {Seat} seat */
+const currentClosures = (seat) => (seat.closings ?? [])
+  .filter((each) => time(each.start_time) <= libraryNow() && time(each.end_time) > libraryNow());
+
+/** @param {Seat} seat */
+export const canReopen = (seat) => isClosed(seat) || currentClosures(seat).length > 0;
+
+/**
+ * Ends the closures that are in effect. Planned closures stay.
+ * @param {Seat[]} those
+ * @param {() => void} done
+ */
 export const openSeats = (those, done) => attempt(async () => {
-  for (const seat of those) {
-    await change(seat, { closed: false, closing: {} });
+  for (const seat of those.filter(canReopen)) {
+    for (const { start_time: start } of currentClosures(seat)) {
+      // Below level 3 a seat has only one closure, and it can't be removed by its start.
+      await change(seat, { remove_closing_time: start }).catch((error) =>
+        (error.reason === 'UPGRADE_UNDER_WAY' ? change(seat, { closing: {} }) : Promise.reject(error)));
+    }
+    await change(seat, { closed: false });
   }
   done();
 }, say('staff.said-opened'));

@@ -6,7 +6,7 @@ import { isClosed, lentAt } from '../../standing.js';
 import { fullDate, lastDay, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import {
-  addBranch, addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats,
+  addBranch, addSeats, canReopen, closeSeats, editArea, editBranch, editSeats, namesOf, openSeats, retireSeats,
 } from './seat-forms.js';
 import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show, worksEverywhere } from '../desk.js';
 import { openPlan, planEditor } from './plan.js';
@@ -117,15 +117,14 @@ const looks = (seat) => (isClosed(seat) ? 'shut' : lentAt(seat, libraryNow()) ? 
 
 function actions() {
   const those = seats().filter((seat) => chosen.has(seat.id ?? 0));
-  const isAnyShut = those.some((seat) => isClosed(seat) || seat.closing);
+  const isAnyShut = those.some(canReopen);
   const done = () => {
     chosen.clear();
     show();
   };
   return html`
     <section class="actions row" aria-label=${say('staff.chosen')}>
-      <b class="grow">${seatCount(those)}:
-        ${those.slice(0, 5).map(seatName).join(', ')}${those.length > 5 ? ' …' : ''}</b>
+      <b class="grow">${seatCount(those)}: ${namesOf(those)}</b>
       ${those.length === 1 ? html`<button @click=${() => whoSatHere(those[0])}>${say('sat.ask')}</button>` : nothing}
       <button @click=${() => editSeats(those, done)}>${say('staff.edit')}</button>
       <button @click=${() => closeSeats(those, done)}>${say('staff.close-seats')}</button>
