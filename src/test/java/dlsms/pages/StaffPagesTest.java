@@ -7,6 +7,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -27,5 +28,16 @@ class StaffPagesTest {
         assertThat(browser.barriers()).isEmpty();
         browser.picture(Librarian.PICTURES.resolve("staff-" + page + ".png"));
         assertThat(browser.complaints()).isEqualTo(List.of());
+    }
+
+    @Test
+    void setupAndMessagesSayThatEmailIsNotSetUp() {
+        browser.open(node.uri("/staff#messages"));
+        browser.await(".mail-off", "Email is not set up");
+        browser.press(".to-steps");
+        browser.pressText("View options");
+        browser.await("dialog", "Ask your server operator");
+        assertThat(browser.text()).contains("Email is not set up").doesNotContain(".md");
+        browser.press("dialog .close");
     }
 }

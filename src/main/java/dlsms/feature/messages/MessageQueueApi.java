@@ -52,7 +52,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 response -> response);
     }
 
-    private static ListWaitingMessagesResponse response(MessageQueues.Waiting waiting, Optional<String> mailProblem) {
+    private ListWaitingMessagesResponse response(MessageQueues.Waiting waiting, Optional<String> mailProblem) {
         return ListWaitingMessagesResponse.newBuilder()
                 .addAllMessages(
                         waiting.listed().stream().map(MessageQueueApi::message).toList())
@@ -60,6 +60,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 .setSent(waiting.progress().map(MessageProgress::sent).orElse(0L))
                 .setDropped(waiting.progress().map(MessageProgress::dropped).orElse(0L))
                 .setMailProblem(mailProblem.orElse(""))
+                .setMailOff(!queues.hasMailServer())
                 .build();
     }
 
@@ -86,6 +87,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 incoming -> queues.announced(incoming.read()),
                 found -> ListAnnouncementsResponse.newBuilder()
                         .setSendsMessages(found.isPresent())
+                        .setMailOff(!queues.hasMailServer())
                         .addAllAnnouncements(found.orElse(List.of()).stream()
                                 .map(MessageQueueApi::announcement)
                                 .toList())

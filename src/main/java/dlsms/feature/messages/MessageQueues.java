@@ -75,6 +75,10 @@ public final class MessageQueues {
                 .thenCompose(result -> result.then(all -> gateway.runAsync(() -> Result.ok(all.shortened()))));
     }
 
+    public boolean hasMailServer() {
+        return mail.isPresent();
+    }
+
     /** Connects to the mail server, if one is configured, and returns why this node can't send emails. */
     public CompletableFuture<Optional<String>> mailProblem() {
         return mail.map(MailSender::check).orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));

@@ -32,6 +32,8 @@ export function fields(event) {
 
 export const problem = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);
 
+export const mailOffNotice = () => html`<p class="warning mail-off">${say('staff.mail-off')}</p>`;
+
 /**
  * Renders a dialog's form, with the submit button last.
  * @param {string} title

@@ -6,7 +6,7 @@ import { ask, Problem } from '../../api.js';
 import { clock, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { attempt, close, look, open, show } from '../desk.js';
-import { box, field, form } from '../parts.js';
+import { box, field, form, mailOffNotice } from '../parts.js';
 import { load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -21,11 +21,13 @@ const state = {
   /** @type {Webhook[]} */
   webhooks: [],
   mailProblem: '',
+  isMailOff: false,
 };
 
 async function read() {
   const [queue, known] = await Promise.all([ask('/v1/waitingMessages'), ask('/v1/webhooks')]);
   Object.assign(state, { waiting: queue.messages, total: queue.total, webhooks: known.webhooks });
+  state.isMailOff = queue.mail_off;
   Object.assign(state, { sent: Number(queue.sent ?? 0), dropped: Number(queue.dropped ?? 0) });
 }
 
@@ -48,6 +50,7 @@ export const messages = {
     ${state.mailProblem ? html`<p class="alert" role="alert"><span><strong>${say('staff.mail-down')}</strong>
       <span lang="en">${state.mailProblem}</span></span></p>` : nothing}
     ${loaded(() => html`
+      ${state.isMailOff ? mailOffNotice() : nothing}
       <p class="lead">${state.total ? count('staff.messages-wait', state.total)
     : say('staff.messages-none')}</p>
       <p class="totals">${say('staff.messages-totals', { sent: state.sent, dropped: state.dropped })}</p>

@@ -6,7 +6,7 @@ import { libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
 import { desk, glance, may, open, path, seatCount, show } from '../desk.js';
 import { keep, kept } from '../kept.js';
-import { box, form } from '../parts.js';
+import { box, form, mailOffNotice } from '../parts.js';
 import { load, loaded, loading, withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -33,6 +33,7 @@ let foundOf = '';
 
 /** @type {Partial<Schemas['SignInWays']>} */
 let ways = {};
+let isMailOff = false;
 
 /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
 let asked = 0;
@@ -68,9 +69,10 @@ async function read() {
   const number = ++asked;
   const around = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
   const lately = `start_time=${around(-runsDays)}&end_time=${around(runsDays)}&over=true&page_size=1`;
-  const [hours, rules, people, screens, signIn, used] = await Promise.all([
+  const [hours, rules, people, screens, signIn, used, told] = await Promise.all([
     ask('/v1/openingHours'), allRules(), ask('/v1/users'), ask('/v1/users?query=screen-'),
     ask('/v1/sessions:ways'), branch ? ask(`${path(branch)}/reservations?${lately}`) : { reservations: [] },
+    ask('/v1/announcements'),
   ]);
   if (number < answered) {
     return;
@@ -78,6 +80,7 @@ async function read() {
   answered = number;
   const applies = (/** @type {{branch?: string}} */ each) => !each.branch || each.branch === branch;
   ways = signIn;
+  isMailOff = told.mail_off;
   foundOf = branch;
   found = {
     hours: hours.opening_hours.filter(applies).some((/** @type {Schemas['OpeningHours']} */ each) => each.week?.length),
@@ -150,6 +153,7 @@ const progress = () => html`
   </span><small class="count">${say('steps.count', { done: doneCount(), all: steps.length })}</small>`;
 
 export const stepList = () => (!isKnown() ? loading() : html`
+  ${isMailOff ? mailOffNotice() : nothing}
   <div class="steps"><p role="status">${progress()}</p>
     <ol>${steps.map(item)}</ol></div>
   <p class="lead"><a href="#import">${say('steps.switching')}</a></p>`);
