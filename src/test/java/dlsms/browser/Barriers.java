@@ -26,7 +26,8 @@ final class Barriers {
             """;
 
     private static final String CHECK = """
-            const { violations } = await axe.run(document, { resultTypes: ['violations'] });
+            const { violations } = await axe.run(arguments[1] ? arguments[0] : document,
+              { resultTypes: ['violations'], ...arguments[1] && { runOnly: [arguments[1]] } });
             return violations.flatMap(({ id, nodes }) => nodes.map(at => `${id}: ${at.html} ${at.failureSummary}`));
             """;
 
@@ -40,15 +41,20 @@ final class Barriers {
         if (PASSED.contains(screen)) {
             return List.of();
         }
-        if (!Boolean.TRUE.equals(page.run("return 'axe' in window"))) {
-            page.evaluate(AXE + ";0");
-        }
-        List<String> found =
-                ((List<?>) page.run(CHECK)).stream().map(Object::toString).toList();
+        List<String> found = check(page, "html", "");
         if (found.isEmpty() && screen.equals(screen(page))) {
             PASSED.add(screen);
         }
         return found;
+    }
+
+    /** Checks a part of the page against one rule. An empty rule checks the whole page against the default rules. */
+    static List<String> check(Page page, String css, String rule) {
+        if (!Boolean.TRUE.equals(page.run("return 'axe' in window"))) {
+            page.evaluate(AXE + ";0");
+        }
+        return ((List<?>) page.run(CHECK, css, rule))
+                .stream().map(Object::toString).toList();
     }
 
     private static UUID screen(Page page) {

@@ -194,6 +194,11 @@ public final class Browser implements AutoCloseable {
         return Barriers.of(page);
     }
 
+    /** Returns the violations of one axe-core rule in a part of the page. */
+    public List<String> barriers(String rule, String css) {
+        return Barriers.check(page, css, rule);
+    }
+
     /** Saves a screenshot for manual inspection. Maven builds skip screenshots, which saves a minute. */
     public void picture(Path file) {
         Page.savePicture(file, () -> tab.capture("Page.captureScreenshot", Map.of()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
@@ -160,5 +161,29 @@ class HallScreenTest {
         browser.resize(768, 1024);
         checkLayout("hall-many-768");
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void cardsShowTheirWholeTextAndCallRoomsRooms() {
+        JsonCalls staff = JsonCalls.staff(node);
+        String room = "{'area':'Group Study Rooms %d','people':4}";
+        browser.resize(1920, 1080);
+        int areas = 0;
+        for (int wanted : new int[] {5, 9}) {
+            while (areas < wanted) {
+                var made = staff.ok("POST /v1/branches/Annex/seats", room.formatted(++areas));
+                staff.ok("PATCH /v1/seats/" + made.get("id"), "{'group_room':true,'power':true,'monitor':true}");
+            }
+            browser.open(node.uri("/hall?branch=Annex"));
+            if (wanted == 5) {
+                browser.press("button.main");
+            }
+            browser.await(".area:nth-child(" + wanted + ")", "1 room");
+            assertThat(browser.texts(".area")).noneMatch(text -> text.contains("seat"));
+            assertThat(browser.ask("return [...document.querySelectorAll('.area, .area p')].some(each =>"
+                            + " each.scrollWidth > each.clientWidth + 1 || each.scrollHeight > each.clientHeight + 3)"))
+                    .isEqualTo(false);
+            checkLayout("hall-rooms-" + wanted);
+        }
     }
 }

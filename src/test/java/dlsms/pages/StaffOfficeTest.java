@@ -188,11 +188,13 @@ class StaffOfficeTest {
         browser.find("#ics").upload(calendar);
         checkLayout("holidays");
         browser.pressText("Import");
-        browser.press(".day.shut[aria-label*=\"Founders' Day\"]");
+        String shut = ".day.shut[data-date='" + day + "']";
+        browser.await(shut, "Founders' Day");
+        browser.press(shut);
         browser.press("dialog [value=usual]");
         checkLayout("day");
         browser.pressText("Save");
-        browser.awaitNo(".day.shut[aria-label*=\"Founders' Day\"]");
+        browser.awaitNo(shut);
     }
 
     @Test

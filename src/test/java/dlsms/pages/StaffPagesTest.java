@@ -40,4 +40,12 @@ class StaffPagesTest {
         assertThat(browser.text()).contains("Email is not set up").doesNotContain(".md");
         browser.press("dialog .close");
     }
+
+    /** Axe doesn't run this rule by default. */
+    @Test
+    void namesOfTheCalendarsDaysContainTheirVisibleText() {
+        browser.open(node.uri("/staff#hours"));
+        browser.find(".calendar .day");
+        assertThat(browser.barriers("label-content-name-mismatch", ".calendar")).isEmpty();
+    }
 }

@@ -5,7 +5,7 @@ import { floorName } from '../library.js';
 import { lentAt } from '../standing.js';
 import { clock } from '../times.js';
 import { count, say } from '../words.js';
-import { nextFree, summary } from './free.js';
+import { contextOfAll, nextFree, summary } from './free.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Area']} Area */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -38,7 +38,7 @@ export function areaCards(areas, seats, hours, times, address) {
   const shown = areas.slice(turn * size, (turn + 1) * size);
   const columns = Math.ceil(Math.sqrt(shown.length));
   return html`
-    <main class="areas columns-${columns}">
+    <main class="areas columns-${columns} ${shown.length > 2 * columns ? 'crowded' : ''}">
       ${shown.map((area) => card(area, seats.filter((seat) => seat.area === area.id), hours, times, address))}
     </main>
     ${turns > 1 ? html`<aside class="turn">${turn + 1} / ${turns}</aside>` : nothing}`;
@@ -53,7 +53,8 @@ function card(area, seats, hours, { now, known }, address) {
   return html`
     <section class="area ${kind}" aria-label=${area.name ?? ''}>
       <div><h2><a href=${address(id)}>${area.name}</a></h2>
-        <p>${[floorName(area.floor), about(kind, seats, hours, known, closes)].filter(Boolean).join(' · ')}</p></div>
+        <p>${[floorName(area.floor), about(kind, seats, hours, known, closes)].filter(Boolean).join(' · ')}<span
+          class="features">${kind === 'full' ? nothing : shared(seats).map((each) => ` · ${each}`)}</span></p></div>
       <strong>${says}</strong>
       <progress aria-hidden="true" max=${Math.max(all, 1)} value=${kind === 'closed' ? 0 : all - free}></progress>
     </section>`;
@@ -63,13 +64,19 @@ function card(area, seats, hours, { now, known }, address) {
 function about(kind, seats, hours, now, closes) {
   if (kind === 'full') {
     const next = nextFree(seats, now);
-    return next && closes && next < closes ? say('hall-next', { time: clock(next) }) : say('hall-none-today');
+    return next && closes && next < closes ? say('hall-next', { time: clock(next), context: contextOfAll(seats) })
+      : say('hall-none-today');
   }
-  const everywhere = features.filter((feature) => seats.every((seat) => seat.features?.includes(feature)));
   const lent = seats.filter((seat) => lentAt(seat, now)).length;
   return [
-    count('hall-seats', seats.length),
+    count(contextOfAll(seats) ? 'hall-rooms' : 'hall-seats', seats.length),
     ...(lent ? [say('hall-lent', { count: lent })] : []),
-    ...everywhere.slice(0, 2).map((feature) => say(`hall-${feature}`)),
   ].join(' · ');
 }
+
+/**
+ * Names up to two features that all of the seats have.
+ * @param {Seat[]} seats
+ */
+const shared = (seats) => features.filter((feature) => seats.every((seat) => seat.features?.includes(feature)))
+  .slice(0, 2).map((feature) => say(`hall-${feature}`, { context: contextOfAll(seats) }));

@@ -2,7 +2,7 @@
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 
-import { isClosed } from '../standing.js';
+import { contextOf, isClosed, isRoom } from '../standing.js';
 import { time } from '../times.js';
 
 /** A seat does not count as free if a reservation starts within this time. */
@@ -10,6 +10,12 @@ const usefulMillis = 15 * 60_000;
 
 /** An area is shown as nearly full if at most this fraction of its seats is free. */
 const fewShare = 0.1;
+
+/**
+ * Returns the `context` for a text about an area, which is that of rooms if it has nothing else.
+ * @param {Seat[]} seats
+ */
+export const contextOfAll = (seats) => contextOf(seats.length > 0 && seats.every(isRoom));
 
 /** @param {Seat} seat @param {Date} now */
 export const isFree = (seat, now) => !isClosed(seat) && !inTheWay(seat, now.getTime());

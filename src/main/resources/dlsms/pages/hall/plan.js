@@ -4,7 +4,7 @@ import { html, nothing, svg } from '../lib/lit-html.js';
 import { shortNames } from '../room.js';
 import { nameOf } from '../standing.js';
 import { say } from '../words.js';
-import { isFree, summary } from './free.js';
+import { contextOfAll, isFree, summary } from './free.js';
 import { apart } from './layout.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -26,15 +26,16 @@ const lineCharsMax = 6;
 export function planOf({ places, shapes, width, height }, now, isOpen) {
   const { free, kind, all } = summary(places.map(({ seat }) => seat), now, isOpen);
   const figure = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
+  const counts = { free, all, count: all, context: contextOfAll(places.map(({ seat }) => seat)) };
   const letters = Math.max(30, Math.max(width, height) / 60);
   const names = shortNames(places.map(({ seat }) => nameOf(seat)), 2 * lineCharsMax);
   return html`
     <main class="floor">
       <p class="area ${kind}"><strong>${figure}</strong>
-        ${kind === 'closed' || kind === 'full' ? nothing : html`<span>${say('hall-of', { all, count: all })}</span>`}
+        ${kind === 'closed' || kind === 'full' ? nothing : html`<span>${say('hall-of', counts)}</span>`}
         <span class="keys"><span class="key free">${say('hall-is-free')}</span>
           <span class="key taken">${say('hall-is-taken')}</span></span></p>
-      <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', { free, all, count: all })}>
+      <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', counts)}>
         ${shapes.map(outline)}
         ${places.map(({ seat, x, y }, at) => seatPicture(seat, names[at], x, y, isOpen && isFree(seat, now)))}
         ${shapes.map((each) => caption(each, letters))}</svg>

@@ -159,9 +159,10 @@ function cell(each, today) {
     each.open_periods?.length ? '' : 'shut', isSpecial ? 'special' : '', id.startsWith(state.month) ? '' : 'other',
   ].join(' ');
   return html`
-    <button class="day ${kind}" aria-current=${id === today ? 'date' : nothing} @click=${() => editDay(each, isSpecial)}
-      aria-label="${day(moment(id, '12:00'))}: ${times(each)}${each.reason ? `, ${each.reason}` : ''}">
-      <b>${Number(id.slice(8)).toLocaleString(locale)}</b><b class="dated">${shortDay(moment(id, '12:00'))}</b>
+    <button class="day ${kind}" aria-current=${id === today ? 'date' : nothing} data-date=${id}
+      @click=${() => editDay(each, isSpecial)}><span class="unseen">${day(moment(id, '12:00'))}: </span>
+      <b aria-hidden="true">${Number(id.slice(8)).toLocaleString(locale)}</b>
+      <b class="dated" aria-hidden="true">${shortDay(moment(id, '12:00'))}</b>
       <span>${times(each)}</span><small>${each.reason}</small></button>`;
 }
 
