@@ -109,14 +109,14 @@ class StaffListsTest {
         String wish = "{\"user\":\"3\",\"seat_id\":5,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}";
         var told = Librarian.ask(
                 node, post(node.byStaff("/v1/waitlist"), wish.formatted(start, start.plusSeconds(3_600))));
-        browser.open(node.uri("/staff#reports"));
+        browser.open(node.uri("/staff#reports/figures"));
         browser.await(".chart p", "1 person waited for 1 min.");
         node.send(node.byStaff("/v1/waitlist/" + WebNode.json(told).get("id")).DELETE());
     }
 
     /** Every download link must work and have a unique file name. */
     @ParameterizedTest
-    @CsvSource({"seats, 1", "hours, 1", "people, 1", "reports, 6", "cluster, 1"})
+    @CsvSource({"seats, 1", "hours, 1", "people, 1", "reports/figures, 4", "cluster, 1"})
     void downloadLinksWorkOnEachPage(String page, long count) {
         browser.open(node.uri("/staff#" + page));
         browser.find("nav a[aria-current][href='#" + page + "']");

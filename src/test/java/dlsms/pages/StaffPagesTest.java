@@ -48,4 +48,15 @@ class StaffPagesTest {
         browser.find(".calendar .day");
         assertThat(browser.barriers("label-content-name-mismatch", ".calendar")).isEmpty();
     }
+
+    @Test
+    void brandingTermsAndTextsShareAMenuEntryAndKeepTheirAddresses() {
+        browser.open(node.uri("/staff#terms"));
+        browser.find(".terms-editor");
+        browser.await(".menu [aria-current]", "Branding and texts");
+        assertThat(browser.texts(".menu a")).doesNotContain("Terms of use", "Texts");
+        browser.pressText("Texts");
+        browser.find(".own-texts");
+        assertThat(browser.barriers()).isEmpty();
+    }
 }

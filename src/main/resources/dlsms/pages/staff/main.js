@@ -14,7 +14,7 @@ import {
 } from './desk.js';
 import { openDialog } from './dialog.js';
 import { firstSteps, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
-import { problem, value } from './parts.js';
+import { problem, tabs, value } from './parts.js';
 import { today } from './reservations/today.js';
 import { zoneNotice } from './settings/time-zone.js';
 
@@ -35,6 +35,8 @@ const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
  * @property {import('./desk.js').Permission[]} needs the permissions of which the user must have one
  * @property {boolean} [isOfLibrary] whether the page needs at least one branch
  * @property {boolean} [isUnlisted] whether the menu lists it only while it is open
+ * @property {string} [tabOf] the entry under which it is a tab
+ * @property {import('../words.js').Text} [menuTitle] the common title of this entry and its tabs
  * @property {typeof groups[number]} [group] its section of the menu, by default `setup`
  * @property {() => number | undefined} [count]
  */
@@ -62,10 +64,11 @@ const pages = {
   reports: { title: 'staff.reports', page: async () => (await import('./reports/reports.js')).reports,
     needs: ['reports'], isOfLibrary: true, group: 'insights' },
   library: { title: 'staff.library', page: async () => (await import('./settings/library.js')).library,
-    needs: ['administer'] },
-  terms: { title: 'staff.terms', page: async () => (await import('./settings/terms.js')).terms, needs: ['administer'] },
+    needs: ['administer'], menuTitle: 'staff.library-and-texts' },
+  terms: { title: 'staff.terms', page: async () => (await import('./settings/terms.js')).terms, needs: ['administer'],
+    tabOf: 'library' },
   texts: { title: 'texts.title', page: async () => (await import('./settings/texts.js')).textsPage,
-    needs: ['administer'] },
+    needs: ['administer'], tabOf: 'library' },
   import: { title: 'transfer.title', page: async () => (await import('./imports/transfer.js')).transfer,
     needs: ['administer'] },
   messages: { title: 'staff.messages', page: async () => (await import('./messages/messages.js')).messages,
@@ -172,15 +175,27 @@ function collapseMenu(event) {
   }
 }
 
+/** @param {string} name */
+const entryOf = (name) => pages[name].tabOf ?? name;
+
+/** Renders the title and the tabs of a menu entry that has several pages. */
+function entryTabs() {
+  const { menuTitle } = pages[entryOf(shown)];
+  const names = Object.keys(pages).filter((name) => entryOf(name) === entryOf(shown));
+  return menuTitle ? html`
+    <div class="title"><h1>${say(menuTitle)}</h1></div>
+    ${tabs(say(menuTitle), names.map((name) => [`#${name}`, pages[name].title]), `#${shown}`)}` : nothing;
+}
+
 /** @param {typeof groups[number]} group */
 function menuGroup(group) {
   const entries = Object.entries(pages).filter(([name, page]) => (page.group ?? 'setup') === group
-    && name !== 'start' && isOpen(page) && (name === shown || !page.isUnlisted));
+    && name !== 'start' && !page.tabOf && isOpen(page) && (name === shown || !page.isUnlisted));
   return entries.length ? html`
     <div role="group" aria-labelledby="menu-${group}"><p id="menu-${group}">${say(`staff.menu-${group}`)}</p>
       ${entries.map(([name, page]) => html`
-        <a href="#${name}" aria-current=${name === shown ? 'page' : nothing}>${say(page.title)}
-          <small>${page.count?.() || nothing}</small></a>`)}</div>` : nothing;
+        <a href="#${name}" aria-current=${name === entryOf(shown) ? 'page' : nothing}>
+          ${say(page.menuTitle ?? page.title)} <small>${page.count?.() || nothing}</small></a>`)}</div>` : nothing;
 }
 
 const work = () => html`
@@ -212,6 +227,7 @@ const work = () => html`
       ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>` : problem()}
     ${capacityNotice()}
     ${['start', 'today', 'seats', 'hours'].includes(shown) ? zoneNotice() : nothing}
+    ${entryTabs()}
     ${!desk.branch && pages[shown].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
   <p class="said" role="status">${desk.dialog || desk.isReturning ? '' : desk.said}</p>

@@ -30,6 +30,16 @@ export function fields(event) {
   return valuesOf(/** @type {HTMLFormElement} */ (event.target));
 }
 
+/**
+ * Renders the links to the parts of a page.
+ * @param {string} label
+ * @param {readonly (readonly [string, import('../words.js').Text])[]} all the address and the title of each part
+ * @param {string} shown the address of the visible part
+ */
+export const tabs = (label, all, shown) => html`
+  <nav class="tabs no-print" aria-label=${label}>${all.map(([address, title]) => html`
+    <a href=${address} aria-current=${address === shown ? 'true' : nothing}>${say(title)}</a>`)}</nav>`;
+
 export const problem = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);
 
 export const mailOffNotice = () => html`<p class="warning mail-off">${say('staff.mail-off')}</p>`;

@@ -134,7 +134,7 @@ class LentSeatsTest {
         browser.set(".sat-when [name=day]", today.plusDays(1).toString());
         browser.await(".sat .then", "on loan or set aside");
         browser.keys(Keys.ESCAPE);
-        at.open("/staff#reports");
+        at.open("/staff#reports/figures");
         browser.await("[data-question=lent]", "Places on loan today: 1 of 5. Overdue keys: 0.");
         browser.await("[data-question=lent]", "Seats on loan in this period");
         browser.ask("document.querySelector('[data-question=lent]').scrollIntoView()");

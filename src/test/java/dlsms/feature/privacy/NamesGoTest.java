@@ -326,13 +326,14 @@ class NamesGoTest {
 
     private void readOnThePage() {
         browser.open(node.uri("/api"));
-        browser.open(node.uri("/staff#reports"));
+        browser.open(node.uri("/staff#reports/figures"));
         browser.fill("input[name=student_id]", "L1");
         browser.fill("input[name=password]", "password123");
         browser.press("button.main");
         browser.find(".all-figures");
         browser.set(".menu select.branch", "Lane");
         browser.await(".all-figures", ReportHistory.ATTIC);
+        browser.pressText("Annual report");
         for (String[] each : new String[][] {
             {"de", "anonymisiert", "Berichte"}, {"zh", "已匿名化", "报表"}, {"en", "have been anonymised", "Reports"}
         }) {

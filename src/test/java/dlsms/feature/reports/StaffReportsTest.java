@@ -45,7 +45,7 @@ class StaffReportsTest {
         String logo = Base64.getEncoder().encodeToString(LOGO.getBytes(StandardCharsets.UTF_8));
         history.change("/v1/library", "{'name':'Arts & <Letters>','logo':'data:image/svg+xml;base64," + logo + "'}");
         Librarian.signIn(node, browser);
-        browser.open(node.uri("/staff#reports"));
+        browser.open(node.uri("/staff#reports/figures"));
         browser.find(".all-figures");
         browser.set(".menu select.branch", "Lane");
         browser.await(".all-figures", ATTIC);
@@ -53,8 +53,14 @@ class StaffReportsTest {
 
     @BeforeEach
     void showTheSecondWeek() {
+        openTab("");
         choose(history.monday, history.monday.plusDays(6));
         browser.find("[data-question=where] h3");
+    }
+
+    private static void openTab(String path) {
+        browser.press(".tabs a[href='#reports" + path + "']");
+        browser.find(".tabs a[aria-current][href='#reports" + path + "']");
     }
 
     private static void choose(LocalDate first, LocalDate last) {
@@ -105,6 +111,8 @@ class StaffReportsTest {
         browser.await("[data-question=full] .answer", "38% of opening hours, up from 33%");
         choose(history.monday.minusDays(7), history.monday.minusDays(1));
         browser.await("[data-question=full] .small", "no figures for the previous period");
+        assertThat(texts("away", ".answer")).isEmpty();
+        openTab("/no-shows");
         assertThat(answer("away")).isEqualTo("No one missed a reservation.");
         assertThat(answer("change")).isEqualTo("A shorter check-in window would not have freed any seats.");
     }
@@ -127,6 +135,7 @@ class StaffReportsTest {
     /** Each of the four no-shows blocked its seat for 15 minutes. */
     @Test
     void reportShowsNoShowsByAreaAndGroup() {
+        openTab("/no-shows");
         assertThat(answer("away"))
                 .isEqualTo("No-shows accounted for 21% of reservations (4 of 19), wasting 1 seat hour.");
         assertThat(texts("away", "dd")).containsExactly("2", "1", "1", "3");
@@ -137,6 +146,7 @@ class StaffReportsTest {
     /** In the hall, one seat was reserved for 18 hours, two seats for 8 hours, three for 6, and all four for 2. */
     @Test
     void reportEstimatesTheEffectOfRuleAndSeatChanges() {
+        openTab("/no-shows");
         assertThat(answer("change")).contains("Allowing 10 minutes", "freed 0.3 seat hours", "1 of 15 check-ins");
         assertThat(texts("change", "tbody tr"))
                 .containsExactly(
@@ -154,6 +164,7 @@ class StaffReportsTest {
 
     @Test
     void summaryChartCanBeSavedAsSvgAndPng() throws IOException {
+        openTab("/annual");
         browser.ask("const make = URL.createObjectURL; URL.createObjectURL = file => make(window.saved = file);"
                 + "HTMLAnchorElement.prototype.click = function () { window.savedAs = this.download; };");
         String svg = new String(save("SVG", 1), StandardCharsets.UTF_8);
@@ -227,6 +238,7 @@ class StaffReportsTest {
         browser.set(".menu footer select", language);
         browser.await("h1", title);
         showTheSecondWeek();
+        openTab("/no-shows");
     }
 
     /** Checks accessibility and console errors, and takes a screenshot of the whole page. */

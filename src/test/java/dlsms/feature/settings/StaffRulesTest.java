@@ -76,7 +76,7 @@ class StaffRulesTest {
         browser.pressText("Check in");
         browser.await(".said", "is checked in at seat");
         assertThat(get("/v1/reservations/" + id).get("proof").getAsString()).isEqualTo("desk");
-        open("reports");
+        open("reports/figures");
         browser.await(".proven tbody tr", SILENT + " 1 0 0 1 0");
         checkLayout("reports-proven");
     }

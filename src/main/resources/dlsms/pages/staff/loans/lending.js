@@ -8,6 +8,7 @@ import { announcement } from './announce.js';
 import { close, desk, may } from '../desk.js';
 import { loanPlaces } from './loan-places.js';
 import { loans } from './loans.js';
+import { tabs } from '../parts.js';
 import { load } from '../view-state.js';
 
 /**
@@ -20,7 +21,7 @@ import { load } from '../view-state.js';
  * @property {() => void} [drawn]
  */
 
-const tabs = /** @type {const} */ ([
+const parts = /** @type {const} */ ([
   ['#loans', 'lending.loans'], ['#loans/places', 'lending.places'], ['#loans/allocations', 'lending.allocations']]);
 
 /** @returns {{part: Part, tab: string, detail: string}} */
@@ -67,9 +68,7 @@ export const lending = {
   view: () => html`
     <div class="title"><h1>${shown.part.title?.() ?? say('lending.title')}</h1>
       ${shown.part.buttons?.() ?? nothing}</div>
-    ${may('manage') ? html`<nav class="tabs" aria-label=${say('lending.title')}>${tabs.map(([address, title]) => html`
-      <a href=${address} aria-current=${address === shown.tab ? 'true' : nothing}>${say(title)}</a>`)}</nav>`
-      : nothing}
+    ${may('manage') ? tabs(say('lending.title'), parts, shown.tab) : nothing}
     ${shown.part.view()}`,
   drawn: () => shown.part.drawn?.(),
 };

@@ -1,11 +1,11 @@
-/** Loads the reports for a period and shows them as questions and answers, followed by the figures of each area. */
+/** Loads the reports for a period and shows them in tabs, as questions and answers and as the figures of each area. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { date, libraryNow } from '../../times.js';
 import { byName, count, say } from '../../words.js';
 import { areaName, desk, look, path, show } from '../desk.js';
-import { value } from '../parts.js';
+import { tabs, value } from '../parts.js';
 import { howFull, stayedAway, when, where } from './report-answers.js';
 import { changes, forgetTrial } from './report-changes.js';
 import { bar, heatMap } from './report-charts.js';
@@ -119,21 +119,43 @@ export const reports = {
         ${usualPeriods().map(({ text, first, last }) => html`
           <button class="chip" aria-pressed=${first === state.first && last === state.last}
             @click=${() => turnTo({ first, last })}>${text}</button>`)}</div>
+      ${tabs(say('staff.reports'), parts, shownPart())}
       ${!isPeriod() ? html`<p class="alert" role="alert">${say('report.bad-period', { max: daysMax })}</p>`
         : loaded(() => (state.received.report ? answers(state.received.report, state.received) : nothing))}</div>`,
 };
 
+const parts = /** @type {const} */ ([
+  ['#reports', 'report.tab-use'], ['#reports/no-shows', 'report.tab-no-shows'],
+  ['#reports/annual', 'report.tab-annual'], ['#reports/figures', 'report.all-figures']]);
+
+const shownPart = () => (parts.find(([address]) => address === location.hash) ?? parts[0])[0];
+
 /** @param {Report} report @param {Received} received */
-const answers = (report, { before, branches = [], library = {} }) => html`
+const answers = (report, received) => html`
   ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
   ${report.nameless_reservations ? html`<p class="card nameless">${count('report.nameless',
     report.nameless_reservations, { number: number(report.nameless_reservations) })}</p>` : nothing}
-  ${hasHistory(report) ? html`
-    ${howFull(report, before)}${when(report)}${where(report, branches)}${stayedAway(report)}${changes(report)}
-    ${board(report, files('MONTHS'))}
-    ${week(report.areas).length ? picture(report, library) : nothing}` : html`
-    <section class="card question" data-question="none"><h2>${say('report.nothing')}</h2>
-      <p>${say('report.nothing-yet')}</p></section>`}
+  ${part(report, received)}`;
+
+/** @param {Report} report @param {Received} received */
+function part(report, { before, branches = [], library = {} }) {
+  const shown = shownPart();
+  if (shown === '#reports/figures') {
+    return figures(report);
+  }
+  if (!hasHistory(report)) {
+    return html`<section class="card question" data-question="none"><h2>${say('report.nothing')}</h2>
+      <p>${say('report.nothing-yet')}</p></section>`;
+  }
+  if (shown === '#reports/annual') {
+    return html`${board(report, files('MONTHS'))}${week(report.areas).length ? picture(report, library) : nothing}`;
+  }
+  return shown === '#reports/no-shows' ? html`${stayedAway(report)}${changes(report)}`
+    : html`${howFull(report, before)}${when(report)}${where(report, branches)}`;
+}
+
+/** @param {Report} report */
+const figures = (report) => html`
   ${onLoan(report, files('LOANS'))}
   <section class="all-figures"><h2>${say('report.all-figures')}</h2>
     <div class="tools no-print">${files('AREAS')}${files('HOURS')}</div>

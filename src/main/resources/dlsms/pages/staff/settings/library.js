@@ -31,7 +31,6 @@ const state = {
 export const library = {
   enter: () => load(async () => { state.draft = await ask('/v1/library'); }),
   view: () => html`
-    <div class="title"><h1>${say('staff.library')}</h1></div>
     <p class="lead">${say('staff.library-how')}</p>
     ${loaded(settings)}`,
 };

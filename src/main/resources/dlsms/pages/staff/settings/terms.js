@@ -24,7 +24,6 @@ function use(saved) {
 export const terms = {
   enter: () => load(async () => use(await ask('/v1/terms'))),
   view: () => html`
-    <div class="title"><h1>${say('staff.terms')}</h1></div>
     <p class="lead">${say('staff.terms-how')}</p>
     ${loaded(() => (state.saved ? editor(state.saved) : nothing))}`,
 };

@@ -45,8 +45,6 @@ async function read(tag = state.language) {
 export const textsPage = {
   enter: () => load(read),
   view: () => html`
-    <div class="title"><h1>${say('texts.title')}</h1>
-      <button @click=${() => upload('')}>${say('texts.add')}</button></div>
     <p class="lead">${say('texts.how')}</p>
     ${loaded(() => html`<div class="own-texts">${languageCard()}${paragraphCard()}${searchCard()}</div>`)}`,
 };
@@ -70,6 +68,7 @@ function languageCard() {
       <div class="row">
         <button @click=${download}>${say('texts.download')}</button>
         <button @click=${() => upload(state.language)}>${say('texts.upload')}</button>
+        <button @click=${() => upload('')}>${say('texts.add')}</button>
         ${state.texts.some(isOwn) ? html`<button class="danger" @click=${remove}>${removal()}</button>` : nothing}</div>
     </section>`;
 }
