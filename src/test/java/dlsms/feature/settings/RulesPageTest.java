@@ -57,6 +57,22 @@ class RulesPageTest {
     }
 
     @Test
+    void fourPresetsAreShownFirst() {
+        browser.pressText("Start from a preset");
+        browser.find(".more-presets:not([open])");
+        assertThat(browser.texts("dialog form > .rule-presets li")).hasSize(4);
+    }
+
+    @Test
+    void dailyDrawIsTurnedOnInOneStep() {
+        browser.fill(".rule-tools [type=search]", "lots");
+        browser.set("[name=daily_draw]", "true");
+        browser.find("[data-rule=ahead_from].is-changed");
+        save();
+        assertThat(rules("")).contains("\"daily_draw\":true", "\"ahead_days_max\":1", "\"ahead_from\":\"18:00\"");
+    }
+
+    @Test
     void newcomerSetsFourHoursADayAndFifteenMinutesToCheckIn() {
         Instant start = node.one.clock.now().plusSeconds(600);
         ask(post(
@@ -91,6 +107,7 @@ class RulesPageTest {
     @Tier.Release
     void weekendHasItsOwnRulesAndInheritsTheOthers() {
         browser.pressText("Start from a preset");
+        browser.press(".more-presets summary");
         browser.press("dialog [value=weekend-shifts]");
         checkLayout("weekend-preset");
         browser.pressText("Use this preset");
@@ -134,7 +151,7 @@ class RulesPageTest {
     void presetsApplyToTheLibrarysOwnPlaces() {
         set("{'minutes_min':15}");
         browser.pressText("Start from a preset");
-        browser.find(".rule-presets");
+        browser.press(".more-presets summary");
         assertThat(browser.texts(".rule-presets li"))
                 .hasSameSizeAs(Path.of("docs/using/rules").toFile().list());
         checkLayout("presets");
@@ -146,6 +163,7 @@ class RulesPageTest {
         assertThat(rules("group=phd")).contains("\"minutes_max\":120", "\"ahead_days_max\":14");
 
         browser.pressText("Start from a preset");
+        browser.press(".more-presets summary");
         browser.press("dialog [value=others-must-confirm]");
         browser.pressText("Use this preset");
         browser.await("dialog .alert", "Choose the area");

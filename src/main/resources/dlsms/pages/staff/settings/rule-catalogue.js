@@ -17,6 +17,7 @@ import { locale, plain, say, texts } from '../../words.js';
  * @property {Value[]} [choices]
  * @property {string} [example]
  * @property {string} [needs] the rule without which this one has no effect
+ * @property {Record<string, string | number>} [brings] the values that turning it on proposes if `needs` is not set
  * @property {Value} [byDefault] the value that applies if no scope sets one
  */
 
@@ -71,7 +72,7 @@ export const topics = {
   ahead: {
     ahead_days_max: days(0, 366),
     ahead_from: { kind: 'time', needs: 'ahead_days_max', byDefault: '00:00' },
-    daily_draw: { ...flag, needs: 'ahead_days_max' },
+    daily_draw: { ...flag, needs: 'ahead_days_max', brings: { ahead_days_max: 1, ahead_from: '18:00' } },
     ahead_hours_max: hours(1, 8_784),
     reserve_before_minutes: notice(0, 10_080),
     reserve_before_days: days(0, 366),

@@ -56,7 +56,9 @@ export function ruleList() {
  */
 function found(from) {
   const matches = findRules(filter.query);
-  return [...matches, ...applying(from).filter((name) => matches.includes(catalogue[name].needs ?? ''))];
+  const isRelevant = (/** @type {string} */ name) => matches.includes(catalogue[name].needs ?? '')
+    || matches.some((each) => catalogue[each].brings?.[name]);
+  return [...matches, ...applying(from).filter(isRelevant)];
 }
 
 /**

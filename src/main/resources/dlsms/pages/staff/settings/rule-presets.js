@@ -19,15 +19,22 @@ const titlePrefix = 'preset.';
 
 const summaryRulesMax = 3;
 
+/** The presets that are shown first. */
+const common = ['two-hours-at-a-time', 'today-and-tomorrow', 'before-the-exams', 'be-on-time'];
+
 /** @type {Preset[] | undefined} */
 let presets;
 
 /** @param {(scope: Scope) => unknown} turnTo */
 export const choosePreset = (turnTo) => attempt(async () => {
   presets ??= await Promise.all(Object.keys(texts).filter((key) => key.startsWith(titlePrefix)).map(load));
-  open(() => form(say('rules.presets'), html`<ul class="people rule-presets">${presets?.map((each, index) => html`
-    <li><button type="button" value=${each.name} ?autofocus=${!index} @click=${() => showPreset(each, turnTo)}>
-      ${each.title} <small>${summary(each)}</small></button></li>`)}</ul>`));
+  const all = presets;
+  const list = (/** @type {boolean} */ areCommon) => html`
+    <ul class="people rule-presets">${all.filter(({ name }) => common.includes(name) === areCommon).map((each) => html`
+      <li><button type="button" value=${each.name} ?autofocus=${each.name === common[0]}
+        @click=${() => showPreset(each, turnTo)}>${each.title} <small>${summary(each)}</small></button></li>`)}</ul>`;
+  open(() => form(say('rules.presets'), html`${list(true)}
+    <details class="more-presets"><summary>${say('rules.more-presets')}</summary>${list(false)}</details>`));
 });
 
 /** @param {string} key @returns {Promise<Preset>} */

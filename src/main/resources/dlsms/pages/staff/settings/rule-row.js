@@ -34,7 +34,7 @@ export function ruleRow(name, layers) {
       <div><label id="label-${name}" for="rule-${name}">${ruleLabel(name)}</label>
         <p class="small" id="hint-${name}">${ruleHint(name)} ${example && say('rules.example', { example })}</p></div>
       <div class="rule-value ${isText(name) ? 'is-list' : ''}">
-        ${choices ? choice(name, own, inherited) : input(name, own, inherited)}</div>
+        ${choices ? choice(name, own, inherited, layers) : input(name, own, inherited)}</div>
       <p class="small rule-origin"><span id="origin-${name}">${origin(name, own, parent)}</span>
         ${isChanged ? action(name, say('staff.undo'), saved()?.[name])
           : own !== undefined ? action(name, say('staff.remove'), undefined) : nothing}
@@ -89,12 +89,18 @@ function change(name, next, typed) {
 /** @param {string} name */
 const descriptions = (name) => `unit-${name} hint-${name} origin-${name} warning-${name}`;
 
-/** @param {string} name @param {Value} own @param {Value} inherited */
-function choice(name, own, inherited) {
-  const { choices = [] } = catalogue[name];
+/** @param {string} name @param {Value} own @param {Value} inherited @param {Rules[]} layers */
+function choice(name, own, inherited, layers) {
+  const { choices = [], needs, brings = {} } = catalogue[name];
+  const choose = (/** @type {Event} */ event) => {
+    const next = choices.find((each) => String(each) === value(event));
+    if (next && needs && !sourceOf(needs, layers)) {
+      Object.keys(brings).filter((other) => !sourceOf(other, layers)).forEach((other) => edit(other, brings[other]));
+    }
+    change(name, next);
+  };
   return html`
-    <select id="rule-${name}" name=${name} aria-describedby=${descriptions(name)}
-        @input=${(/** @type {Event} */ event) => change(name, choices.find((each) => String(each) === value(event)))}>
+    <select id="rule-${name}" name=${name} aria-describedby=${descriptions(name)} @input=${choose}>
       <option value="" .selected=${own === undefined}>${
         inherited === undefined ? '–' : `(${valueText(name, inherited)})`}</option>
       ${choices.map((each) => html`
