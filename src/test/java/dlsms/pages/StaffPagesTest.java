@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.util.List;
@@ -58,5 +59,23 @@ class StaffPagesTest {
         browser.pressText("Texts");
         browser.find(".own-texts");
         assertThat(browser.barriers()).isEmpty();
+    }
+
+    @Test
+    void peopleCanBeFilteredByRoleGroupAndSuspension() {
+        JsonCalls.account(node, "F1", "{'staff_of':{'role':'DESK','branches':['Main Library']}}");
+        JsonCalls.account(node, "F2", "{'group':'law'}");
+        browser.open(node.uri("/staff#people"));
+
+        browser.set("[name=with_role]", "DESK");
+        browser.await("tbody tr:only-child", "F1");
+        browser.set("[name=with_role]", "STUDENT");
+        browser.fill("[name=in_group]", "LAW");
+        browser.await("tbody tr:only-child", "F2");
+        browser.press("[name=suspended]");
+        browser.await("#content", "No one matches these filters.");
+
+        assertThat(JsonCalls.staff(node).send("GET /v1/users?role=JANITOR", "").body())
+                .contains("role must be one of");
     }
 }

@@ -407,7 +407,12 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         }
         return request.getSharedCards()
                 ? accounts.withSharedCard(call, after, max)
-                : accounts.find(call, request.getQuery(), after, max);
+                : accounts.find(
+                        call,
+                        request.getQuery(),
+                        new AccountFilter(request.getRole(), request.getGroup().strip(), request.getSuspended()),
+                        after,
+                        max);
     }
 
     private static ListUsersResponse users(Page page, List<dlsms.core.seat.User> found) {

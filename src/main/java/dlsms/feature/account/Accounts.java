@@ -251,14 +251,22 @@ public final class Accounts {
      * @param query parts of a student ID, card number or name, in any case; an empty query matches all accounts
      * @param after only accounts with a higher number are returned
      */
-    public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId after, int max) {
+    public CompletableFuture<Result<List<User>>> find(
+            Call call, String query, AccountFilter filter, UserId after, int max) {
+        return Inputs.check(Inputs.unless(
+                        filter.hasValidRole(), "role", "role must be one of " + String.join(", ", AccountFilter.ROLES)))
+                .then(valid -> matching(call, query, filter, after, max));
+    }
+
+    private CompletableFuture<Result<List<User>>> matching(
+            Call call, String query, AccountFilter filter, UserId after, int max) {
         if (!mayBrowse(call)) {
             return gateway.read(
                             call,
                             state -> state
                                     .userByStudentId(query)
                                     .or(() -> cardHolder(state, query))
-                                    .filter(user -> user.id().compareTo(after) > 0)
+                                    .filter(user -> user.id().compareTo(after) > 0 && filter.matches(user))
                                     .stream()
                                     .toList())
                     .thenApply(result -> result.map(found -> {
@@ -268,7 +276,13 @@ public final class Accounts {
         }
         return gateway.read(call, state -> new Candidates(List.copyOf(state.users()), cardHolder(state, query)))
                 .thenCompose(result -> result.then(found -> gateway.runAsync(() -> new Result.Ok<>(
-                        search.find(found.all(), query, found.cardHolder(), after, max), result.basis()))));
+                        search.find(
+                                found.all().stream().filter(filter::matches).toList(),
+                                query,
+                                found.cardHolder(),
+                                after,
+                                max),
+                        result.basis()))));
     }
 
     private record Candidates(List<User> all, Optional<User> cardHolder) {}

@@ -5,12 +5,12 @@ import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { importOf } from '../imports/csv.js';
 import { close, desk, glance, look, may, open } from '../desk.js';
-import { field, form, value } from '../parts.js';
+import { field, form, valuesOf } from '../parts.js';
 import { codes, hasCodes, showCodes } from './codes.js';
 import { openPerson } from './person.js';
-import { jobOf, roleFields } from './roles.js';
+import { allRoles, jobOf, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
-import { load, loaded } from '../view-state.js';
+import { load, loaded, loading } from '../view-state.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
@@ -20,12 +20,13 @@ const pageSize = 50;
 const sharingMax = 1_000;
 
 const state = {
-  query: '',
+  /** The search and the filters, as parameters of the request. Empty ones are left out. */
+  search: /** @type {Record<string, string>} */ ({}),
   /** @type {User[]} */
   users: [],
   more: '',
-  /** The query that `users` were found for. */
-  found: '',
+  /** The search that `users` were found for. It is missing if typing has overtaken the first response. */
+  found: /** @type {Record<string, string> | undefined} */ (undefined),
   /**
    * The users whose card another account has too.
    * @type {User[]}
@@ -36,15 +37,15 @@ const state = {
 };
 
 async function read(token = '') {
-  const { query } = state;
-  const answer = await ask(
-    `/v1/users?page_size=${pageSize}&query=${encodeURIComponent(query)}&page_token=${encodeURIComponent(token)}`);
-  if (query === state.query) {
+  const { search } = state;
+  const query = new URLSearchParams({ page_size: String(pageSize), ...search, page_token: token });
+  const answer = await ask(`/v1/users?${query}`);
+  if (search === state.search) {
     // Skip erased users, who have only an id.
     const users = answer.users.filter((/** @type {User} */ each) => each.name);
     state.users = token ? [...state.users, ...users] : users;
     state.more = answer.next_page_token;
-    state.found = query;
+    state.found = search;
   }
 }
 
@@ -67,14 +68,38 @@ export const people = {
         <a class="button" href="#accounts">${say('ends.title')}</a>
         <button class="main" @click=${() => add()}>${say('staff.add-person')}</button>` : nothing}</div>
     ${state.sharing.length ? sharedCards() : nothing}
-    <p><input type="search" class="search" aria-label=${say('staff.who-hint')} placeholder=${say('staff.who-hint')}
-      .value=${state.query} @input=${(/** @type {Event} */ event) => {
-        state.query = value(event).trim();
-        clearTimeout(state.next);
-        state.next = setTimeout(refresh, debounceMillis);
-      }}></p>
-    ${loaded(results, state.users.length ? '' : say('staff.nobody-found', { text: state.found }))}`),
+    ${searchForm()}
+    ${loaded(state.found ? results : loading, state.found && !state.users.length ? nobody(state.found) : '')}`),
 };
+
+const searchForm = () => html`
+  <form class="people-search" role="search" @input=${typed} @submit=${typed}>
+    <input type="search" class="search" name="query" autocomplete="off" value=${state.search.query ?? ''}
+      aria-label=${say('staff.who-hint')} placeholder=${say('staff.who-hint')}>
+    <select name="with_role" aria-label=${say('staff.role')}><option value="">${say('staff.any-role')}</option>
+      ${allRoles().map(({ id, text }) => html`
+        <option value=${id} ?selected=${id === state.search.role}>${text}</option>`)}
+    </select>
+    <input name="in_group" maxlength="50" autocomplete="off" value=${state.search.group ?? ''}
+      aria-label=${say('staff.group')} placeholder=${say('staff.group')}>
+    <label class="box"><input type="checkbox" name="suspended" value="true" ?checked=${Boolean(state.search.suspended)}>
+      ${say('staff.only-suspended')}</label>
+  </form>`;
+
+/** @param {Event} event */
+function typed(event) {
+  event.preventDefault();
+  const { query, with_role: role, in_group: group, suspended } =
+    valuesOf(/** @type {HTMLFormElement} */ (event.currentTarget));
+  state.search = Object.fromEntries(Object.entries({ query, role, group, suspended }).filter(([, text]) => text));
+  clearTimeout(state.next);
+  state.next = setTimeout(refresh, debounceMillis);
+}
+
+/** @param {Record<string, string>} search */
+function nobody({ query = '', ...filters }) {
+  return Object.keys(filters).length ? say('staff.nobody-matches') : say('staff.nobody-found', { text: query });
+}
 
 const sharedCards = () => html`
   <details class="shared-cards"><summary class="alert">${say('staff.shared-cards')}</summary>

@@ -18,6 +18,8 @@ const roleOf = (user) => /** @type {Role} */ (user.role && user.role !== 'STUDEN
 /** @param {string} role */
 const roleName = (role) => say(/** @type {'staff.role-desk'} */ (`staff.role-${role.toLowerCase()}`));
 
+export const allRoles = () => ['STUDENT', ...inLibrary, 'OPERATOR', 'STAFF'].map((id) => ({ id, text: roleName(id) }));
+
 /**
  * Returns the name of a user's role, or an empty string for a student.
  * @param {User} user

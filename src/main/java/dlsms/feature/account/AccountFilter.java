@@ -1,0 +1,40 @@
+package dlsms.feature.account;
+
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.StaffRole;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Narrows a search for accounts. An empty string matches every account.
+ *
+ * @param role the name of a {@link Role} or a {@link StaffRole}
+ */
+public record AccountFilter(String role, String group, boolean onlySuspended) {
+
+    static final List<String> ROLES = Stream.<Enum<?>>concat(Stream.of(Role.values()), Stream.of(StaffRole.values()))
+            .map(Enum::name)
+            .toList();
+
+    boolean hasValidRole() {
+        return role.isEmpty() || ROLES.contains(role);
+    }
+
+    boolean matches(User user) {
+        return (role.isEmpty() || role.equals(roleOf(user)))
+                && (group.isEmpty() || group.equalsIgnoreCase(user.standing().group()))
+                && (!onlySuspended || isSuspended(user));
+    }
+
+    private static String roleOf(User user) {
+        return user.role() == Role.STUDENT && user.assignment().isGiven()
+                ? user.assignment().role().name()
+                : user.role().name();
+    }
+
+    private static boolean isSuspended(User user) {
+        return user.standing().penalties().stream()
+                .anyMatch(each -> each.pausedUntil().isPresent());
+    }
+}

@@ -1,0 +1,24 @@
+package dlsms.feature.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AccountFilterTest {
+
+    @Test
+    void filterForSuspensionsMatchesOnlySuspendedUsers() {
+        var filter = new AccountFilter("", "", true);
+        User user = User.nobody(new UserId(1), Instant.EPOCH, Instant.EPOCH);
+        User suspended = user.with(AccountStanding.NEW.with(List.of(), Optional.of(Instant.EPOCH.plusSeconds(60))));
+
+        assertThat(filter.matches(user)).isFalse();
+        assertThat(filter.matches(suspended)).isTrue();
+    }
+}
