@@ -42,6 +42,9 @@ final class ReservationColumns {
     static final Column RELEASED = Column.of("seat_released").ignoredIfAmbiguous();
     static final Column PROOF = Column.of("check_in_proof").ignoredIfAmbiguous();
 
+    /** Exported for people to read. An import ignores it. */
+    static final Column ROOM_ANSWER = Column.of("room_answer");
+
     static final SheetReader READER = new SheetReader(
             List.of(
                     PeopleColumns.ID,

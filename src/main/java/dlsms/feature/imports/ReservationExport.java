@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,7 +57,8 @@ final class ReservationExport {
                     ReservationColumns.PROOF,
                     ReservationColumns.RELEASED,
                     ReservationColumns.CONTINUED,
-                    ReservationColumns.PARTY_SIZE)
+                    ReservationColumns.PARTY_SIZE,
+                    ReservationColumns.ROOM_ANSWER)
             .map(Column::name)
             .toList();
 
@@ -70,6 +72,7 @@ final class ReservationExport {
     private final ExportedRows exported;
     private final Map<SeatId, Place> places = new HashMap<>();
     private final List<ReservationRow> rows = new ArrayList<>();
+    private final Map<ReservationRow, String> roomAnswers = new IdentityHashMap<>();
     private final ImportableSize size = new ImportableSize();
 
     /** The local days on which the exported reservations start, both included. */
@@ -139,6 +142,9 @@ final class ReservationExport {
                     place.zone(),
                     true,
                     true);
+            if (!row.isNameless() && !reservation.details().roomAnswer().isEmpty()) {
+                roomAnswers.put(row, reservation.details().roomAnswer());
+            }
             size.add(cells(row)).ifPresent(why -> {
                 throw tooLarge(why);
             });
@@ -173,7 +179,8 @@ final class ReservationExport {
                 extras.proof().map(Proof::field).orElse(""),
                 extras.released().map(text).orElse(""),
                 extras.continued() ? "yes" : "",
-                extras.people() > 1 ? Integer.toString(extras.people()) : "");
+                extras.people() > 1 ? Integer.toString(extras.people()) : "",
+                roomAnswers.getOrDefault(entry, ""));
     }
 
     /** The offset distinguishes the hour that repeats in autumn, and keeps spreadsheets from rounding the time. */

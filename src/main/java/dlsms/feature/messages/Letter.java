@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param place empty if the notice is not about a seat
  * @param links the message's links; the first is shown as a button
  * @param loan present if the notice is about a loan or an application
+ * @param roomAnswer the answer to the question for rooms in an email to an approver; otherwise empty
  */
 public record Letter(
         String id,
@@ -24,7 +25,19 @@ public record Letter(
         Optional<SeatLocation> place,
         Library library,
         List<Link> links,
-        Optional<LoanFacts> loan) {
+        Optional<LoanFacts> loan,
+        String roomAnswer) {
+
+    public Letter(
+            String id,
+            PersonalNotice notice,
+            User reader,
+            Optional<SeatLocation> place,
+            Library library,
+            List<Link> links,
+            Optional<LoanFacts> loan) {
+        this(id, notice, reader, place, library, links, loan, "");
+    }
 
     /** The display names of a seat and its location. A missing name is an empty string. */
     public record SeatLocation(String seat, String area, String floor, String branch, boolean isRoom) {

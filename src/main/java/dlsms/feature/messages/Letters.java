@@ -8,6 +8,7 @@ import dlsms.core.seat.Seat;
 import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.Permission;
 import dlsms.feature.reservations.CalendarIds;
 import dlsms.integration.language.Translations;
 import java.net.URI;
@@ -93,8 +94,23 @@ final class Letters {
                 seat.map(each -> place(each, language)),
                 library,
                 site.isEmpty() ? List.of() : links.apply(user, notice),
-                loan);
+                loan,
+                seat.map(room -> roomAnswer(message, user, room)).orElse(""));
         return new Addressed(message, letter, Addresses.of(user, message));
+    }
+
+    /** Reads the answer from the reservation, because queued messages must not hold what an erasure removes. */
+    private String roomAnswer(QueuedMessage message, User reader, Seat room) {
+        PersonalNotice notice = message.notice();
+        if (message.channel() != MessageChannel.MAIL
+                || notice.kind() != PersonalNotice.Kind.APPROVAL_REQUESTED
+                || !reader.rights().has(Permission.MANAGE, room.branch())) {
+            return "";
+        }
+        return notice.reservation()
+                .flatMap(then -> state.reservation(then.id()))
+                .map(now -> now.details().roomAnswer())
+                .orElse("");
     }
 
     /** Returns the branch in which the user waits for the notice's period. */

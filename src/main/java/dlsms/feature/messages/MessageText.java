@@ -97,7 +97,12 @@ public record MessageText(Language language, String subject, String advice, List
     private static List<String> details(Letter letter, MessageWords words, Map<String, String> values, String subject) {
         Optional<String> place = letter.place().map(each -> place(each, words, values));
         Optional<String> time = Optional.ofNullable(values.get("when")).filter(when -> !subject.contains(when));
-        return Stream.of(place, time, words.say("host", values), words.say("reason", values))
+        return Stream.of(
+                        place,
+                        time,
+                        words.say("host", values),
+                        words.say("reason", values),
+                        words.say("room-answer", values))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -128,6 +133,7 @@ public record MessageText(Language language, String subject, String advice, List
                     default -> "reason";
                 },
                 notice.kind() == PersonalNotice.Kind.INVITED ? withoutLinks(notice.reason()) : notice.reason());
+        put(values, "answer", withoutLinks(letter.roomAnswer()));
         notice.until().ifPresent(until -> {
             put(values, "until", near(deadline(until, zone), notice.time(), zone, words));
             put(values, "day", words.day(until, zone));
@@ -144,9 +150,9 @@ public record MessageText(Language language, String subject, String advice, List
         return values;
     }
 
-    /** Removes the words that mail programs would turn into links, because users choose their own names. */
-    private static String withoutLinks(String name) {
-        return LINK.matcher(name).replaceAll("…");
+    /** Removes the words that mail programs would turn into links, because users write these texts. */
+    private static String withoutLinks(String text) {
+        return LINK.matcher(text).replaceAll("…");
     }
 
     static void put(Map<String, String> values, String name, String text) {

@@ -99,7 +99,8 @@ final class DataPlaceMessages {
                 "mail",
                 "Mail server",
                 servers.mail(),
-                "It gets the person's name and mail address, and mails about their seats, loans, tickets and account.",
+                "It gets the person's name and mail address, and mails about their seats, loans, tickets and account."
+                        + " Mails that ask staff to approve a room contain the answer to the room question.",
                 "The mail server and the person's mailbox decide.");
     }
 

@@ -44,7 +44,7 @@ class ReservationExportTest extends ReservationImportFixture {
         String table = csv("", "");
         List<?> totals = totals();
         byte[] file = export("", "", excel);
-        assertThat(table).contains("no-show", ",yes,", ",desk,", ",3\r\n").doesNotContain("S2021002", "erased");
+        assertThat(table).contains("no-show", ",yes,", ",desk,", ",3,\r\n").doesNotContain("S2021002", "erased");
         assertChangesNothing(file);
 
         stop();

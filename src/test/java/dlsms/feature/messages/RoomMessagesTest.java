@@ -11,6 +11,7 @@ import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.PersonalNotice.Kind;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.command.PartyCommand;
@@ -148,16 +149,25 @@ class RoomMessagesTest extends WithCourier {
     }
 
     @Test
-    void staffGetAnEmailAboutARequest() {
+    void onlyStaffGetTheRoomAnswerInTheEmailAboutARequest() {
         change(
                 LIBRARIAN,
                 UserChange.NONE
                         .role(Optional.of(Role.STAFF))
                         .with(ProfileField.EMAIL, Optional.of("desk@uni.example")));
+        var question =
+                new RuleTerms(new TreeMap<>(Map.of(BookingRule.ROOM_QUESTION, "Purpose?")), Optional.empty(), "");
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.SetBookingRules(
+                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.APPROVAL_HOURS, 48)), question));
+        var party = new PartyWish(2, WITH_BEN.guests(), "Rehearsal, see https://a.example");
 
-        request();
+        does(student(ANN), new SeatCommand.Reserve(ANN, SEAT, time, false, party));
 
-        assertThat(MessageText.of(letter(LIBRARIAN, Kind.APPROVAL_REQUESTED)).subject())
-                .contains("needs your approval");
+        MessageText text = MessageText.of(letter(LIBRARIAN, Kind.APPROVAL_REQUESTED));
+        assertThat(text.subject()).contains("needs your approval");
+        assertThat(text.details()).contains("Answer to the question for rooms: Rehearsal, see …");
+        assertThat(MessageText.of(letter(BEN, Kind.INVITED)).toString()).doesNotContain("Rehearsal");
     }
 }

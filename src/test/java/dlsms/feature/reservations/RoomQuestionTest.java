@@ -143,6 +143,22 @@ class RoomQuestionTest {
     }
 
     @Test
+    void exportHasTheAnswerUntilErasure() {
+        ask();
+        String meeting = path(host.ok(RESERVE, request(room, ANSWER)));
+        host.ok("POST " + meeting + ":cancel", "{}");
+        assertThat(export()).contains("room_answer", ANSWER);
+
+        staff.ok("POST /v1/users/student:host:erase", "{}");
+
+        assertThat(export()).contains("room_answer").doesNotContain(ANSWER);
+    }
+
+    private String export() {
+        return node.send(staff.request("/v1/reservations:export?format=CSV")).body();
+    }
+
+    @Test
     void onlyTheAuthorAndStaffSeeTheAnswerUntilErasure() {
         ask();
         JsonCalls guest = JsonCalls.student(node, "guest");
