@@ -11,6 +11,8 @@ import { say } from './words.js';
  * @property {Seat} seat
  * @property {import('./standing.js').Standing} now
  * @property {boolean} fits whether the seat matches the user's filters
+ * @property {string} [label] replaces the description for screen readers
+ * @property {string} [marks] further classes
  */
 /** @typedef {{x: number, y: number}} Point */
 /** @typedef {{kind?: string, x?: number, y?: number, width?: number, height?: number, text?: string}} Shape */
@@ -76,8 +78,8 @@ function label({ seat, now }) {
  * @param {boolean} isFirst whether the tab key reaches it
  */
 const seatButton = (shown, name, isChosen, isFirst) => html`<li data-seat=${shown.seat.id}>
-    <button class=${`seat ${shown.now.kind}${shown.fits ? '' : ' other'}`} aria-pressed=${isChosen}
-      tabindex=${isFirst ? 0 : -1} aria-label=${label(shown)}
+    <button class=${`seat ${shown.now.kind}${shown.fits ? '' : ' other'}${shown.marks ? ` ${shown.marks}` : ''}`}
+      aria-pressed=${isChosen} tabindex=${isFirst ? 0 : -1} aria-label=${shown.label ?? label(shown)}
       aria-describedby=${shown.fits ? nothing : 'filtered'}>${name}</button></li>`;
 
 /** Counts characters, and wide ones twice. */

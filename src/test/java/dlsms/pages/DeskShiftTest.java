@@ -62,6 +62,7 @@ class DeskShiftTest {
         node.giveSession(browser, user, Role.STUDENT);
         browser.open(node.uri("/"));
         browser.run("localStorage.setItem('dlsms.signed-in', 'yes')");
+        Librarian.unfoldToday(browser);
         browser.open(node.uri("/staff"));
         browser.find(".menu nav a");
         return ((List<?>) browser.ask("return [...document.querySelectorAll('.menu nav a')].map((each) => each.hash)"))
@@ -117,6 +118,7 @@ class DeskShiftTest {
     @Test
     void analystGetsOnlyReports() {
         assertThat(signIn("ANALYST")).containsExactly("#reports");
+        browser.pressText("All figures by area");
         browser.find("a[href*='report:export']");
         assertThat(browser.complaints()).isEmpty();
     }

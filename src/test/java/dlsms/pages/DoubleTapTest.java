@@ -114,6 +114,7 @@ class DoubleTapTest {
     /** Loads the page in its initial state. */
     private static void show(String who, String path, String opens) {
         browser.open(node.uri("/icon.svg")); // forces a reload, even if only the fragment differs
+        Librarian.unfoldToday(browser);
         browser.open(node.uri(path));
         if (path.contains("kiosk")) {
             browser.fill("input[name=student_id]", who);

@@ -99,12 +99,19 @@ class EveryPageTest {
                 (List<?>) browser.ask("return testWaits.all('.menu a[href^=\"#\"]').map(a => a.hash.slice(1))")) {
             crawler.crawl("staff-" + page, node.uri("/staff#" + page), "#content h1");
         }
-        crawler.crawl("staff-accounts", node.uri("/staff#accounts"), "#content h1");
+        for (String page : List.of("accounts", "terms", "texts")) {
+            crawler.crawl("staff-" + page, node.uri("/staff#" + page), "#content h1");
+        }
+        Librarian.unfoldToday(browser);
+        crawler.crawl("staff-timeline", node.uri("/staff#today"), ".day-sheet");
         crawler.crawl("staff-codes", node.uri("/hall/codes.html?branch=" + BRANCH), "li");
         crawler.crawl("staff-plan", node.uri("/staff#seats/" + HALL), ".canvas");
         drawTwoDaysLater();
         node.giveSession(browser, librarian, Role.STAFF);
         crawler.crawl("staff-charts", node.uri("/staff#reports"), "#content svg");
+        for (String tab : List.of("no-shows", "annual", "figures")) {
+            crawler.crawl("staff-reports-" + tab, node.uri("/staff#reports/" + tab), ".report section");
+        }
         assertNoFaults(crawler, 100);
     }
 

@@ -109,6 +109,8 @@ class FirefoxTest {
 
     private void staffSeeTheStudentAndOpenEveryPage() {
         signIn("/staff", "L1", 1_280);
+        firefox.find(".live-plan .seat");
+        firefox.press(".views .chip:last-child");
         firefox.find(".block.in");
         firefox.find(".to-steps.open");
         firefox.fill("#find", "Ben");

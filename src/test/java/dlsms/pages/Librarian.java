@@ -43,15 +43,21 @@ public final class Librarian {
                 .until(() -> node.send(request), answer -> answer.statusCode() != 503);
     }
 
-    /** Creates a librarian's account, and signs in with it. */
+    /** Creates a librarian's account, and signs in with it. "Today" shows its timeline and all lists. */
     public static void signIn(WebNode node, Browser browser) {
         String librarian = "{\"student_id\":\"L1\",\"password\":\"password123\",\"name\":\"Lena Librarian\"}";
         assertThat(ask(node, post(node.byStaff("/v1/users"), librarian)).statusCode())
                 .isEqualTo(200);
         browser.open(node.uri("/staff"));
+        unfoldToday(browser);
         browser.fill("input[name=student_id]", "L1");
         browser.fill("input[name=password]", "password123");
         browser.press("button.main");
         browser.find("nav");
+    }
+
+    /** Makes "Today" show the timeline and all lists from its next render on, as if staff had chosen them. */
+    public static void unfoldToday(Browser browser) {
+        browser.ask("localStorage.setItem('dlsms.today', arguments[0])", "timeline\ndue\naway\nwaiting");
     }
 }

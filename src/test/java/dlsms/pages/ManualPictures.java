@@ -55,7 +55,7 @@ class ManualPictures {
                 var library = onATuesday(alice)) {
             library.liveFor(Duration.ofSeconds(10));
             library.signInAsLibrarian(alice.browser);
-            alice.browser.find(".block");
+            alice.browser.find(".live-plan .seat.taken");
             saveScreenshot(alice.browser, "staff");
             alice.open("/hall?branch=City%20Campus&area=Great%20Reading%20Room&light");
             alice.browser.press("button.main");

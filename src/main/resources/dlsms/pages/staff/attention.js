@@ -1,11 +1,9 @@
 /**
- * Tracks the items that need staff attention and are flagged on every page: pending approvals, offline screens, public
+ * Tracks the items that need staff attention and are counted in the menu: pending approvals, offline screens, public
  * numbers awaiting entry, and overdue keys.
  */
 
-import { html, nothing } from '../lib/lit-html.js';
 import { allRules, ask } from '../api.js';
-import { count, say } from '../words.js';
 import { desk, glance, may, path } from './desk.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
@@ -54,12 +52,14 @@ export async function loadAttention() {
 }
 
 /** The cap on the overdue key count, because the response includes a full loan record per key. */
-const overdueMax = 20;
+export const overdueMax = 20;
 
 /** The loan items that need attention. They are loaded separately, because older nodes don't support loans. */
-const lending = { branch: '', asked: 0, awaited: /** @type {Schemas['Allocation'][]} */ ([]), overdue: 0 };
+const lending = {
+  branch: '', asked: 0, answered: 0, awaited: /** @type {Schemas['Allocation'][]} */ ([]), overdue: 0,
+};
 
-async function loadLending() {
+export async function loadLending() {
   const { branch } = desk;
   if (!branch || !may('desk')) {
     return;
@@ -67,21 +67,16 @@ async function loadLending() {
   const number = ++lending.asked;
   /** @type {[{allocations: Schemas['Allocation'][]}, {loans: Schemas['Loan'][]}]} */
   const [{ allocations }, { loans }] = await Promise.all([
-    ask('/v1/allocations'), ask(`${path(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`)]);
-  if (number === lending.asked) {
+    ask('/v1/allocations'), ask(`${path(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`),
+  ]).catch((error) => (error.needsUpgrade ? [{ allocations: [] }, { loans: [] }] : Promise.reject(error)));
+  if (number > lending.answered) {
+    lending.answered = number;
     const awaited = allocations.filter((each) => each.stage === 'AWAITS_NUMBER' && each.terms.branch === branch);
     Object.assign(lending, { branch, awaited: may('manage') ? awaited : [], overdue: loans.length });
   }
 }
 
-export const lendingNotices = () => (lending.branch === desk.branch ? html`
-  ${lending.awaited.map((each) => html`<p class="alert needs-staff" role="status">
-    ${say('lending.number-waits', { title: each.terms.title })}
-    <a href="#loans/allocations/${each.id}">${say('lending.enter-number')}</a></p>`)}
-  ${lending.overdue ? html`<p class="alert needs-staff" role="status">
-    ${lending.overdue > overdueMax ? say('lending.overdue-more', { count: overdueMax })
-      : count('lending.overdue', lending.overdue)}
-    <a href="#loans/overdue">${say('lending.show-overdue')}</a></p>` : nothing}` : nothing);
+export const lendingAttention = () => (lending.branch === desk.branch ? lending : { awaited: [], overdue: 0 });
 
 export const refreshAttention = () => Promise.all([glance(loadAttention), glance(loadLending)]);
 

@@ -7,7 +7,7 @@ import { comeBack, leaveUniversity, mayHaveSession } from '../session.js';
 import { signIn } from './account/sign-in.js';
 import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
-import { attention, refreshAttention } from './attention.js';
+import { refreshAttention } from './attention.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import {
   attempt, branchName, choose, close, desk, drawWith, enter, isStaff, looked, may, show, signedOut,
@@ -15,6 +15,7 @@ import {
 import { openDialog } from './dialog.js';
 import { firstSteps, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
 import { problem, tabs, value } from './parts.js';
+import { needCount } from './reservations/needs.js';
 import { today } from './reservations/today.js';
 import { zoneNotice } from './settings/time-zone.js';
 
@@ -45,7 +46,7 @@ const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
 const pages = {
   start: { title: 'steps.title', page: () => firstSteps, needs: ['administer'] },
   today: { title: 'staff.today', page: () => today, needs: ['desk'], isOfLibrary: true, group: 'desk',
-    count: () => attention().approvals?.length },
+    count: needCount },
   seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, needs: ['manage'] },
   hours: { title: 'staff.hours', page: async () => (await import('./settings/hours.js')).hours, needs: ['manage'],
     isOfLibrary: true },

@@ -83,6 +83,34 @@ class StaffDeskTest {
     }
 
     @Test
+    void todayStartsWithThePlanAndWithCountsThatUnfold() {
+        int id = reserve(6, 15);
+        browser.ask("localStorage.removeItem('dlsms.today')");
+        try {
+            browser.open(node.uri("/staff"));
+            browser.find(".live-plan");
+            assertThat(browser.texts(".right-now li, .grid")).isEmpty();
+            browser.set("[name=plan-area]", reservation(id).get("area").getAsString());
+            browser.find("[data-seat='15'] .expected");
+            assertThat(browser.barriers()).isEmpty();
+
+            browser.press("[data-list=due]");
+            browser.await(".right-now li", reservation(id).get("user_name").getAsString());
+            browser.press("[data-seat='15'] .seat");
+            browser.await("dialog", reservation(id).get("user_name").getAsString());
+            browser.press("dialog .close");
+            Librarian.ask(node, post(node.byStaff("/v1/reservations/" + id + ":cancel"), "{}"));
+            browser.find("[data-seat='15'] .free");
+
+            browser.pressText("Timeline");
+            browser.find(".grid");
+        } finally {
+            Librarian.unfoldToday(browser);
+            browser.open(node.uri("/staff"));
+        }
+    }
+
+    @Test
     void reportedSeatIsListedAndUnknownProblemsAreRefused() {
         int id = reserve(7, 17);
         String path = "/v1/reservations/" + id + ":reportProblem";

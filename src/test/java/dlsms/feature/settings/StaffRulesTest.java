@@ -153,7 +153,7 @@ class StaffRulesTest {
         int first = reserve(WebNode.ALICE, 20, start, ",'people':3,'guests':['G1']");
         int second = reserve(WebNode.BOB, 21, start.plusSeconds(3_600), "");
         open("today");
-        browser.await(".approvals h2", "2");
+        browser.await("nav [href='#today'] small", "2");
         browser.await(".approvals", "G1 no reply");
         checkLayout("approvals");
         browser.press(".approvals button.name");
@@ -162,7 +162,7 @@ class StaffRulesTest {
         checkLayout("reservation-party");
         browser.pressText("Approve");
         browser.await(".said", "Reservation approved for");
-        browser.await(".approvals h2", "1");
+        browser.await("nav [href='#today'] small", "1");
         browser.pressText("Decline");
         browser.fill("dialog [name=reason]", "The room is needed for a course.");
         browser.pressText("Decline");

@@ -1,6 +1,6 @@
 /** Lists the reservations that await approval, most urgent first. */
 
-import { html, nothing } from '../../lib/lit-html.js';
+import { html } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { attention } from '../attention.js';
 import { areaName, close, open, sayOfSeat } from '../desk.js';
@@ -9,12 +9,8 @@ import { dayAndDeadline, decide, openReservation, people, roomAnswer, span } fro
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
-export function approvals() {
-  const those = attention().approvals ?? [];
-  return those.length ? html`
-    <section class="approvals has-rows"><h2>${say('staff.approvals')} <b>${those.length}</b></h2>
-      <div>${requests(those).map(request)}<p class="small">${say('staff.approvals-how')}</p></div></section>` : nothing;
-}
+/** Returns a list item for each reservation or series. */
+export const approvals = () => requests(attention().approvals ?? []).map(request);
 
 /** @param {Reservation} each */
 const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) });
@@ -31,14 +27,15 @@ function requests(those) {
 
 /** @param {Reservation[]} series */
 const request = ([each, ...more]) => html`
-  <article>
-    <button class="name" @click=${() => openReservation(each)}><b>${each.user_name}</b></button>
-    <p>${seatOf(each)}<br>${span(each)}</p>
+  <li class="approvals">
+    <h3>${seatOf(each)}</h3>
+    <p>${span(each)}</p>
     ${more.map((next) => html`
       <button class="name" @click=${() => openReservation(next)}>${dateOf(next, each)}</button>`)}
+    <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     ${roomAnswer(each)}${people(each)}
     <p class="small">${say('staff.decide-until', { time: dayAndDeadline(each.party?.approval_deadline) })}</p>
-    <div class="row">${button(each, more, true)}${button(each, more, false)}</div></article>`;
+    <div class="row">${button(each, more, true)}${button(each, more, false)}</div></li>`;
 
 /** @param {Reservation} next @param {Reservation} first */
 const dateOf = (next, first) => (next.seat_id === first.seat_id ? span(next) : `${seatOf(next)}, ${span(next)}`);

@@ -1,22 +1,23 @@
-/** The desk's main page: users who are due, on a break or on the waitlist, and a grid of seats by hour. */
+/** The desk's main page: what needs a person, who is expected or waiting, and the seats as a plan or a timeline. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { isClosed, isReported, lentAt } from '../../standing.js';
+import { isClosed, lentAt } from '../../standing.js';
 import { clock, date, deadline, libraryNow, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
-import { attention, lendingNotices, loadAttention } from '../attention.js';
-import { approvals } from './approvals.js';
+import { attention, loadAttention, loadLending } from '../attention.js';
 import { bookFor } from './booking.js';
 import { dayGrid, keepNearNow, returnToNow } from './day.js';
-import { all, areaName, attempt, desk, look, path, seatKind, seatNameOf, seats, show } from '../desk.js';
+import { all, desk, look, path, seatKind, seatNameOf, seats, show } from '../desk.js';
 import { finder } from './find.js';
+import { keep, kept } from '../kept.js';
+import { areaChoice, fitPlan, livePlan } from './live-plan.js';
+import { needs } from './needs.js';
 import { closedNotice, forgetOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
-import { checkIn, dayAndTime, openReservation } from './reservation.js';
+import { checkIn, openReservation } from './reservation.js';
 import { load, loaded, loading, withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
-/** @typedef {import('../desk.js').Seat} Seat */
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
 const minute = 60_000;
@@ -106,18 +107,16 @@ export const today = {
   enter() {
     state.day = undefined;
     forgetOpenTimes();
-    load(read);
+    load(async () => { await Promise.all([read(), loadAttention(), loadLending()]); });
   },
   drawn() {
     keepNearNow();
+    fitPlan();
     keepFocus();
   },
   seatsChanged: refreshSoon,
   view: () => html`
     <h1 class="unseen">${say('staff.today')}</h1>
-    ${attention().screensOff.map((each) => html`<p class="alert screens-off" role="status">
-      ${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p>`)}
-    ${lendingNotices()}
     <div class="top">
       ${finder()}
       <p class="small grow">${summary()}</p>
@@ -131,11 +130,29 @@ function work() {
   const day = state.asked === [desk.branch, state.date].join() ? state.day : undefined;
   return !state.day ? loading() : html`
     <div class="work">
-      <div class="todo" @focusin=${keepFocus}>${approvals()}${problems()}${due()}${away()}${waiting()}</div>
-      <div class="day-sheet"><div role="status">${day ? closedNotice(day) : nothing}</div>
-        ${day ? dayGrid(day, state.reservations) : loading()}</div>
+      <div class="todo" @focusin=${keepFocus}>${needs(state.current)}
+        <section class="card right-now"><h2>${say('today.right-now')}</h2>${due()}${away()}${waiting()}</section></div>
+      <section class="day-sheet" aria-label=${say('today.seats')}>
+        <div class="row views">${isPlanShown() ? areaChoice(state.current) : nothing}<span class="grow"></span>
+          <div class="row">${viewButton('staff.plan', true)}${viewButton('today.timeline', false)}</div></div>
+        <div role="status">${day ? closedNotice(day) : nothing}</div>
+        ${!day ? loading() : isPlanShown() ? livePlan(day, state.current) : dayGrid(day, state.reservations)}</section>
     </div>`;
 }
+
+/** The storage key for the view and the unfolded lists that staff have chosen. */
+const choices = 'today';
+
+/** The plan shows the present, so other days have only the timeline. */
+const isPlanShown = () => !kept(choices).includes('timeline') && desk.areas.length > 0
+  && (!state.date || state.date === date(libraryNow()));
+
+/** @param {import('../../words.js').Text} title @param {boolean} isPlan */
+const viewButton = (title, isPlan) => html`
+  <button class="chip" aria-pressed=${isPlan === isPlanShown()} @click=${() => {
+    keep(choices, 'timeline', !isPlan);
+    return isPlan && !isPlanShown() ? backToNow() : show();
+  }}>${say(title)}</button>`;
 
 /**
  * The list button that last had the focus.
@@ -198,15 +215,19 @@ function dayChoice() {
 // Lists --------------------------------------------------------------------------------------------------------------
 
 /**
- * @param {import('../../words.js').Text} title
- * @param {import('../../words.js').Text} when the label of the time column
- * @param {import('../../words.js').Text} none
+ * Renders a count that unfolds to its rows.
+ * @param {'due' | 'away' | 'waiting'} name
  * @param {unknown[]} rows
  */
-const list = (title, when, none, rows) => html`
-  <section class=${rows.length ? 'has-rows' : nothing}><h2>${say(title)}
-    ${rows.length ? html`<b>${rows.length}</b> <span aria-hidden="true">${say(when)}</span>` : nothing}</h2>
-    ${rows.length ? html`<ul>${rows}</ul>` : html`<p class="small">${say(none)}</p>`}</section>`;
+function list(name, rows) {
+  const isUnfolded = kept(choices).includes(name);
+  return html`
+    <h3><button class="count" data-list=${name} aria-expanded=${isUnfolded}
+      @click=${() => { keep(choices, name, !isUnfolded); show(); }}>${say(`staff.${name}`)} <b>${rows.length}</b>
+    </button></h3>
+    ${!isUnfolded ? nothing
+    : rows.length ? html`<ul>${rows}</ul>` : html`<p class="small">${say(`staff.none-${name}`)}</p>`}`;
+}
 
 /** @param {Reservation} each @param {import('../../words.js').Text} action */
 function person(each, action) {
@@ -215,8 +236,8 @@ function person(each, action) {
   return html`<li>
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     <small id="row-${each.id}">${seatOf(each.seat_id)}
-      <time class=${isLate ? 'late' : ''}><span class="unseen">${say(each.away ? 'staff.back-by' : 'staff.here-by')}
-        </span>${clock(deadline(by))}</time></small>
+      <time class=${isLate ? 'late' : ''}>${
+    `${say(each.away ? 'staff.back-by' : 'staff.here-by')} ${clock(deadline(by))}`}</time></small>
     <button aria-label="${say(action)}: ${each.user_name}" aria-describedby="row-${each.id}"
       @click=${() => checkIn(each)}>${say(action)}</button></li>`;
 }
@@ -234,60 +255,19 @@ function due() {
   const those = state.current
     .filter((each) => each.status === 'CONFIRMED' && each.check_in_deadline && time(each.start_time).getTime() <= until)
     .sort(byDeadline);
-  return list('staff.due', 'staff.here-by', 'staff.none-due', those.map((each) => person(each, 'staff.check-in')));
+  return list('due', those.map((each) => person(each, 'staff.check-in')));
 }
-
-/** Lists the open reports of occupied and broken seats, newest first. Renders nothing if there are none. */
-function problems() {
-  const at = (/** @type {Seat} */ seat) => +time(seat.report?.create_time);
-  const those = seats().filter((seat) => isReported(seat, libraryNow())).sort((one, other) => at(other) - at(one));
-  const rows = [...those.map(report), ...unresolved(those)];
-  return rows.length ? list('staff.problems', 'staff.reported-at', 'staff.none-due', rows) : nothing;
-}
-
-/**
- * Returns the rows for users who still hold a seat that they reported, although the seat has no open report. Below
- * level 4 no seat has one.
- * @param {Seat[]} reported
- */
-const unresolved = (reported) => state.reservations
-  .filter((each) => each.seat_problem && each.status === 'CHECKED_IN')
-  .filter((each) => !reported.some(({ id }) => id === each.seat_id))
-  .map((each) => html`<li>
-    <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
-    <small>${seatOf(each.seat_id)} <time>${clock(time(each.seat_problem?.create_time))}</time></small>
-    <span class="problem">${say(`staff.problem-${/** @type {'BROKEN'} */ (each.seat_problem?.kind)}`)},
-      ${say('staff.problem-open')}</span></li>`);
-
-/** @param {Seat} seat */
-function report({ id, report: open }) {
-  const reporter = state.reservations.filter((each) => each.seat_id === id && each.seat_problem).pop();
-  const button = (/** @type {import('../../words.js').Text} */ action, /** @type {boolean} */ closes) => html`
-    <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => endReport(id, closes)}>
-      ${say(action)}</button>`;
-  return html`<li class="report">
-    <small><span>${seatOf(id)} <span class="problem">${say(`staff.problem-${/** @type {'BROKEN'} */ (open?.kind)}`)}
-      </span></span> <time>${clock(time(open?.create_time))}</time></small>
-    ${reporter ? html`<button class="name" @click=${() => openReservation(reporter)}>${reporter.user_name}${
-      reporter.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''}</button>` : nothing}
-    <div class="row">${button('staff.end-report', false)}${button('staff.close-today', true)}</div></li>`;
-}
-
-/** @param {number} seat @param {boolean} closes whether to close the seat for the rest of the day */
-const endReport = (seat, closes) => attempt(async () => {
-  await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: closes } });
-}, say(closes ? 'staff.said-closed-today' : 'staff.said-report-ended'));
 
 function away() {
   const those = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
-  return list('staff.away', 'staff.back-by', 'staff.none-away', those.map((each) => person(each, 'staff.is-back')));
+  return list('away', those.map((each) => person(each, 'staff.is-back')));
 }
 
 function waiting() {
-  return list('staff.waiting', 'staff.since', 'staff.none-waiting', state.waiting.map((each) => html`<li>
+  return list('waiting', state.waiting.map((each) => html`<li>
     <span class="name">${each.user_name}</span>
     <small>${seatOf(each.seat_id)}
-      <time><span class="unseen">${say('staff.since')} </span>${clock(time(each.create_time))}</time></small>
+      <time>${`${say('staff.since')} ${clock(time(each.create_time))}`}</time></small>
     <button aria-label="${say('staff.give-seat')}: ${each.user_name}"
       @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
         seat: each.seat_id, from: each.desired_time, until: each.desired_end_time })}>

@@ -1,0 +1,131 @@
+/** Shows who is at an area's seats right now. A seat opens its reservation, or the form for a new one. */
+
+import { html } from '../../lib/lit-html.js';
+import { arrange, room, words } from '../../room.js';
+import { isReported, standing } from '../../standing.js';
+import { clock, deadline, libraryNow, time } from '../../times.js';
+import { say } from '../../words.js';
+import { bookFor } from './booking.js';
+import { areaName, desk, sayOfSeat, seats, show } from '../desk.js';
+import { openOn } from './open-times.js';
+import { value } from '../parts.js';
+import { isOpen, openReservation, userName } from './reservation.js';
+
+/** @typedef {import('../desk.js').Reservation} Reservation */
+/** @typedef {import('../desk.js').Seat} Seat */
+
+const minute = 60_000;
+
+/** A larger plan scrolls, because its seats would be too small to read and press. */
+const scaleMin = 0.6;
+const scaleMax = 1.2;
+
+const areaKey = () => `dlsms.area.${desk.branch}`;
+
+const shownArea = () => desk.areas.find(({ id }) => id === localStorage.getItem(areaKey())) ?? desk.areas[0];
+
+/** @param {Reservation[]} reservations */
+export function areaChoice(reservations) {
+  const area = shownArea()?.id;
+  const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
+  return html`
+    <select name="plan-area" aria-label=${say('staff.area')}
+        @change=${(/** @type {Event} */ event) => { localStorage.setItem(areaKey(), value(event)); show(); }}>
+      ${desk.areas.map(({ id }) => html`<option value=${id} .selected=${id === area}>${areaName(id)}</option>`)}
+    </select>
+    <small>${say('staff.in-use', { used, all: seats(area).length })}</small>`;
+}
+
+/** @param {import('../desk.js').Schemas['OpenDay']} today @param {Reservation[]} reservations */
+export function livePlan(today, reservations) {
+  const area = shownArea();
+  const now = libraryNow();
+  const isAreaOpen = openOn(today, area?.id).some(({ start, end }) => start <= +now && +now < end);
+  const holders = new Map(reservations
+    .filter((each) => isOpen(each) && (each.status === 'CHECKED_IN' || time(each.start_time) <= now))
+    .map((each) => [each.seat_id, each]));
+  const pressed = (/** @type {Event} */ event) => {
+    const seat = Number(itemAt(event)?.dataset.seat);
+    const holder = holders.get(seat);
+    return holder ? openReservation(holder) : seat && bookFor({ seat });
+  };
+  return html`
+    <div class="live-plan" @click=${pressed} @keydown=${moveFocus}>
+      ${room(seats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)), [], area?.plan)}</div>
+    <p class="plan-key small" aria-hidden="true">${/** @type {const} */ (['free', 'taken', 'expected', 'closed'])
+    .map((kind) => html`<span><i class="seat ${kind}"></i>${say(`today.key-${kind}`)}</span>`)}</p>`;
+}
+
+/**
+ * @param {Seat} seat
+ * @param {Reservation | undefined} holder
+ * @param {boolean} isAreaOpen
+ * @returns {import('../../room.js').Shown}
+ */
+function shownSeat(seat, holder, isAreaOpen) {
+  const from = libraryNow();
+  const until = new Date(+from + minute);
+  const now = holder ? { kind: /** @type {const} */ ('taken'), until: time(holder.end_time) }
+    : standing(seat, { from, until, closing: isAreaOpen ? until : from }, []);
+  const by = holder?.check_in_deadline;
+  const isExpected = by && (holder.away || holder.status === 'CONFIRMED');
+  const hasReport = isReported(seat, from);
+  const label = [
+    sayOfSeat('staff.seat-named', seat.id),
+    holder && userName(holder),
+    isExpected ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: clock(deadline(time(by))) })
+      : words(now.kind === 'free' ? { kind: 'free', until: undefined } : now),
+    hasReport && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
+  ].filter(Boolean).join(', ');
+  return { seat, now, fits: true, label, marks: `${isExpected ? 'expected' : ''} ${hasReport ? 'reported' : ''}` };
+}
+
+/** @param {Event} event @returns {HTMLElement | null} */
+const itemAt = (event) => /** @type {HTMLElement} */ (event.target).closest('[data-seat]');
+
+/**
+ * Moves to the next or previous seat with the arrow keys, because the plan is a single tab stop.
+ * @param {KeyboardEvent} event
+ */
+function moveFocus(event) {
+  const item = itemAt(event);
+  if (item && event.key.startsWith('Arrow')) {
+    event.preventDefault();
+    const isBack = event.key === 'ArrowLeft' || event.key === 'ArrowUp';
+    (isBack ? item.previousElementSibling : item.nextElementSibling)?.querySelector('button')?.focus();
+  }
+}
+
+/**
+ * What the seats were last arranged for.
+ * @type {unknown[]}
+ */
+let arranged = [];
+
+/** Positions the seats, and scales the plan to the space that it has. */
+export function fitPlan() {
+  const frame = /** @type {HTMLElement | null} */ (document.querySelector('.live-plan'));
+  const area = shownArea();
+  if (!frame) {
+    return;
+  }
+  const all = seats(area?.id);
+  const order = all.map(({ id }) => id).join();
+  const inputs = [frame, area, order, desk.live?.layout, frame.offsetWidth, frame.offsetHeight];
+  if (inputs.every((each, at) => each === arranged[at])) {
+    return;
+  }
+  arranged = inputs;
+  const floor = /** @type {HTMLElement} */ (frame.querySelector('.floor'));
+  floor.removeAttribute('style');
+  const size = arrange(floor, all, area?.plan);
+  if (size) {
+    const fitting = Math.min(floor.clientWidth / size.width, floor.clientHeight / size.height);
+    const scale = Math.min(Math.max(fitting, scaleMin), scaleMax);
+    const [width, height] = [size.width, size.height].map((length) => `${Math.floor(length * scale)}px`);
+    Object.assign(floor.style, { flex: 'none', width, height, margin: '0 auto' });
+    /** @type {HTMLElement} */ (floor.querySelector('.room')).style.transform = `scale(${scale})`;
+  }
+}
+
+addEventListener('resize', fitPlan);

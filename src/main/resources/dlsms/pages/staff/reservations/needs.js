@@ -1,0 +1,83 @@
+/** The list of what needs a person at the desk: seat reports, approvals, screens that are offline, and loans. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { isReported } from '../../standing.js';
+import { clock, libraryNow, time } from '../../times.js';
+import { count, say } from '../../words.js';
+import { attention, lendingAttention, overdueMax } from '../attention.js';
+import { approvals } from './approvals.js';
+import { areaName, attempt, desk, sayOfSeat, seatNameOf } from '../desk.js';
+import { dayAndTime, openReservation } from './reservation.js';
+
+/** @typedef {import('../desk.js').Reservation} Reservation */
+/** @typedef {import('../desk.js').Seat} Seat */
+
+/** @param {Reservation[]} reservations today's, to find out who has reported a seat */
+export function needs(reservations) {
+  const items = allItems(reservations);
+  return html`
+    <section class="card needs"><h2>${say('today.needs')}</h2>
+      ${items.length ? html`<ul>${items}</ul>` : html`<p class="small">${say('today.needs-none')}</p>`}</section>`;
+}
+
+export const needCount = () => allItems([]).length;
+
+/** @param {Reservation[]} reservations */
+function allItems(reservations) {
+  const at = (/** @type {Seat} */ seat) => +time(seat.report?.create_time);
+  const reported = [...desk.live?.seats.values() ?? []]
+    .filter((seat) => seat.report && isReported(seat, libraryNow())).sort((one, other) => at(other) - at(one));
+  const { awaited, overdue } = lendingAttention();
+  return [
+    ...attention().screensOff.map((each) => html`<li class="screens-off">
+      <p>${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p></li>`),
+    ...reported.map((seat) => report(seat, reservations)),
+    ...unresolved(reported, reservations),
+    ...approvals(),
+    ...awaited.map((each) => linked(say('lending.number-waits', { title: each.terms.title }),
+      `#loans/allocations/${each.id}`, say('lending.enter-number'))),
+    ...overdue ? [linked(overdue > overdueMax ? say('lending.overdue-more', { count: overdueMax })
+      : count('lending.overdue', overdue), '#loans/overdue', say('lending.show-overdue'))] : [],
+  ];
+}
+
+/** @param {string} text @param {string} address @param {string} action */
+const linked = (text, address, action) => html`
+  <li class="needs-staff"><h3>${text}</h3><a class="button" href=${address}>${action}</a></li>`;
+
+/** @param {number | undefined} seat @param {{kind?: string, create_time?: string} | undefined} problem */
+const heading = (seat, problem) => html`
+  <h3 class="problem">${sayOfSeat('staff.seat-named', seat)} ·
+    ${say(`staff.problem-${/** @type {'BROKEN'} */ (problem?.kind)}`)}</h3>
+  <p class="small">${say('today.reported-at', { time: clock(time(problem?.create_time)) })}</p>`;
+
+/** @param {Reservation} each */
+const reporter = (each) => html`<button class="name" @click=${() => openReservation(each)}>${each.user_name}${
+  each.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''}</button>`;
+
+/** @param {Seat} seat @param {Reservation[]} reservations */
+function report({ id, report: open }, reservations) {
+  const reservation = reservations.filter((each) => each.seat_id === id && each.seat_problem).pop();
+  const button = (/** @type {import('../../words.js').Text} */ action, /** @type {boolean} */ closes) => html`
+    <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => endReport(id, closes)}>
+      ${say(action)}</button>`;
+  return html`<li class="report">${heading(id, open)}${reservation ? reporter(reservation) : nothing}
+    <div class="row">${button('staff.end-report', false)}${button('staff.close-today', true)}</div></li>`;
+}
+
+/** @param {number} seat @param {boolean} closes whether to close the seat for the rest of the day */
+const endReport = (seat, closes) => attempt(async () => {
+  await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: closes } });
+}, say(closes ? 'staff.said-closed-today' : 'staff.said-report-ended'));
+
+/**
+ * Returns the items for users who still hold a seat that they reported, although the seat has no open report. Below
+ * level 4 no seat has one.
+ * @param {Seat[]} reported
+ * @param {Reservation[]} reservations
+ */
+const unresolved = (reported, reservations) => reservations
+  .filter((each) => each.seat_problem && each.status === 'CHECKED_IN')
+  .filter((each) => !reported.some(({ id }) => id === each.seat_id))
+  .map((each) => html`<li>${heading(each.seat_id, each.seat_problem)}${reporter(each)}</li>`);
