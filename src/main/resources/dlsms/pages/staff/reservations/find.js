@@ -62,7 +62,8 @@ function clear() {
 }
 
 /** @param {User} user @param {string} name @returns {Found} */
-const byNumber = (user, name) => ({ key: 'r', name, more: user.name, go: () => { clear(); openPerson(user, name); } });
+const byNumber = (user, name) =>
+  ({ key: 'r', name, more: user.name ?? '', go: () => { clear(); openPerson(user, name); } });
 
 /** @returns {Found[]} */
 const found = () => [
