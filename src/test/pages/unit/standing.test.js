@@ -38,6 +38,7 @@ test('offers, closures and loans have kinds of their own', () => {
   check({ taken: [period('10:00', '11:00', { closed: true })] }, 'closed', '11:00');
   check({ state: 'CLOSED', lent: true, taken: [period('10:00', '11:00', { lent: true })] }, 'lent', '11:00');
   check({ state: 'CLOSED' }, 'closed', undefined);
+  check({ state: 'CLOSED', closing: period('06:00', '07:00') }, 'closed', undefined);
   assert.equal(standing({ id: 1 }, { ...wish, closing: at('11:59') }, []).kind, 'closed');
 });
 

@@ -61,10 +61,12 @@ export function standing(seat, { from, until, closing }, mine) {
   if (mine.some((each) => each.seat_id === seat.id && overlaps(each, from, until))) {
     return { kind: 'yours', until: undefined };
   }
-  if ((isClosed(seat) && !seat.closing) || closing < until) {
+  const taken = takenOf(seat);
+  const isClosedForGood = isClosed(seat)
+    && !taken.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
+  if (isClosedForGood || closing < until) {
     return { kind: 'closed', until: undefined };
   }
-  const taken = takenOf(seat);
   const inTheWay = taken.find((each) => each.start < until.getTime() && each.end > from.getTime());
   if (!inTheWay) {
     const next = taken.find((each) => each.start >= until.getTime());

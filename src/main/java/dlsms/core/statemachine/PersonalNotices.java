@@ -365,8 +365,9 @@ public final class PersonalNotices {
         var before = (WaitlistEntry) changed.before().orElseThrow();
         var after = (WaitlistEntry) changed.record();
         return before.offer()
-                .filter(offer ->
-                        after.notified().isEmpty() && !endsWait(entry, after) && !isWithdrawnAtOnce(entry, before))
+                .filter(offer -> (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN)
+                        && !endsWait(entry, after)
+                        && !isWithdrawnAtOnce(entry, before))
                 .map(offer -> new PersonalNotice(
                         id,
                         after.user(),

@@ -3,6 +3,7 @@ package dlsms.feature.account;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.StaffRole;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,10 +22,10 @@ public record AccountFilter(String role, String group, boolean onlySuspended) {
         return role.isEmpty() || ROLES.contains(role);
     }
 
-    boolean matches(User user) {
+    boolean matches(User user, Instant now) {
         return (role.isEmpty() || role.equals(roleOf(user)))
                 && (group.isEmpty() || group.equalsIgnoreCase(user.standing().group()))
-                && (!onlySuspended || isSuspended(user));
+                && (!onlySuspended || isSuspended(user, now));
     }
 
     private static String roleOf(User user) {
@@ -33,8 +34,8 @@ public record AccountFilter(String role, String group, boolean onlySuspended) {
                 : user.role().name();
     }
 
-    private static boolean isSuspended(User user) {
+    private static boolean isSuspended(User user, Instant now) {
         return user.standing().penalties().stream()
-                .anyMatch(each -> each.pausedUntil().isPresent());
+                .anyMatch(each -> each.suspension(now).isPresent());
     }
 }

@@ -260,13 +260,14 @@ public final class Accounts {
 
     private CompletableFuture<Result<List<User>>> matching(
             Call call, String query, AccountFilter filter, UserId after, int max) {
+        Instant now = gateway.now();
         if (!mayBrowse(call)) {
             return gateway.read(
                             call,
                             state -> state
                                     .userByStudentId(query)
                                     .or(() -> cardHolder(state, query))
-                                    .filter(user -> user.id().compareTo(after) > 0 && filter.matches(user))
+                                    .filter(user -> user.id().compareTo(after) > 0 && filter.matches(user, now))
                                     .stream()
                                     .toList())
                     .thenApply(result -> result.map(found -> {
@@ -277,7 +278,9 @@ public final class Accounts {
         return gateway.read(call, state -> new Candidates(List.copyOf(state.users()), cardHolder(state, query)))
                 .thenCompose(result -> result.then(found -> gateway.runAsync(() -> new Result.Ok<>(
                         search.find(
-                                found.all().stream().filter(filter::matches).toList(),
+                                found.all().stream()
+                                        .filter(user -> filter.matches(user, now))
+                                        .toList(),
                                 query,
                                 found.cardHolder(),
                                 after,

@@ -327,9 +327,14 @@ export async function choose(branch) {
   desk.lacksZone = false;
   if (branch) {
     localStorage.setItem(lastBranch, branch);
-    useZone((await ask(`${path(branch)}/openDays?day_count=1`)).time_zone);
-    desk.lacksZone = zoneNow() === 'UTC' && may('manage') && !zoneOf(await allHours(), branch);
-    await refreshAreas();
+    try {
+      useZone((await ask(`${path(branch)}/openDays?day_count=1`)).time_zone);
+      desk.lacksZone = zoneNow() === 'UTC' && may('manage') && !zoneOf(await allHours(), branch);
+      await refreshAreas();
+    } catch (error) {
+      setTimeout(() => desk.user && desk.branch === branch && !desk.live && glance(() => choose(branch)), againMillis);
+      throw error;
+    }
     desk.live = new LiveSeats(branch, () => {
       desk.page?.seatsChanged?.();
       show();

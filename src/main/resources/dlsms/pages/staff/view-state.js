@@ -46,6 +46,15 @@ export function reload() {
   }
 }
 
+/**
+ * Updates a part of the page, as after a search. If the page has failed to load, loads all of it instead.
+ * @param {() => Promise<void>} work
+ */
+export function update(work) {
+  const read = current();
+  return read?.state === 'failed' ? load(read.work) : look(work);
+}
+
 /** @param {Read} read @returns {Promise<void>} */
 const run = (read) => glance(async () => {
   try {

@@ -16,6 +16,7 @@ import dlsms.core.seat.DrawEntry;
 import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.Guest;
 import dlsms.core.seat.Offer;
+import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.Reservation;
@@ -373,6 +374,34 @@ class DisplacedRequestsTest {
 
         assertThat(campus.open(ann)).isEmpty();
         assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void withdrawnOfferIsAnnouncedAlthoughItsUserHasJoinedAgain() {
+        campus.sets("{hold_minutes: 30}");
+        Reservation taken = accepted(ben.reserves(DOCTORAL_DESK, tuesday));
+        var join = new SeatCommand.JoinWaitlist(
+                ann.id(),
+                Optional.empty(),
+                "Main",
+                Optional.of(tuesday.start()),
+                Optional.of(tuesday.end()),
+                "Doctoral");
+        ann.does(join);
+        accepted(ben.cancels(taken));
+        assertThat(ann.does(join)).isInstanceOf(Outcome.WaitlistJoined.class);
+        int before = library.events.size();
+
+        accepted(library.does(new SeatCommand.Reserve(cem.id(), DOCTORAL_DESK, tuesday, false)));
+
+        var entry = new OutboxEntry(
+                new LogPosition(1, 1),
+                library.now(),
+                Library.STAFF,
+                List.copyOf(library.events.subList(before, library.events.size())));
+        assertThat(PersonalNotices.of(entry, Optional.empty()))
+                .extracting(PersonalNotice::user, PersonalNotice::kind)
+                .contains(tuple(ann.id(), PersonalNotice.Kind.WAITS_ON));
     }
 
     private void setsTimeZone(String name) {

@@ -18,7 +18,8 @@ class AccountFilterTest {
         User user = User.nobody(new UserId(1), Instant.EPOCH, Instant.EPOCH);
         User suspended = user.with(AccountStanding.NEW.with(List.of(), Optional.of(Instant.EPOCH.plusSeconds(60))));
 
-        assertThat(filter.matches(user)).isFalse();
-        assertThat(filter.matches(suspended)).isTrue();
+        assertThat(filter.matches(user, Instant.EPOCH)).isFalse();
+        assertThat(filter.matches(suspended, Instant.EPOCH)).isTrue();
+        assertThat(filter.matches(suspended, Instant.EPOCH.plusSeconds(61))).isFalse();
     }
 }

@@ -2,15 +2,16 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
+import { libraryNow, time } from '../../times.js';
 import { say } from '../../words.js';
 import { importOf } from '../imports/csv.js';
-import { close, desk, glance, look, may, open } from '../desk.js';
+import { close, desk, glance, may, open } from '../desk.js';
 import { field, form, valuesOf } from '../parts.js';
 import { codes, hasCodes, showCodes } from './codes.js';
 import { openPerson } from './person.js';
 import { allRoles, jobOf, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
-import { load, loaded, loading } from '../view-state.js';
+import { load, loaded, loading, update } from '../view-state.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
@@ -49,7 +50,7 @@ async function read(token = '') {
   }
 }
 
-const refresh = (token = '') => look(() => read(token));
+const refresh = (token = '') => update(() => read(token));
 
 /** @type {import('../desk.js').Page} */
 export const people = {
@@ -124,7 +125,8 @@ const results = () => html`
 const standing = (each) => [
   jobOf(each),
   each.blocked ? say('staff.blocked') : '',
-  each.paused_until_time ? say('staff.paused') : '',
+  [each.paused_until_time, ...(each.local_suspensions ?? []).map((local) => local.end_time)]
+    .some((end) => end && time(end) > libraryNow()) ? say('staff.paused') : '',
   each.end_time ? say('ends.soon') : '',
 ].filter(Boolean).join(', ');
 

@@ -5,9 +5,9 @@ import { ask, Problem } from '../../api.js';
 import { calendarDay, clock, date, deadline, time } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
-import { areaName, close, desk, look, show } from '../desk.js';
+import { areaName, close, desk, show } from '../desk.js';
 import { box, field, value } from '../parts.js';
-import { reload } from '../view-state.js';
+import { reload, update } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {import('../desk.js').Drawn} Drawn */
@@ -213,7 +213,7 @@ export class Listing {
   }
 
   refresh(token = '') {
-    return look(() => this.read(token));
+    return update(() => this.read(token));
   }
 
   /** @param {string} filter */

@@ -9,6 +9,7 @@ import { attention, lendingAttention, overdueMax } from '../attention.js';
 import { approvals } from './approvals.js';
 import { areaName, attempt, desk, sayOfSeat, seatNameOf } from '../desk.js';
 import { dayAndTime, openReservation } from './reservation.js';
+import { withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 /** @typedef {import('../desk.js').Seat} Seat */
@@ -18,7 +19,8 @@ export function needs(reservations) {
   const items = allItems(reservations);
   return html`
     <section class="card needs"><h2>${say('today.needs')}</h2>
-      ${items.length ? html`<ul>${items}</ul>` : html`<p class="small">${say('today.needs-none')}</p>`}</section>`;
+      ${items.length ? html`<ul>${items}</ul>`
+    : withSeats(() => html`<p class="small">${say('today.needs-none')}</p>`)}</section>`;
 }
 
 export const needCount = () => allItems([]).length;

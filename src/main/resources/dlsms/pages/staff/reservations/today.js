@@ -123,7 +123,7 @@ export const today = {
       ${dayChoice()}
       <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
-    ${loaded(() => withSeats(work))}`,
+    ${loaded(work)}`,
 };
 
 function work() {
@@ -136,7 +136,8 @@ function work() {
         <div class="row views">${isPlanShown() ? areaChoice(state.current) : nothing}<span class="grow"></span>
           <div class="row">${viewButton('staff.plan', true)}${viewButton('today.timeline', false)}</div></div>
         <div role="status">${day ? closedNotice(day) : nothing}</div>
-        ${!day ? loading() : isPlanShown() ? livePlan(day, state.current) : dayGrid(day, state.reservations)}</section>
+        ${!day ? loading()
+    : withSeats(() => (isPlanShown() ? livePlan(day, state.current) : dayGrid(day, state.reservations)))}</section>
     </div>`;
 }
 

@@ -225,7 +225,7 @@ export const closeSeats = (those, done) => attempt(async () => {
     return update();
   };
   const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
-    <label class="field">${label} <input name=${name} required .value=${times[name]} @change=${set(name)}
+    <label class="field">${label} <input name=${name} required value=${times[name]} @change=${set(name)}
       type=${name === 'from' || name === 'until' ? 'time' : 'date'}></label>`;
   const what = (why = '') => (times.isForGood ? { closed: true } : { closing: {
     start_time: moment(times.day, times.from).toISOString(),
@@ -237,7 +237,7 @@ export const closeSeats = (those, done) => attempt(async () => {
   const update = () => (times.isForGood || (Object.values(times).every((each) => each !== '')
     && `${times.day} ${times.from}` < `${times.lastDay} ${times.until}` && times.day > '2000')
     ? look(preview.refresh) : undefined);
-  const replaced = () => (times.isForGood || !times.day || !times.from ? [] : closuresOf(those)
+  const replaced = () => (times.isForGood || times.day < '2000' || !times.from ? [] : closuresOf(those)
     .filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from)));
   await preview.refresh();
   open(() => form(`${say('staff.close-seats')} · ${titleOf(those)}`, html`
