@@ -101,7 +101,10 @@ class StaffViewStatesTest {
             browser.find(".menu [aria-current][href='" + page + "']");
             browser.awaitResponses();
             browser.find("#content .loading");
-            assertThat(content()).as(page).doesNotContainPattern(CLAIM);
+            List<String> answered = browser.texts(".right-now"); // these lists come from reads, not from the stream
+            assertThat(content().replace(String.join("", answered), ""))
+                    .as(page)
+                    .doesNotContainPattern(CLAIM);
         }
     }
 

@@ -25,8 +25,6 @@ const state = {
   people: [],
   /** @type {Seat[]} */
   seats: [],
-  /** @type {User | undefined} the user whose reservation has the typed number */
-  holder: undefined,
   at: -1,
   /** The query that produced the current results. */
   searched: '',
@@ -42,7 +40,6 @@ async function search() {
   const people = text.length > 1 ? await findPeople(text) : [];
   if (text === state.text) {
     state.people = people;
-    state.holder = undefined;
     state.seats = text ? seats().filter((each) => plain(seatName(each)).startsWith(plain(text)))
       .slice(0, seatsMax) : [];
     state.at = -1;
@@ -56,14 +53,13 @@ function clear() {
   state.searched = '';
   state.people = [];
   state.seats = [];
-  state.holder = undefined;
   /** @type {HTMLInputElement} */ (document.getElementById('find')).value = '';
   show();
 }
 
-/** @param {User} user @param {string} name @returns {Found} */
-const byNumber = (user, name) =>
-  ({ key: 'r', name, more: user.name ?? '', go: () => { clear(); openPerson(user, name); } });
+/** @param {User} user @param {string} number of the reservation */
+const byNumber = (user, number) =>
+  ({ go: () => { clear(); openPerson(user, say('staff.reservation-number', { number })); } });
 
 /** @returns {Found[]} */
 const found = () => [
@@ -73,7 +69,6 @@ const found = () => [
   ...state.seats.map((each) => ({
     key: `s${each.id}`, name: sayOfSeat('staff.seat-named', each.id), more: areaName(each.area),
     go: () => { clear(); bookFor({ seat: each.id }); } })),
-  ...(state.holder ? [byNumber(state.holder, say('staff.reservation-number', { number: state.searched }))] : []),
 ];
 
 /** Finds the user by the reservation number that an offline phone shows. @param {string} text */
@@ -91,14 +86,10 @@ const take = () => attempt(async () => {
   const { text } = state;
   const exact = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
   const seat = state.seats.findIndex((each) => isSame(seatName(each), text));
-  const holder = exact < 0 ? await holderOf(text) : undefined;
-  if (text !== state.text) {
-    return;
-  }
-  state.holder = holder;
   const all = found();
-  const matches = [all[seat < 0 ? -1 : state.people.length + seat], holder && all[all.length - 1]].filter(Boolean);
-  const one = all[exact] ?? [matches, all].find((each) => each.length === 1)?.[0];
+  const match = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat];
+  const holder = match ? undefined : await holderOf(text);
+  const one = match ?? (holder ? byNumber(holder, text) : all.length === 1 ? all[0] : undefined);
   if (one) {
     one.go();
   } else if (text && !all.length) {
