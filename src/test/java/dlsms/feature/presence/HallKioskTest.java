@@ -33,7 +33,8 @@ class HallKioskTest {
 
     /** A script that returns everything that the page stores on the device or displays. */
     private static final String PAGE_STATE = """
-            return JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie, document.body.innerHTML,
+            return JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie,
+              document.body.innerHTML.replace('"not-started" hidden=""', '"not-started"'),
               [...document.querySelectorAll('input')].map(each => each.value), location.href, history.length]);
             """;
 
