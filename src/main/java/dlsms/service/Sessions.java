@@ -166,7 +166,7 @@ public final class Sessions {
                                 .isBefore(gateway.machine()
                                         .roles()
                                         .revokedSessions(user)
-                                        .dailySignInUntil()))
+                                        .rightsUntil()))
                 && valid.isSession();
     }
 

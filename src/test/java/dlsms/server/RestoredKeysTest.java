@@ -128,6 +128,24 @@ class RestoredKeysTest {
     }
 
     @Test
+    void sessionThatAPromotionHasEndedStaysEnded() throws IOException {
+        environment = Map.of("DLSMS_JWT_SECRET", "s".repeat(32), "DLSMS_STRICT", "true");
+        Path backup = backup("old");
+        try (var node = start("old")) {
+            for (String id : List.of("S2021001", "S2021002")) {
+                String account = "{'student_id':'%s','password':'password123'}".formatted(id);
+                remember(id, node.field("token", "POST /v1/sessions", account), "GET /v1/sessions/current", "");
+            }
+            node.ok("PATCH /v1/users/1", "{'staff_of':{'role':'DESK','all_branches':true}}");
+            assertThat(accepted(node)).containsExactly("S2021002");
+        }
+
+        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old")));
+
+        assertThat(accepted("new")).containsExactly("S2021002");
+    }
+
+    @Test
     void promotionAfterARestoreEndsASessionThatAnAdministratorGotBefore() throws IOException {
         environment = CONFIGURED;
         String account = "{'student_id':'%s','password':'password123'}";

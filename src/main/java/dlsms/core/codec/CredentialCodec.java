@@ -24,6 +24,7 @@ final class CredentialCodec {
                 .setAllRevokedUntil(Micros.of(revoked.allUntil()))
                 .setUniversityRevokedUntil(Micros.of(revoked.universityUntil()))
                 .setStayingRevokedUntil(Micros.of(revoked.stayingUntil()))
+                .setRightsUntil(Micros.of(revoked.rightsUntil()))
                 .setKnownToAdministrator(security.knownToAdministrator())
                 .setRenamedByAdministrator(security.renamedByAdministrator());
         revoked.sessions()
@@ -54,7 +55,8 @@ final class CredentialCodec {
                                 .toList(),
                         Micros.toInstant(record.getAllRevokedUntil()),
                         Micros.toInstant(record.getUniversityRevokedUntil()),
-                        Micros.toInstant(record.getStayingRevokedUntil())),
+                        Micros.toInstant(record.getStayingRevokedUntil()),
+                        Micros.toInstant(record.getRightsUntil())),
                 record.getKnownToAdministrator(),
                 record.getRenamedByAdministrator(),
                 record.getKeysList().stream()

@@ -43,7 +43,7 @@ final class CredentialRules {
                 .anyMatch(key -> key.issuer().equals(person.id()));
     }
 
-    /** Returns whether this account has no password, and the caller is either its staff owner or the owner's key. */
+    /** Returns whether staff who sign in only through the university act on their own account, or a key of theirs does. */
     private static boolean isOwnUniversityAccount(RuleContext context, User user) {
         return user.passwordHash().isEmpty()
                 && (user.isPrivileged() && context.actor().user().equals(user.id()) || isByKeyOf(context, user));
@@ -110,25 +110,14 @@ final class CredentialRules {
         return context.signedOut(user.withPassword("").with(user.security().withSecondFactor(Optional.empty())));
     }
 
-    /** Records the sessions that the account's state excludes, so that they stay ended when that state is over. */
     static User withSessionsEnded(RuleContext context, User before, User after) {
         if (!context.has(Behaviour.SESSION_REVOCATION)) {
             return after;
         }
-        RevokedSessions revoked = after.security().revoked();
-        if (before.isStaffWithPassword() ? !after.isPrivileged() : after.isStaffWithPassword()) {
-            revoked = revoked.withUniversityUntil(context.now());
-        }
-        if (needsDailySignIn(before) && !needsDailySignIn(after)) {
-            revoked = revoked.withDailySignInUntil(context.now());
-        }
+        RevokedSessions revoked = after.security().revoked().afterChange(before, after, context.now());
         return revoked.equals(after.security().revoked())
                 ? after
                 : after.with(after.security().with(revoked));
-    }
-
-    private static boolean needsDailySignIn(User user) {
-        return !user.rights().isNone() || user.life().endedByStaff();
     }
 
     /**

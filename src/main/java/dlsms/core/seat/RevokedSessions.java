@@ -18,11 +18,13 @@ import java.util.stream.Stream;
  * @param allUntil every session that began until then has ended
  * @param universityUntil every session that began through the university until then has ended
  * @param stayingUntil every session that stays signed in and began until then has ended
+ * @param rightsUntil when the account last lost all its rights, which a strict installation needs to know
  */
-public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant universityUntil, Instant stayingUntil) {
+public record RevokedSessions(
+        List<Session> sessions, Instant allUntil, Instant universityUntil, Instant stayingUntil, Instant rightsUntil) {
 
     public static final RevokedSessions NONE =
-            new RevokedSessions(List.of(), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
+            new RevokedSessions(List.of(), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
 
     /** The maximum number of entries. Beyond it the oldest one is dropped, and all sessions before it end too. */
     public static final int SESSIONS_MAX = 500;
@@ -39,21 +41,24 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
 
     /** Adds a session, and drops those whose tokens have expired. */
     public RevokedSessions with(Session ended, Instant now) {
-        return and(new RevokedSessions(List.of(ended), allUntil, universityUntil, stayingUntil), now);
+        return and(new RevokedSessions(List.of(ended), allUntil, universityUntil, stayingUntil, rightsUntil), now);
     }
 
-    public RevokedSessions withUniversityUntil(Instant moment) {
-        return new RevokedSessions(sessions, allUntil, later(universityUntil, moment), stayingUntil);
-    }
-
-    /** Ends the sessions that were too old for the permissions that the account had until {@code moment}. */
-    public RevokedSessions withDailySignInUntil(Instant moment) {
+    /** Adds the sessions that an account's state excludes, so that they stay ended when that state is over. */
+    public RevokedSessions afterChange(User before, User after, Instant now) {
+        boolean endsUniversity = before.isStaffWithPassword() ? !after.isPrivileged() : after.isStaffWithPassword();
+        boolean endsStaying = needsDailySignIn(before) && !needsDailySignIn(after);
+        boolean losesRights = !before.rights().isNone() && after.rights().isNone();
         return new RevokedSessions(
-                sessions, allUntil, universityUntil, later(stayingUntil, moment.minus(SIGN_IN_AGE_MAX)));
+                sessions,
+                allUntil,
+                endsUniversity ? later(universityUntil, now) : universityUntil,
+                endsStaying ? later(stayingUntil, now.minus(SIGN_IN_AGE_MAX)) : stayingUntil,
+                losesRights ? later(rightsUntil, now) : rightsUntil);
     }
 
-    public Instant dailySignInUntil() {
-        return stayingUntil.plus(SIGN_IN_AGE_MAX);
+    private static boolean needsDailySignIn(User user) {
+        return !user.rights().isNone() || user.life().endedByStaff();
     }
 
     /** Returns the sessions that have ended in either record. */
@@ -72,7 +77,8 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
                         .toList(),
                 all,
                 later(universityUntil, other.universityUntil),
-                later(stayingUntil, other.stayingUntil));
+                later(stayingUntil, other.stayingUntil),
+                later(rightsUntil, other.rightsUntil));
     }
 
     private static Instant later(Instant one, Instant other) {
@@ -96,6 +102,9 @@ public record RevokedSessions(List<Session> sessions, Instant allUntil, Instant 
 
     void hashInto(StableHash hash) {
         sessions.forEach(each -> hash.add(Micros.of(each.signIn())).add(Micros.of(each.until())));
-        hash.add(Micros.of(allUntil)).add(Micros.of(universityUntil)).add(Micros.of(stayingUntil));
+        hash.add(Micros.of(allUntil))
+                .add(Micros.of(universityUntil))
+                .add(Micros.of(stayingUntil))
+                .add(Micros.of(rightsUntil));
     }
 }

@@ -85,7 +85,12 @@ final class KeyWithdrawals {
         AccountStanding standing = user.standing();
         for (Credentials state : newer) {
             User later = state.users().get(user.number());
-            if (later == null || later.isErased() || needsSignOut(user, later)) {
+            if (later == null || later.isErased()) {
+                return withoutKeys(user);
+            }
+            // A restore changes the account back, which must not revive sessions any more than a change by staff does.
+            later = later.with(later.security().with(later.security().revoked().afterChange(later, user, now)));
+            if (needsSignOut(user, later)) {
                 return withoutKeys(user);
             }
             standing = limitedTo(standing, later.standing());
@@ -97,7 +102,7 @@ final class KeyWithdrawals {
         return user.standing().signedOutAgain(now).with(Optional.empty());
     }
 
-    /** Returns whether the restored account must be signed out, so that access revoked since the backup stays so. */
+    /** Returns whether only signing out everywhere keeps the account from regaining access that it has lost. */
     private boolean needsSignOut(User user, User later) {
         // Somebody who got a session or a key after a demotion would get the earlier rights too.
         boolean hasLostRights = !later.rights().include(user.rights());

@@ -50,9 +50,9 @@ public final class ResetCodes {
                 user.standing().signedOut().map(Instant::toString).orElse(""),
                 Long.toString(now.getEpochSecond() / STEP.toSeconds()));
         AccountAccess access = user.standing().access();
-        // A demotion to student changes dailySignInUntil, so a code from before the promotion stays invalid.
+        // A demotion to student changes rightsUntil, so a code from before the promotion stays invalid.
         String changes = "\n" + access.idChanges() + " " + access.emailChanges() + " "
-                + user.security().revoked().dailySignInUntil();
+                + user.security().revoked().rightsUntil();
         return codes.code(countsChanges ? inputs + changes : inputs, user.studentId());
     }
 

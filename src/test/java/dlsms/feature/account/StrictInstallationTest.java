@@ -170,6 +170,19 @@ class StrictInstallationTest {
     }
 
     @Test
+    void sessionOfAStudentSurvivesTheWithdrawalOfTheAccountsEnd() {
+        signIns.add("S9", "{}");
+        JsonCalls session = signIns.session("S9", "");
+        int number =
+                signIns.staff().ok("GET /v1/users/student:S9", "").get("id").getAsInt();
+        signIns.staff().ok("POST /v1/users:end", "{'user_ids':[%d]}".formatted(number));
+
+        signIns.staff().ok("POST /v1/users:keep", "{'user_ids':[%d]}".formatted(number));
+
+        assertThat(state(session)).isEqualTo("OK");
+    }
+
+    @Test
     void signingOutWithAnExpiredTokenEndsItsRenewedCopy() {
         JsonCalls own = setUpApp("L1");
         node.one.clock.forward(Duration.ofMinutes(20));
