@@ -403,16 +403,18 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
             Call call, ListUsersRequest request, UserId after, int max) {
         if (!request.getKeyIssuer().isEmpty()) {
             return accounts.withUser(
-                    call, request.getKeyIssuer(), issuer -> accounts.withKeyFrom(call, issuer, after, max));
+                    call, request.getKeyIssuer(), issuer -> accounts.lists().withKeyFrom(call, issuer, after, max));
         }
         return request.getSharedCards()
                 ? accounts.withSharedCard(call, after, max)
-                : accounts.find(
-                        call,
-                        request.getQuery(),
-                        new AccountFilter(request.getRole(), request.getGroup().strip(), request.getSuspended()),
-                        after,
-                        max);
+                : accounts.lists()
+                        .find(
+                                call,
+                                request.getQuery(),
+                                new AccountFilter(
+                                        request.getRole(), request.getGroup().strip(), request.getSuspended()),
+                                after,
+                                max);
     }
 
     private static ListUsersResponse users(Page page, List<dlsms.core.seat.User> found) {

@@ -61,13 +61,14 @@ public final class Accounts {
     private final Passwords passwords;
     private final OwnerMails mails;
     private final boolean isStrict;
-    private final AccountSearch search = new AccountSearch();
+    private final AccountLists lists;
 
     Accounts(Gateway gateway, Passwords passwords, OwnerMails mails, boolean isStrict) {
         this.mails = mails;
         this.isStrict = isStrict;
         this.gateway = gateway;
         this.passwords = passwords;
+        this.lists = new AccountLists(gateway);
     }
 
     /** The data entered to register an account. */
@@ -236,85 +237,26 @@ public final class Accounts {
                 || call.actor().user().equals(id);
     }
 
-    private static Optional<UserId> logged(Call call, Optional<UserId> found) {
+    static Optional<UserId> logged(Call call, Optional<UserId> found) {
         DeskLookups.logged(call.actor(), found.orElse(DeskLookups.NOBODY));
         return found;
     }
 
-    private static boolean mayBrowse(Call call) {
+    static boolean mayBrowse(Call call) {
         return call.actor().rights().has(Permission.MANAGE);
     }
 
-    /**
-     * Returns the matching accounts, ordered by number. Desk staff find only the account with this ID or card.
-     *
-     * @param query parts of a student ID, card number or name, in any case; an empty query matches all accounts
-     * @param after only accounts with a higher number are returned
-     */
-    public CompletableFuture<Result<List<User>>> find(
-            Call call, String query, AccountFilter filter, UserId after, int max) {
-        return Inputs.check(Inputs.unless(
-                        filter.hasValidRole(), "role", "role must be one of " + String.join(", ", AccountFilter.ROLES)))
-                .then(valid -> matching(call, query, filter, after, max));
+    /** Searches all accounts; see {@link AccountLists#find}. */
+    public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId after, int max) {
+        return lists.find(call, query, new AccountFilter("", "", false), after, max);
     }
 
-    private CompletableFuture<Result<List<User>>> matching(
-            Call call, String query, AccountFilter filter, UserId after, int max) {
-        Instant now = gateway.now();
-        if (!mayBrowse(call)) {
-            return gateway.read(
-                            call,
-                            state -> state
-                                    .userByStudentId(query)
-                                    .or(() -> cardHolder(state, query))
-                                    .filter(user -> user.id().compareTo(after) > 0 && filter.matches(user, now))
-                                    .stream()
-                                    .toList())
-                    .thenApply(result -> result.map(found -> {
-                        logged(call, found.stream().findFirst().map(User::id));
-                        return found;
-                    }));
-        }
-        return gateway.read(call, state -> new Candidates(List.copyOf(state.users()), cardHolder(state, query)))
-                .thenCompose(result -> result.then(found -> gateway.runAsync(() -> new Result.Ok<>(
-                        search.find(
-                                found.all().stream()
-                                        .filter(user -> filter.matches(user, now))
-                                        .toList(),
-                                query,
-                                found.cardHolder(),
-                                after,
-                                max),
-                        result.basis()))));
-    }
-
-    private record Candidates(List<User> all, Optional<User> cardHolder) {}
-
-    private static Optional<User> cardHolder(SeatState state, String card) {
-        return state.userWith(ProfileField.CARD, card);
-    }
-
-    /** Returns the accounts whose card another account has too, ordered by number. Gates don't know these cards. */
     public CompletableFuture<Result<List<User>>> withSharedCard(Call call, UserId after, int max) {
-        return Inputs.check(Inputs.allowedIf(mayBrowse(call)))
-                .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
-                .thenCompose(result -> result.then(users -> gateway.runAsync(
-                        () -> new Result.Ok<>(AccountSearch.withSharedCard(users, after, max), result.basis()))));
+        return lists.withSharedCard(call, after, max);
     }
 
-    /** Returns the programs and devices with a valid key that a person has issued, ordered by number. */
-    public CompletableFuture<Result<List<User>>> withKeyFrom(Call call, UserId issuer, UserId after, int max) {
-        return Inputs.check(Inputs.allowedIf(mayBrowse(call)))
-                .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
-                .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
-                        users.stream()
-                                .filter(user -> user.id().compareTo(after) > 0
-                                        && !user.security().keys().isEmpty())
-                                .filter(user -> user.security().keysAt(gateway.now()).stream()
-                                        .anyMatch(key -> key.issuer().equals(issuer)))
-                                .limit(max)
-                                .toList(),
-                        result.basis()))));
+    AccountLists lists() {
+        return lists;
     }
 
     /** Records a new key of a program or a device, from level 4 on. */

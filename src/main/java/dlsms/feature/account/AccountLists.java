@@ -1,0 +1,96 @@
+package dlsms.feature.account;
+
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.UserId;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Lists the accounts that match a search, for staff. Thread-safe. */
+final class AccountLists {
+
+    private final Gateway gateway;
+    private final AccountSearch search = new AccountSearch();
+
+    AccountLists(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /**
+     * Returns the matching accounts, ordered by number. Desk staff find only the account with this ID or card.
+     *
+     * @param query parts of a student ID, card number or name, in any case; an empty query matches all accounts
+     * @param after only accounts with a higher number are returned
+     */
+    CompletableFuture<Result<List<User>>> find(Call call, String query, AccountFilter filter, UserId after, int max) {
+        return Inputs.check(Inputs.unless(
+                        filter.hasValidRole(), "role", "role must be one of " + String.join(", ", AccountFilter.ROLES)))
+                .then(valid -> matching(call, query, filter, after, max));
+    }
+
+    private CompletableFuture<Result<List<User>>> matching(
+            Call call, String query, AccountFilter filter, UserId after, int max) {
+        Instant now = gateway.now();
+        if (!Accounts.mayBrowse(call)) {
+            return gateway.read(
+                            call,
+                            state -> state
+                                    .userByStudentId(query)
+                                    .or(() -> cardHolder(state, query))
+                                    .filter(user -> user.id().compareTo(after) > 0 && filter.matches(user, now))
+                                    .stream()
+                                    .toList())
+                    .thenApply(result -> result.map(found -> {
+                        Accounts.logged(call, found.stream().findFirst().map(User::id));
+                        return found;
+                    }));
+        }
+        return gateway.read(call, state -> new Candidates(List.copyOf(state.users()), cardHolder(state, query)))
+                .thenCompose(result -> result.then(found -> gateway.runAsync(() -> new Result.Ok<>(
+                        search.find(
+                                found.all().stream()
+                                        .filter(user -> filter.matches(user, now))
+                                        .toList(),
+                                query,
+                                found.cardHolder(),
+                                after,
+                                max),
+                        result.basis()))));
+    }
+
+    private record Candidates(List<User> all, Optional<User> cardHolder) {}
+
+    static Optional<User> cardHolder(SeatState state, String card) {
+        return state.userWith(ProfileField.CARD, card);
+    }
+
+    /** Returns the accounts whose card another account has too, ordered by number. Gates don't know these cards. */
+    CompletableFuture<Result<List<User>>> withSharedCard(Call call, UserId after, int max) {
+        return Inputs.check(Inputs.allowedIf(Accounts.mayBrowse(call)))
+                .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
+                .thenCompose(result -> result.then(users -> gateway.runAsync(
+                        () -> new Result.Ok<>(AccountSearch.withSharedCard(users, after, max), result.basis()))));
+    }
+
+    /** Returns the programs and devices with a valid key that a person has issued, ordered by number. */
+    CompletableFuture<Result<List<User>>> withKeyFrom(Call call, UserId issuer, UserId after, int max) {
+        return Inputs.check(Inputs.allowedIf(Accounts.mayBrowse(call)))
+                .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
+                .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
+                        users.stream()
+                                .filter(user -> user.id().compareTo(after) > 0
+                                        && !user.security().keys().isEmpty())
+                                .filter(user -> user.security().keysAt(gateway.now()).stream()
+                                        .anyMatch(key -> key.issuer().equals(issuer)))
+                                .limit(max)
+                                .toList(),
+                        result.basis()))));
+    }
+}
