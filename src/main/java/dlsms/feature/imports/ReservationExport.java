@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,9 +70,10 @@ final class ReservationExport {
     private final Days days;
     private final ExportedRows exported;
     private final Map<SeatId, Place> places = new HashMap<>();
-    private final List<ReservationRow> rows = new ArrayList<>();
-    private final Map<ReservationRow, String> roomAnswers = new IdentityHashMap<>();
+    private final List<Line> lines = new ArrayList<>();
     private final ImportableSize size = new ImportableSize();
+
+    private record Line(ReservationRow row, String roomAnswer) {}
 
     /** The local days on which the exported reservations start, both included. */
     record Days(LocalDate first, LocalDate last) {
@@ -120,13 +120,13 @@ final class ReservationExport {
     byte[] file(SeatMachine machine, boolean excel) {
         LocalDate first = Collections.max(List.of(days.first(), LocalDate.EPOCH));
         known.scan(machine, first.atStartOfDay(ZoneOffset.MAX).toInstant(), this::add);
-        rows.sort(ORDER);
+        lines.sort(Comparator.comparing(Line::row, ORDER));
         byte[] file =
-                SheetWriter.file(Stream.concat(Stream.of(HEADER), rows.stream().map(this::cells))::iterator, excel);
+                SheetWriter.file(Stream.concat(Stream.of(HEADER), lines.stream().map(this::cells))::iterator, excel);
         if (file.length > Upload.FILE_BYTES_MAX) {
             throw tooLarge("it has more than " + (Upload.FILE_BYTES_MAX >> 20) + " MiB");
         }
-        LOG.info("event=reservations-exported rows={} bytes={}", rows.size(), file.length);
+        LOG.info("event=reservations-exported rows={} bytes={}", lines.size(), file.length);
         return file;
     }
 
@@ -142,13 +142,12 @@ final class ReservationExport {
                     place.zone(),
                     true,
                     true);
-            if (!row.isNameless() && !reservation.details().roomAnswer().isEmpty()) {
-                roomAnswers.put(row, reservation.details().roomAnswer());
-            }
-            size.add(cells(row)).ifPresent(why -> {
+            var line =
+                    new Line(row, row.isNameless() ? "" : reservation.details().roomAnswer());
+            size.add(cells(line)).ifPresent(why -> {
                 throw tooLarge(why);
             });
-            rows.add(row);
+            lines.add(line);
         }
     }
 
@@ -159,7 +158,8 @@ final class ReservationExport {
                 "the file could not be imported again, because " + why + ": export a shorter period"));
     }
 
-    private List<String> cells(ReservationRow entry) {
+    private List<String> cells(Line line) {
+        ReservationRow entry = line.row();
         Row row = entry.wanted();
         Seat seat = entry.seat();
         Extras extras = row.extras();
@@ -180,7 +180,7 @@ final class ReservationExport {
                 extras.released().map(text).orElse(""),
                 extras.continued() ? "yes" : "",
                 extras.people() > 1 ? Integer.toString(extras.people()) : "",
-                roomAnswers.getOrDefault(entry, ""));
+                line.roomAnswer());
     }
 
     /** The offset distinguishes the hour that repeats in autumn, and keeps spreadsheets from rounding the time. */
