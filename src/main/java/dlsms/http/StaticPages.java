@@ -23,7 +23,12 @@ import java.util.regex.Pattern;
 final class StaticPages {
 
     private static final String FOLDER = "/dlsms/pages/";
-    private static final Pattern PATH = Pattern.compile("/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
+    private static final Pattern PATH = Pattern.compile("(?:/modules)?/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
+
+    /** The prefix of the unbundled modules. Their addresses without it are those of release 0.4, and only forward. */
+    private static final String MODULES = "/modules";
+
+    private static final Pattern MODULE_STATEMENT = Pattern.compile("^(?:import|export) ", Pattern.MULTILINE);
 
     private static final Pattern DOC_COMMENT = Pattern.compile("/\\*\\*\\s.*?\\*/", Pattern.DOTALL);
 
@@ -119,10 +124,15 @@ final class StaticPages {
     }
 
     private boolean exists(String file) {
-        if (!existing.contains(file) && StaticPages.class.getResource(FOLDER + file.substring(1)) != null) {
+        if (!existing.contains(file)
+                && StaticPages.class.getResource(FOLDER + source(file).substring(1)) != null) {
             existing.add(file);
         }
         return existing.contains(file);
+    }
+
+    private static String source(String file) {
+        return file.startsWith(MODULES + "/") && file.endsWith(".js") ? file.substring(MODULES.length()) : file;
     }
 
     private void show(RoutingContext context, String file) {
@@ -150,9 +160,15 @@ final class StaticPages {
     }
 
     private static EncodedMessage read(String file) {
-        String source = resource("pages" + file);
-        boolean isOurScript = file.endsWith(".js") && !file.startsWith("/lib/");
-        return EncodedMessage.of(isOurScript ? withoutDocComments(source) : source);
+        String text = resource("pages" + source(file));
+        if (!file.endsWith(".js") || source(file).startsWith("/lib/")) {
+            return EncodedMessage.of(text);
+        }
+        return EncodedMessage.of(
+                !file.startsWith(MODULES + "/")
+                                && MODULE_STATEMENT.matcher(text).find()
+                        ? "import '%1$s/reload-outdated.js';\nexport * from '%1$s%2$s';\n".formatted(MODULES, file)
+                        : withoutDocComments(text));
     }
 
     static String resource(String file) {

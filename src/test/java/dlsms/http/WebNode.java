@@ -25,6 +25,7 @@ import dlsms.integration.projection.PostgresUrl;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.TrustedProxies;
 import dlsms.original.OriginalRoutes;
+import dlsms.process.ReleasedVersion;
 import dlsms.service.Call;
 import dlsms.service.OneNode;
 import dlsms.service.WallClocks;
@@ -45,6 +46,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,6 +122,21 @@ public final class WebNode implements AutoCloseable {
     /** Serves single modules instead of bundles, so that a test's script can import those of the running page. */
     public void serveModules() {
         cachedPages.unbundle();
+    }
+
+    /** Serves the HTML, scripts and styles of a released version until the returned action is run. */
+    public Runnable servePagesOf(ReleasedVersion version) {
+        Path pages = version.home().resolve("target/classes/dlsms/pages");
+        Map<String, String> html = Map.of("/", "/index.html", "/staff", "/staff.html");
+        return port.currentRouter().route().order(StaticPages.ORDER - 2).handler(context -> {
+            String path = context.request().path();
+            Path file = Path.of(pages + html.getOrDefault(path, path));
+            if (Files.isRegularFile(file) && !path.equals("/worker.js")) {
+                context.response().putHeader("Cache-Control", "no-store").sendFile(file.toString());
+            } else {
+                context.next();
+            }
+        })::remove;
     }
 
     /** Uploads a language file as staff. Call this before a browser opens a page. */

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
+import dlsms.process.ReleasedVersion;
 import dlsms.tier.NeedsBrowser;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a browser shows one whole version of the pages, or says that it can't. */
@@ -121,6 +124,25 @@ class PageVersionsTest {
         alice.open("/");
 
         browser.await(".to-seats", "Plätze");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/, .to-me, .second-factor", "/staff, a[href='#hours'], .card.week"})
+    void openPageOfTheLastReleaseReloadsWhenItNeedsAnotherModule(String page, String link, String opened) {
+        if (page.equals("/staff")) {
+            JsonCalls.staff(alice.node).ok("PATCH /v1/users/1", "{'role':'STAFF'}");
+        }
+        alice.signIn("/");
+        browser.find(".sheet .main");
+        Runnable upgrade = alice.node.servePagesOf(ReleasedVersion.NEWEST);
+        browser.open(alice.node.uri(page));
+        browser.awaitThat("return !document.querySelector('#texts') && !!document.querySelector(`%s`)".formatted(link));
+
+        upgrade.run();
+        browser.ask("document.querySelector(arguments[0]).click()", link);
+
+        browser.find(opened);
+        assertThat(browser.ask("return !!document.querySelector('#texts')")).isEqualTo(true);
     }
 
     private void skipWaiting() {
