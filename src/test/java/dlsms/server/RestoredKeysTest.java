@@ -234,6 +234,25 @@ class RestoredKeysTest {
     }
 
     @Test
+    void restoreOfAnOlderLevelKeepsTheKeysOfAccountsThatStaffHaveEndedSince() throws IOException {
+        try (var node = OneNode.ofTheFirstLevel(folder.resolve("first"))) {
+            node.raiseTo(Level.THREE);
+        }
+        Path backup = backup("first");
+        try (var node = start("first")) {
+            node.ok("POST /v1/users:end", "{'user_ids':[1]}");
+            node.ok("PATCH /v1/users/2", "{'role':'STAFF'}");
+        }
+
+        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("first")));
+
+        assertThat(state("new").users())
+                .filteredOn(user -> user.standing().signedOut().isPresent())
+                .extracting(User::number)
+                .containsExactly(2);
+    }
+
+    @Test
     void sessionsEnd() throws IOException {
         try (var node = start("old")) {
             String token =

@@ -75,7 +75,10 @@ final class AccountEndRules {
             case ANNOUNCE_END -> Stream.of(announced(context, user, AccountReview.WARNING, false));
             case KEEP ->
                 Stream.of(SeatEvent.Changed.updated(
-                        Cause.ACCOUNT_KEPT, user, user.with(user.life().kept())));
+                        Cause.ACCOUNT_KEPT,
+                        user,
+                        CredentialRules.withSessionsEnded(
+                                context, user, user.with(user.life().kept()))));
             case END -> removed(context, user, Optional.of(EraseRules.erased(user, context.now())));
             case REMOVE -> removed(context, user, Optional.empty());
         };

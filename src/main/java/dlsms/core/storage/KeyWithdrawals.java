@@ -88,8 +88,11 @@ final class KeyWithdrawals {
             if (later == null || later.isErased()) {
                 return withoutKeys(user);
             }
-            // A restore changes the account back, which must not revive sessions any more than a change by staff does.
-            later = later.with(later.security().with(later.security().revoked().afterChange(later, user, now)));
+            if (has(Behaviour.SESSION_REVOCATION)) {
+                // A restore changes the account back, and so ends the same sessions as a change by staff.
+                later = later.with(
+                        later.security().with(later.security().revoked().afterChange(later, user, now)));
+            }
             if (needsSignOut(user, later)) {
                 return withoutKeys(user);
             }
@@ -106,6 +109,7 @@ final class KeyWithdrawals {
     private boolean needsSignOut(User user, User later) {
         // Somebody who got a session or a key after a demotion would get the earlier rights too.
         boolean hasLostRights = !later.rights().include(user.rights());
+        boolean isPromoted = user.rights().isNone() && !later.rights().isNone();
         boolean isBlocked = later.standing().blocked() && !user.standing().blocked();
         // The number of an issuer whom the backup lacks will be given to somebody else.
         boolean hasLostIssuer = later.security().keys().stream()
@@ -118,7 +122,7 @@ final class KeyWithdrawals {
         return hasLostRights
                 || OwnIds.isProgram(user.studentId()) && (isBlocked || hasLostIssuer)
                 || !has(Behaviour.SESSION_REVOCATION)
-                        && !later.security().revoked().equals(RevokedSessions.NONE)
+                        && (isPromoted || !later.security().revoked().equals(RevokedSessions.NONE))
                 || !has(Behaviour.INDIVIDUAL_REVOCATION)
                         && later.standing().access().calendarRenewals() > 0;
     }
