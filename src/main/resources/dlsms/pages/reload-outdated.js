@@ -3,12 +3,17 @@
  * share its state. Each of the old module addresses imports this first.
  */
 
-const isOutdated = !document.querySelector('script[src^="/static/"]') && document.querySelector('#app > *');
+/** If the server is slow, a service worker answers the reload with the old page, which must not reload again. */
+const intervalMillis = 60_000;
+const key = 'dlsms.reloaded';
 
-// Without a connection, the reload would show the stored page again, which would ask for the same module.
-if (isOutdated && (await fetch('', { method: 'HEAD' })).ok) {
-  location.reload();
-  await new Promise(() => {});
+if (!document.querySelector('script[src^="/static/"]') && document.querySelector('#app > *')) {
+  addEventListener('hashchange', () => location.reload()); // staff may decline this reload to save their changes
+  if (Date.now() - Number(sessionStorage.getItem(key)) > intervalMillis) {
+    sessionStorage.setItem(key, String(Date.now()));
+    location.reload();
+  }
+  throw new Error('This page belongs to an earlier release');
 }
 
 export {};
