@@ -24,7 +24,7 @@ final class PageBundles {
 
     private static final String PREFIX = "/static/";
     private static final int VERSION_CHARS = 16;
-    private static final String FOR_EVER = "public, max-age=31536000, immutable";
+    static final String FOR_EVER = "public, max-age=31536000, immutable";
     private static final String MANIFEST = "manifest";
 
     private static final Pattern TEXTS =

@@ -4,6 +4,8 @@ import com.google.api.HttpBody;
 import com.google.gson.JsonObject;
 import dlsms.service.Problem;
 import io.netty.handler.codec.DateFormatter;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
@@ -25,6 +27,12 @@ final class Responses {
     private static volatile DateHeader lastDate = new DateHeader(0, "");
 
     private record DateHeader(long epochSecond, CharSequence text) {}
+
+    /** An SVG file that is opened as a page can neither run nor load anything. */
+    private static final String PICTURE_POLICY =
+            "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; sandbox";
+
+    private static final int PIECE_BYTES = 64 << 10;
 
     private Responses() {}
 
@@ -139,17 +147,37 @@ final class Responses {
                 .putHeader("X-Accel-Buffering", "no");
     }
 
-    /** Sends a file as a download. */
+    /** Sends a picture, whose address has the hash of its content, or any other file as a download. */
     static void file(RoutingContext context, HttpBody file) {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
             return; // the caller has disconnected
         }
+        if (file.getContentType().startsWith("image/")) {
+            response.putHeader(HttpHeaders.CACHE_CONTROL, PageBundles.FOR_EVER)
+                    .putHeader("Content-Security-Policy", PICTURE_POLICY);
+        } else {
+            response.putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                    .putHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
+        }
         response.putHeader(HttpHeaders.CONTENT_TYPE, file.getContentType())
-                .putHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment")
-                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader("X-Content-Type-Options", "nosniff")
-                .end(Buffer.buffer(file.getData().toByteArray()));
+                .putHeader(
+                        HttpHeaders.CONTENT_LENGTH,
+                        Integer.toString(file.getData().size()))
+                .putHeader("X-Content-Type-Options", "nosniff");
+        sendFrom(0, file, response);
+    }
+
+    /** Sends one piece after the other, so that a slow caller doesn't keep a copy of the file in memory. */
+    private static void sendFrom(int start, HttpBody file, HttpServerResponse response) {
+        int end = Math.min(start + PIECE_BYTES, file.getData().size());
+        Buffer piece = Buffer.buffer(file.getData().substring(start, end).toByteArray());
+        if (end == file.getData().size()) {
+            response.end(piece);
+        } else {
+            Context loop = Vertx.currentContext();
+            response.write(piece).onSuccess(written -> loop.runOnContext(next -> sendFrom(end, file, response)));
+        }
     }
 
     static boolean takesGzip(RoutingContext context) {

@@ -34,6 +34,8 @@ import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.ReservationApi;
 import dlsms.feature.reservations.RoomApi;
 import dlsms.feature.reservations.WaitlistApi;
+import dlsms.feature.seats.PictureApi;
+import dlsms.feature.seats.Pictures;
 import dlsms.feature.seats.SeatApi;
 import dlsms.feature.seats.SeatFeed;
 import dlsms.feature.settings.BookingRulesApi;
@@ -84,6 +86,7 @@ public record ApiServices(
                 new TermsApi(new Terms(gateway)),
                 new AccountEndApi(gateway, new MissingPeople(imports)),
                 new LibraryApi(useCases.places()),
+                new PictureApi(new Pictures(gateway)),
                 new TextApi(new LibraryTexts(gateway)),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
                 new ReservationApi(

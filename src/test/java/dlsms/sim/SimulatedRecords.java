@@ -1,5 +1,6 @@
 package dlsms.sim;
 
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.ReservationId;
@@ -61,6 +62,11 @@ final class SimulatedRecords implements SeatRecords {
     @Override
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return disk.records().pastUpTo(last, max);
+    }
+
+    @Override
+    public Optional<Picture.Content> picture(String hash) {
+        return disk.records().picture(hash);
     }
 
     @Override

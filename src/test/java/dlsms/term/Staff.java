@@ -9,6 +9,7 @@ import dlsms.core.seat.Actor;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.IssuedKey;
 import dlsms.core.seat.Offer;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.RuleTerms;
 import dlsms.core.seat.Scope;
@@ -28,6 +29,7 @@ import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -73,6 +75,7 @@ final class Staff {
                                 .ifPresent(seat ->
                                         service.send(new SeatCommand.EndSeatReport(seat.id(), dice.percent(50))))),
                 new Occurrence("credentials", 7, this::useCredentials),
+                new Occurrence("pictures", 3, this::setPicture),
                 new Occurrence("special days", 0.8, this::setSpecialDay),
                 new Occurrence(
                         "new hours",
@@ -295,5 +298,17 @@ final class Staff {
                     .ifPresent(program -> service.send(
                             new CredentialCommand.IssueKey(program.id(), IssuedKey.API, librarian.id(), 2)));
         });
+    }
+
+    private void setPicture(Dice dice) {
+        Seat seat = state.seat(anySeat(dice)).orElseThrow();
+        byte version = (byte) dice.between(1, 3);
+        var upload = new Picture.Upload(
+                new Picture.File("hash" + version, 1, 4, 3),
+                new Picture.Content("image/png", ByteBuffer.wrap(new byte[] {version})));
+        service.send(new SeatCommand.SetPicture(
+                Scope.of(seat),
+                dice.percent(50) ? Optional.of(seat.id()) : Optional.empty(),
+                new Picture.Change(Optional.of(dice.percent(70) ? upload : Picture.Upload.NONE), new TreeMap<>())));
     }
 }

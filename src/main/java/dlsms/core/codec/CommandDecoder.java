@@ -107,6 +107,7 @@ final class CommandDecoder {
                             command.getSetPassword().getPasswordHash(),
                             command.getSetPassword().getProof())),
             body(BodyCase.SET_TEXTS, command -> OwnTextCodec.decode(command.getSetTexts())),
+            body(BodyCase.SET_PICTURE, command -> PictureCodec.decode(command.getSetPicture())),
             body(BodyCase.CHANGE_PLACE, command -> PlaceCodec.decode(command.getChangePlace())),
             body(BodyCase.SET_BOOKING_RULES, command -> setRules(PlaceCodec.decode(command.getSetBookingRules()))),
             body(BodyCase.CHANGE_USER, command -> UserCodec.decode(command.getChangeUser())),

@@ -113,6 +113,7 @@ final class CommandEncoder {
                         .setPasswordHash(hash)
                         .setProof(proof));
             case SeatCommand.SetTexts set -> target.setSetTexts(OwnTextCodec.encode(set));
+            case SeatCommand.SetPicture set -> target.setSetPicture(PictureCodec.encode(set));
             case SeatCommand.ChangePlace change -> target.setChangePlace(PlaceCodec.encode(change));
             case SeatCommand.SetBookingRules set -> target.setSetBookingRules(PlaceCodec.encode(set));
             case SeatCommand.ChangeUser change -> target.setChangeUser(UserCodec.encode(change));

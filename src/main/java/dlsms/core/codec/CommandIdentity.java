@@ -57,7 +57,7 @@ public final class CommandIdentity {
             case SeatCommand.End _, SeatCommand.Cancel _, ImportReservations _, PartyCommand _ -> false;
             case SeatCommand.JoinWaitlist _, SeatCommand.LeaveWaitlist _, SeatCommand.Notify _ -> false;
             case SeatCommand.AddSeat _, SeatCommand.ChangeSeat _, SeatCommand.ImportSeats _ -> false;
-            case SeatCommand.SetTexts _, SeatCommand.EndSeatReport _ -> false;
+            case SeatCommand.SetTexts _, SeatCommand.SetPicture _, SeatCommand.EndSeatReport _ -> false;
             case SeatCommand.ChangePlace _, SeatCommand.SetBookingRules _, SeatCommand.SetOpeningHours _ -> false;
             case SeatCommand.ChangeUser _, SeatCommand.LinkPerson _, SeatCommand.ImportUsers _ -> false;
             case SeatCommand.SetCode _, SeatCommand.SignOut _, SeatCommand.EraseUser _, AccountCommand _ -> false;

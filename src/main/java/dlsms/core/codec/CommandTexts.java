@@ -165,6 +165,9 @@ final class CommandTexts {
             case SeatCommand.SetTexts set ->
                 (set.replace() ? "replace the own texts with " : "change ")
                         + set.texts().size() + " texts in " + set.language();
+            case SeatCommand.SetPicture set ->
+                "change the picture"
+                        + set.seat().map(seat -> " of seat " + seat).orElse(place(set.area()));
             case SeatCommand.ChangePlace change ->
                 "change the details" + place(change.scope()) + ": " + line(ChangeTexts.of(change.change()));
             case SeatCommand.SetBookingRules rules ->

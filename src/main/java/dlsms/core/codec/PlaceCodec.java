@@ -87,6 +87,9 @@ final class PlaceCodec {
         details.library().forEach((detail, value) -> record.putLibrary(detail.name(), value));
         NamedFieldCodec.write(LocalName.fields(details.localNames()), record);
         record.putAllOtherNames(LocalName.others(details.localNames()));
+        if (!details.picture().isEmpty()) {
+            record.setPicture(PictureCodec.encode(details.picture()));
+        }
         details.screensOff().ifPresent(off -> {
             record.setScreensOffSince(Micros.of(off.since()));
             off.until().map(Micros::of).ifPresent(record::setScreensOffUntil);
@@ -106,7 +109,8 @@ final class PlaceCodec {
                 ValueCodec.optional(record.hasScreensOffSince(), record.getScreensOffSince())
                         .map(since -> new PlaceDetails.ScreensOff(
                                 since, ValueCodec.optional(record.hasScreensOffUntil(), record.getScreensOffUntil()))),
-                LocalName.joined(NamedFieldCodec.read(LocalName.values(), record), record.getOtherNamesMap()));
+                LocalName.joined(NamedFieldCodec.read(LocalName.values(), record), record.getOtherNamesMap()),
+                PictureCodec.decode(record.getPicture()));
     }
 
     /** @throws CorruptDataException if a detail is unknown */

@@ -68,6 +68,9 @@ public final class SeatCodec {
                 .ifPresent(report -> encoded.getReportBuilder()
                         .setKind(report.kind().name())
                         .setPeriod(ValueCodec.encode(report.period())));
+        if (!details.picture().isEmpty()) {
+            encoded.setPicture(PictureCodec.encode(details.picture()));
+        }
         return encoded.build();
     }
 
@@ -98,7 +101,8 @@ public final class SeatCodec {
                 details.getRetired(),
                 NamedFieldCodec.read(SeatText.values(), details),
                 details.getLentList().stream().map(ValueCodec::decode).toList(),
-                details.hasReport() ? Optional.of(decode(details.getReport())) : Optional.empty());
+                details.hasReport() ? Optional.of(decode(details.getReport())) : Optional.empty(),
+                PictureCodec.decode(details.getPicture()));
     }
 
     private static SeatReport decode(dlsms.wire.command.SeatReport report) {

@@ -11,6 +11,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.PlaceTable;
 import dlsms.core.seat.value.Behaviour;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Changes the names and details of the library, its branches and its areas. */
 final class PlaceRules {
@@ -27,7 +28,7 @@ final class PlaceRules {
     }
 
     static Decision change(RuleContext context, Cause cause, PlaceDetails.Change change, Scope scope) {
-        Decision decision = changed(context, cause, change, scope);
+        Decision decision = changed(context, cause, change::of, scope);
         return context.has(Behaviour.AUDITED_LIBRARY_DETAILS)
                         && !change.library().isEmpty()
                 ? audited(decision)
@@ -51,11 +52,11 @@ final class PlaceRules {
                         .toList());
     }
 
-    private static Decision changed(RuleContext context, Cause cause, PlaceDetails.Change change, Scope scope) {
+    static Decision changed(RuleContext context, Cause cause, UnaryOperator<PlaceDetails> change, Scope scope) {
         PlaceTable<PlaceDetails> details = context.state().places().details();
         Optional<PlaceDetails> before = details.get(scope);
         return details.numberFor(scope)
-                .map(number -> change.of(before.orElse(PlaceDetails.none(number, scope))))
+                .map(number -> change.apply(before.orElse(PlaceDetails.none(number, scope))))
                 .map(after -> after.localNames().size() > PlaceDetails.NAMES_MAX
                         ? Decision.of(Refusal.limitReached("placeNamesMax", PlaceDetails.NAMES_MAX))
                         : Decision.set(cause, before, after, after.isEmpty()))

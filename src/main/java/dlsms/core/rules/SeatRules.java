@@ -181,6 +181,7 @@ public final class SeatRules {
             case SeatCommand.ChangeUser change -> UserRules.change(context, change);
             case SeatCommand.SetOpeningHours hours -> OpeningRules.set(context, hours);
             case SeatCommand.SetTexts set -> OwnTextRules.set(context, set);
+            case SeatCommand.SetPicture set -> PictureRules.set(context, set);
             case SeatCommand.ChangePlace change -> PlaceRules.change(context, change);
             case SeatCommand.RenewTimeZone renew -> OpeningRules.renew(context, renew);
             case SeatCommand.OfFeature feature -> decide(context, feature);

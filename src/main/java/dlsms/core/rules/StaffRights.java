@@ -170,6 +170,11 @@ final class StaffRights {
                 Stream.of(named(state, set.scope().branch()));
             case SeatCommand.SetOpeningHours set ->
                 Stream.of(named(state, set.scope().branch()));
+            case SeatCommand.SetPicture set ->
+                Stream.of(
+                        set.seat().isPresent()
+                                ? of(state, set.seat().get())
+                                : named(state, set.area().branch()));
             case SeatCommand.SetTexts _ -> Stream.empty();
             case SeatCommand.ChangePlace change ->
                 Stream.of(named(state, change.scope().branch()));

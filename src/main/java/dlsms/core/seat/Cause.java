@@ -258,7 +258,9 @@ public enum Cause {
     SECOND_FACTOR_USED,
     /** Somebody who knows the password entered a wrong code. */
     SECOND_FACTOR_FAILED,
-    SECOND_FACTOR_REMOVED;
+    SECOND_FACTOR_REMOVED,
+    /** Staff changed the picture or the descriptions of an area or a seat. */
+    PICTURE_SET;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String label() {

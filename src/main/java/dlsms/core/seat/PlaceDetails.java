@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param library the library-wide details; empty for branches and areas
  * @param screensOff the most recent period in which an area needed no code because its screens were offline
  * @param localNames translations of {@code name}, by language tag
+ * @param picture the picture behind an area's floor plan
  */
 public record PlaceDetails(
         int number,
@@ -29,7 +30,8 @@ public record PlaceDetails(
         List<PlanShape> plan,
         SortedMap<LibraryDetail, String> library,
         Optional<ScreensOff> screensOff,
-        SortedMap<String, String> localNames)
+        SortedMap<String, String> localNames,
+        Picture picture)
         implements PlaceRecord {
 
     /** The maximum number of translated names of one place. */
@@ -44,7 +46,7 @@ public record PlaceDetails(
     /** Returns empty details for the scope. */
     public static PlaceDetails none(int number, Scope scope) {
         return new PlaceDetails(
-                number, scope, "", "", "", List.of(), new TreeMap<>(), Optional.empty(), new TreeMap<>());
+                number, scope, "", "", "", List.of(), new TreeMap<>(), Optional.empty(), new TreeMap<>(), Picture.NONE);
     }
 
     /** Returns the untranslated display name, or the id if staff have set no name. */
@@ -84,11 +86,16 @@ public record PlaceDetails(
     public PlaceDetails audited() {
         var marked = new TreeMap<>(library);
         marked.put(LibraryDetail.AUDITED, "1");
-        return new PlaceDetails(number, scope, name, floor, contact, plan, marked, screensOff, localNames);
+        return new PlaceDetails(number, scope, name, floor, contact, plan, marked, screensOff, localNames, picture);
     }
 
     public PlaceDetails with(ScreensOff off) {
-        return new PlaceDetails(number, scope, name, floor, contact, plan, library, Optional.of(off), localNames);
+        return new PlaceDetails(
+                number, scope, name, floor, contact, plan, library, Optional.of(off), localNames, picture);
+    }
+
+    public PlaceDetails with(Picture next) {
+        return new PlaceDetails(number, scope, name, floor, contact, plan, library, screensOff, localNames, next);
     }
 
     /**
@@ -134,7 +141,8 @@ public record PlaceDetails(
                     plan.orElse(before.plan()),
                     merged(before.library(), library),
                     before.screensOff(),
-                    merged(before.localNames(), localNames));
+                    merged(before.localNames(), localNames),
+                    before.picture());
         }
 
         private static <K> SortedMap<K, String> merged(SortedMap<K, String> before, SortedMap<K, String> changes) {
@@ -152,6 +160,7 @@ public record PlaceDetails(
                 && plan.isEmpty()
                 && library.isEmpty()
                 && screensOff.isEmpty()
-                && localNames.isEmpty();
+                && localNames.isEmpty()
+                && picture.isEmpty();
     }
 }

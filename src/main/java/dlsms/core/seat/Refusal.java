@@ -24,6 +24,8 @@ public enum Refusal {
     AREA_UNKNOWN(Kind.NOT_FOUND, "Area not found"),
     /** No seat has this number. */
     SEAT_UNKNOWN(Kind.NOT_FOUND, "Seat not found"),
+    /** No area or seat has a picture with this hash. */
+    PICTURE_UNKNOWN(Kind.NOT_FOUND, "Picture not found"),
     /** No reservation has this number, or it was deleted. */
     RESERVATION_UNKNOWN(Kind.NOT_FOUND, "Reservation not found"),
     /** No waitlist entry has this number, or it was removed. */

@@ -106,15 +106,19 @@ public record Seat(
     }
 
     public Seat lent(List<Slot> times) {
-        return with(details.closings(), times, details.report());
+        return with(details.closings(), times, details.report(), details.picture());
     }
 
     public Seat withClosures(List<SeatDetails.Closing> closures) {
-        return with(closures, details.lent(), details.report());
+        return with(closures, details.lent(), details.report(), details.picture());
     }
 
     public Seat with(Optional<SeatReport> report) {
-        return with(details.closings(), details.lent(), report);
+        return with(details.closings(), details.lent(), report, details.picture());
+    }
+
+    public Seat with(Picture picture) {
+        return with(details.closings(), details.lent(), details.report(), picture);
     }
 
     /** Returns whether a report of a problem is open during any part of the slot. */
@@ -122,7 +126,8 @@ public record Seat(
         return details.report().isPresent() && details.report().get().period().overlaps(slot);
     }
 
-    private Seat with(List<SeatDetails.Closing> closures, List<Slot> lent, Optional<SeatReport> report) {
+    private Seat with(
+            List<SeatDetails.Closing> closures, List<Slot> lent, Optional<SeatReport> report, Picture picture) {
         var next = new SeatDetails(
                 details.features(),
                 details.quantities(),
@@ -131,7 +136,8 @@ public record Seat(
                 details.retired(),
                 details.texts(),
                 lent,
-                report);
+                report,
+                picture);
         return new Seat(id, branch, area, power, monitor, maintenance, label, next);
     }
 

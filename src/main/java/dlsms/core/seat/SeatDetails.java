@@ -32,7 +32,8 @@ public record SeatDetails(
         boolean retired,
         SortedMap<SeatText, String> texts,
         List<Slot> lent,
-        Optional<SeatReport> report) {
+        Optional<SeatReport> report,
+        Picture picture) {
 
     /** The default details: a seat for one person without features. */
     public static final SeatDetails USUAL = new SeatDetails(
@@ -43,7 +44,8 @@ public record SeatDetails(
             false,
             Collections.emptySortedMap(),
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            Picture.NONE);
 
     public SeatDetails {
         features = List.copyOf(features);
@@ -140,6 +142,7 @@ public record SeatDetails(
         report.ifPresent(open -> hash.add(open.kind().name())
                 .add(Micros.of(open.period().start()))
                 .add(Micros.of(open.period().end())));
+        picture.hashInto(hash);
         quantities.forEach((field, value) -> {
             if (field.behaviour() != Behaviour.SEAT_DETAILS) {
                 hash.add(field.name()).add(value);

@@ -5,6 +5,7 @@ import dlsms.core.rules.Decision;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.value.ReservationId;
@@ -18,10 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
@@ -36,6 +39,7 @@ final class PendingWrite {
     private final SortedSet<ReservationId> deleted = new TreeSet<>();
     private final SortedSet<ReservationId> rewritten = new TreeSet<>();
     private final List<DayTotals> totals = new ArrayList<>();
+    private final SortedMap<String, Optional<Picture.Content>> pictures = new TreeMap<>();
     private long eventsHash;
 
     /** @param eventsHash the rolling hash of all earlier events */
@@ -81,6 +85,17 @@ final class PendingWrite {
         forgotten.removeIf(reservation -> deleted.contains(reservation.id()));
     }
 
+    /** Stores the content of an upload that the state now uses, and deletes whatever it no longer uses. */
+    void uploaded(Picture.Upload upload, List<Picture.File> before, List<Picture.File> after) {
+        Set<String> used = after.stream().map(Picture.File::hash).collect(Collectors.toCollection(TreeSet::new));
+        before.stream()
+                .filter(file -> !used.contains(file.hash()))
+                .forEach(file -> pictures.put(file.hash(), Optional.empty()));
+        if (used.contains(upload.file().hash())) {
+            pictures.put(upload.file().hash(), Optional.of(upload.content()));
+        }
+    }
+
     /** Records reservations that move from the state to the history. */
     void forgot(List<Reservation> reservations) {
         forgotten.addAll(reservations);
@@ -109,7 +124,7 @@ final class PendingWrite {
     StateChange change(AppliedState applied, List<RememberedRequest> requests, long requestsKeptFrom) {
         List<Reservation> toHistory = new ArrayList<>(forgotten);
         rewritten.stream().filter(id -> !deleted.contains(id)).map(past::get).forEach(toHistory::add);
-        return new StateChange(applied, events, toHistory, messages, totals, requests, requestsKeptFrom);
+        return new StateChange(applied, events, toHistory, messages, totals, pictures, requests, requestsKeptFrom);
     }
 
     List<StateChange.EntryEvents> events() {

@@ -11,11 +11,13 @@ import dlsms.core.seat.Cluster;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.OwnTexts;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.UpgradeHold;
 import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Level;
 import dlsms.core.seat.value.Micros;
@@ -210,12 +212,19 @@ public final class SeatMachine implements StateMachine {
     private SeatAnswer decide(Request request, LogPosition position, long stampMicros) {
         Instant stamp = Micros.toInstant(stampMicros);
         Actor actor = rules.withRights(state, request.actor(), stamp, request.command());
+        Optional<Picture.Upload> upload = request.command() instanceof SeatCommand.SetPicture set
+                ? set.change().upload()
+                : Optional.empty();
+        List<Picture.File> pictures = upload.isPresent() ? state.pictures().toList() : List.of();
         Decision decision = rules.apply(
                 state,
                 stamp,
                 request.command(),
                 rules.decide(state, actor, stamp, request.command()),
                 event -> happens(position.index(), event));
+        if (upload.isPresent()) {
+            changes.uploaded(upload.get(), pictures, state.pictures().toList());
+        }
         requestIds.applied(request.command(), stampMicros);
         changes.happened(position, stampMicros, actor, decision);
         presence.applied(request.command(), stamp, state);
@@ -415,6 +424,11 @@ public final class SeatMachine implements StateMachine {
     /** Thread-safe. */
     public AccountWatch accounts() {
         return accounts;
+    }
+
+    /** Reads the content of a picture from disk. Thread-safe, but must not be called on the main loop. */
+    public Optional<Picture.Content> picture(String hash) {
+        return records.picture(hash);
     }
 
     /** Reads a past reservation from disk. Thread-safe, but must not be called on the main loop. */

@@ -71,6 +71,9 @@ final class MetaKey {
     /** The prefix of announcements, which record who has been notified of a staff action. */
     static final byte[] ANNOUNCEMENTS = text("announcement/");
 
+    /** The prefix of the pictures' content. It sorts last, so that compacting the other records doesn't copy it. */
+    static final byte[] PICTURES = text("~picture/");
+
     static final byte[] MESSAGE_PROGRESS = text("message-progress");
     static final byte[] WEBHOOKS = text("webhooks");
 
@@ -88,7 +91,8 @@ final class MetaKey {
             DRAW_RESULTS,
             OWN_TEXTS,
             MESSAGES,
-            ANNOUNCEMENTS);
+            ANNOUNCEMENTS,
+            PICTURES);
 
     private MetaKey() {}
 
@@ -115,6 +119,10 @@ final class MetaKey {
     /** Returns the key of the membership that the entry at {@code index} sets; index 0 is the founders. */
     static byte[] members(long index) {
         return numbered(MEMBERS, index);
+    }
+
+    static byte[] picture(String hash) {
+        return text(new String(PICTURES, StandardCharsets.US_ASCII) + hash);
     }
 
     private static byte[] numbered(byte[] prefix, long number) {

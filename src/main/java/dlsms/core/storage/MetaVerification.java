@@ -3,6 +3,7 @@ package dlsms.core.storage;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.MessageCodec;
 import dlsms.wire.command.ClusterRecord;
+import dlsms.wire.command.PictureContent;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -67,6 +68,9 @@ final class MetaVerification {
             MetaRecords.text(key, record);
         } else if (is(MetaKey.MESSAGE_PROGRESS, key)) {
             MessageCodec.decode(MessageRecords.progress(record));
+        } else if (MetaKey.startsWith(MetaKey.PICTURES, key)) {
+            Frame.unwrap(ColumnFamily.META, key, record, PictureContent.parser());
+            findings.count("pictures");
         } else if (is(MetaKey.WEBHOOKS, key)) {
             MessageCodec.decode(MessageRecords.webhooks(record));
         } else if (MetaKey.startsWith(MetaKey.MESSAGES, key)) {

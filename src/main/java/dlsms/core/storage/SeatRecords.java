@@ -1,5 +1,6 @@
 package dlsms.core.storage;
 
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.ReservationId;
@@ -46,6 +47,9 @@ public interface SeatRecords {
 
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
     List<Reservation> pastUpTo(ReservationId last, int max);
+
+    /** Returns the content of a picture. Thread-safe. */
+    Optional<Picture.Content> picture(String hash);
 
     /** Returns the reader for totals and ranges of the history. Thread-safe. */
     StoredHistory history();

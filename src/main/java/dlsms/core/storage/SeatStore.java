@@ -3,12 +3,14 @@ package dlsms.core.storage;
 import com.google.protobuf.UnsafeByteOperations;
 import dlsms.core.codec.ChangeCodec;
 import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.PictureCodec;
 import dlsms.core.codec.ReservationCodec;
 import dlsms.core.codec.UserCodec;
 import dlsms.core.codec.ValueCodec;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.core.seat.StateRecord;
@@ -20,6 +22,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.ClusterRecord;
 import dlsms.wire.command.Event;
+import dlsms.wire.command.PictureContent;
 import dlsms.wire.command.RequestRecord;
 import dlsms.wire.command.ReservationRecord;
 import java.time.Instant;
@@ -115,6 +118,10 @@ public final class SeatStore implements SeatRecords, StoredHistory {
         change.messages().forEach(event -> MessageRecords.put(batch, event));
         change.forgotten().forEach(reservation -> past.move(batch, ReservationCodec.encode(reservation)));
         change.requests().forEach(request -> put(batch, request));
+        change.pictures()
+                .forEach((hash, content) -> content.ifPresentOrElse(
+                        stored -> batch.put(ColumnFamily.META, MetaKey.picture(hash), PictureCodec.encode(stored)),
+                        () -> batch.delete(ColumnFamily.META, MetaKey.picture(hash))));
         batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.framed(change.applied()));
         if (!change.totals().isEmpty()) {
             totals.add(batch, change.totals());
@@ -200,6 +207,14 @@ public final class SeatStore implements SeatRecords, StoredHistory {
     @Override
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return database.watched(() -> past.upTo(last, max));
+    }
+
+    @Override
+    public Optional<Picture.Content> picture(String hash) {
+        byte[] key = MetaKey.picture(hash);
+        return database.watched(() -> database.get(ColumnFamily.META, key)
+                .map(record -> Frame.unwrap(ColumnFamily.META, key, record, PictureContent.parser()))
+                .map(PictureCodec::decode));
     }
 
     @Override

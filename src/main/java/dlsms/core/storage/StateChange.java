@@ -2,10 +2,13 @@ package dlsms.core.storage;
 
 import dlsms.core.codec.EventCodec;
 import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.SeatEvent;
 import dlsms.wire.command.EventsRecord;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The changes of several consecutive entries, which are written atomically.
@@ -15,6 +18,7 @@ import java.util.List;
  * @param forgotten reservations that leave memory and become history, or that replace their records there
  * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
+ * @param pictures the content of pictures by hash; empty to delete it
  * @param requests applied requests
  * @param requestsKeptFrom index of the oldest request that is still remembered; older ones may be deleted
  */
@@ -24,17 +28,18 @@ public record StateChange(
         List<Reservation> forgotten,
         List<SeatEvent.MessagesChanged> messages,
         List<DayTotals> totals,
+        Map<String, Optional<Picture.Content>> pictures,
         List<RememberedRequest> requests,
         long requestsKeptFrom) {
 
-    /** Creates a change without messages and totals. */
+    /** Creates a change without messages, totals and pictures. */
     public StateChange(
             AppliedState applied,
             List<EntryEvents> events,
             List<Reservation> forgotten,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, forgotten, List.of(), List.of(), requests, requestsKeptFrom);
+        this(applied, events, forgotten, List.of(), List.of(), Map.of(), requests, requestsKeptFrom);
     }
 
     /**

@@ -12,6 +12,7 @@ import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanPlace;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.OwnTexts;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
@@ -60,10 +61,19 @@ final class StateVerification {
         }
         RecordKind.ALL.forEach(kind ->
                 walk(kind.family(), kind.prefix(), (key, record) -> check(key, kind.read(key, record))));
+        state.pictures().forEach(this::hasContent);
         each(ColumnFamily.REQUESTS, RequestRecord.parser(), this::request);
         walk(ColumnFamily.EVENTS, this::events);
         outbox();
         past();
+    }
+
+    private void hasContent(Picture.File file) {
+        byte[] key = MetaKey.picture(file.hash());
+        findings.checking(
+                ColumnFamily.META,
+                key,
+                () -> require(folder.get(ColumnFamily.META, key).isPresent(), "the content of a picture is missing"));
     }
 
     private interface Check<M> {

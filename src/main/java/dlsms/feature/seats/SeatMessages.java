@@ -54,6 +54,9 @@ public final class SeatMessages {
                         .setKind(SeatProblem.Kind.valueOf(report.kind().name()))
                         .setCreateTime(Convert.timestamp(report.period().start()))
                         .setEndTime(Convert.timestamp(report.period().end())));
+        if (!seat.details().picture().isEmpty()) {
+            message.setPicture(PictureApi.message(seat.details().picture()));
+        }
         NamedFieldCodec.writeQuantities(seat.details(), message);
         NamedFieldCodec.write(seat.details().texts(), message);
         if (view.available()) {
@@ -129,6 +132,9 @@ public final class SeatMessages {
             message.setName(known.shown()).setFloor(known.floor()).setContact(known.contact());
             message.putAllNames(known.localNames());
             NamedFieldCodec.write(LocalName.fields(known.localNames()), message);
+            if (!known.picture().isEmpty()) {
+                message.setPicture(PictureApi.message(known.picture()));
+            }
             if (!known.plan().isEmpty()) {
                 message.setPlan(PlanMessages.message(known.plan()));
             }

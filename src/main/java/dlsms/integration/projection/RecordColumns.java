@@ -19,6 +19,7 @@ import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.OwnTexts;
 import dlsms.core.seat.Party;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.PlanShape;
@@ -30,6 +31,7 @@ import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
+import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.value.Proof;
@@ -41,6 +43,7 @@ import java.time.DayOfWeek;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -123,7 +126,9 @@ final class RecordColumns {
                             seat -> seat.details()
                                     .report()
                                     .map(report -> report.period().end()))
-                    .auditedOnlyIfSet()));
+                    .auditedOnlyIfSet(),
+            picture(seat -> seat.details().picture()),
+            descriptions(seat -> seat.details().picture())));
 
     static final List<Column<Reservation>> RESERVATIONS = List.of(
             number("user_id", reservation -> reservation.user().value()),
@@ -220,7 +225,9 @@ final class RecordColumns {
                             place -> !LocalName.others(place.localNames()).isEmpty()),
             text("floor", PlaceDetails::floor),
             text("contact", PlaceDetails::contact),
-            text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n")))));
+            text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n"))),
+            picture(PlaceDetails::picture),
+            descriptions(PlaceDetails::picture)));
 
     /** The texts themselves are omitted, because each change would copy a whole language to the audit log twice. */
     static final List<Column<OwnTexts>> OWN_TEXTS = List.of(
@@ -253,6 +260,22 @@ final class RecordColumns {
                                         .map(Cells::text))
                         .auditedOnlyIf(PlaceDetails::isAudited));
         return Stream.concat(columns.stream(), details).toList();
+    }
+
+    private static <R extends StateRecord> Column<R> picture(Function<R, Picture> of) {
+        return new Column<R>(
+                        "picture",
+                        record -> Optional.of(of.apply(record).file().hash()).filter(hash -> !hash.isEmpty()))
+                .auditedOnlyIfSet();
+    }
+
+    private static <R extends StateRecord> Column<R> descriptions(Function<R, Picture> of) {
+        return new Column<R>(
+                        "descriptions",
+                        record -> of.apply(record).descriptions().entrySet().stream()
+                                .map(each -> each.getKey() + ": " + each.getValue())
+                                .reduce((one, other) -> one + "\n" + other))
+                .auditedOnlyIfSet();
     }
 
     private static String otherNames(PlaceDetails place) {

@@ -19,6 +19,7 @@ import dlsms.wire.v1.Notices;
 import dlsms.wire.v1.OpeningHoursProto;
 import dlsms.wire.v1.Operator;
 import dlsms.wire.v1.OverviewProto;
+import dlsms.wire.v1.Pictures;
 import dlsms.wire.v1.PresenceProto;
 import dlsms.wire.v1.Privacy;
 import dlsms.wire.v1.ReportsProto;
@@ -50,6 +51,7 @@ public final class PublicApi {
                 Waitlist.getDescriptor(),
                 DailyDrawsProto.getDescriptor(),
                 LibraryProto.getDescriptor(),
+                Pictures.getDescriptor(),
                 TextsProto.getDescriptor(),
                 Notices.getDescriptor(),
                 OverviewProto.getDescriptor(),

@@ -76,7 +76,7 @@ public final class Refusals {
             case EXTENSION_TOO_EARLY -> refusal.rejected(30).from(Instant.EPOCH);
             case EXTENSION_TOO_LONG -> refusal.rejected(30);
             case TOO_MANY_REPORTS -> refusal.rejected(3).from(Instant.EPOCH);
-            case NO_OPEN_REPORT -> refusal.rejected();
+            case NO_OPEN_REPORT, PICTURE_UNKNOWN -> refusal.rejected();
             case ALLOCATION_FOR_GROUPS -> refusal.rejected("groups", "doctoral");
             case NUMBER_MALFORMED -> refusal.rejected("form", "6 whole numbers");
             // All other refusals take a reservation status or no argument.

@@ -3,6 +3,7 @@ package dlsms.core.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Policy;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.command.SeatCommand;
@@ -131,6 +132,11 @@ class WhenChangedTest {
         @Override
         public List<Reservation> pastUpTo(ReservationId last, int max) {
             return held.pastUpTo(last, max);
+        }
+
+        @Override
+        public Optional<Picture.Content> picture(String hash) {
+            return held.picture(hash);
         }
 
         @Override

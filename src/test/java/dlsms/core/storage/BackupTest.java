@@ -29,6 +29,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,7 +186,8 @@ class BackupTest {
                 Optional.empty(),
                 List.of(Announcement.of(0, new Announcement.Part(7, NOON, "", List.of()))));
         AppliedState applied = source.records.load(new SeatState(Policy.DEFAULT));
-        source.records.write(new StateChange(applied, List.of(), List.of(), List.of(queued), List.of(), List.of(), 1));
+        source.records.write(
+                new StateChange(applied, List.of(), List.of(), List.of(queued), List.of(), Map.of(), List.of(), 1));
         Restore.into(target(false), file(backup()));
         try (var node = new FilledDatabase(restored, "r1")) {
             var state = new SeatState(Policy.DEFAULT);

@@ -9,6 +9,7 @@ import dlsms.core.hours.Hours;
 import dlsms.core.rules.Term;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.StateRecord;
@@ -236,7 +237,8 @@ class FolderVerificationTest {
                         List.of(),
                         new TreeMap<>(),
                         Optional.empty(),
-                        new TreeMap<>()));
+                        new TreeMap<>(),
+                        Picture.NONE));
         List<StateRecord> records = new ArrayList<>(ofPlaces);
         Term.lockerRecords().forEach(records::add);
         records.addAll(PinnedState.levelThreeRecords());

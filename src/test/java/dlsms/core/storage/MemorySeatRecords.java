@@ -6,6 +6,7 @@ import dlsms.core.seat.DayTotals;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.OwnTexts;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Seat;
@@ -41,6 +42,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
     private final List<PlaceRecord> places = new ArrayList<>();
     private final SortedMap<Integer, SortedMap<Integer, StateRecord>> byKind = new TreeMap<>();
     private final SortedMap<Long, RememberedRequest> requests = new TreeMap<>();
+    private final SortedMap<String, Picture.Content> pictures = new TreeMap<>();
     private final MessageQueue messages = new MessageQueue();
     private final DayTotals.Sums totals = new DayTotals.Sums();
     private AppliedState applied = AppliedState.NONE;
@@ -88,9 +90,15 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
         change.messages().forEach(messages::apply);
         change.totals().forEach(totals::add);
         change.forgotten().forEach(this::end);
+        change.pictures().forEach((hash, content) -> pictures.compute(hash, (key, old) -> content.orElse(null)));
         change.requests().forEach(each -> requests.put(each.position().index(), each));
         requests.headMap(change.requestsKeptFrom()).clear();
         applied = change.applied();
+    }
+
+    @Override
+    public Optional<Picture.Content> picture(String hash) {
+        return Optional.ofNullable(pictures.get(hash));
     }
 
     private void put(SeatEvent event) {

@@ -3,6 +3,7 @@ package dlsms.feature.seats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.SeatProblem;
@@ -51,7 +52,9 @@ class SeatListCodecTest {
                                         List.of(new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(60))),
                                         Optional.of(new SeatReport(
                                                 SeatProblem.Kind.BROKEN,
-                                                new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(90)))))
+                                                new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(90)))),
+                                        new Picture(
+                                                new Picture.File("ab", 9, 4, 3), new TreeMap<>(Map.of("de", "Hell"))))
                                 : SeatDetails.USUAL);
                 views.add(new Seats.SeatView(seat, status, (bits & 8) != 0, times(bits)));
             }

@@ -59,6 +59,7 @@ final class CommandLevels {
             case SeatCommand.SetBookingRules rules -> needs(rules).level();
             case SeatCommand.SetOpeningHours _, SeatCommand.RenewTimeZone _ -> Behaviour.OPENING_HOURS.level();
             case SeatCommand.ChangePlace change -> needs(change).level();
+            case SeatCommand.SetPicture _ -> Behaviour.PICTURES.level();
             case SeatCommand.SetTexts _ -> Behaviour.OWN_TEXTS.level();
             case SeatCommand.LinkPerson link when link.told().assignment().isPresent() -> Behaviour.STAFF_ROLES.level();
             case SeatCommand.LinkPerson _ -> Behaviour.UNIVERSITY_IDENTITIES.level();

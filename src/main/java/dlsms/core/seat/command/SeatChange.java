@@ -149,7 +149,8 @@ public record SeatChange(
                 isRetired(before),
                 texts(before),
                 before.lent(),
-                before.report());
+                before.report(),
+                before.picture());
     }
 
     private SortedMap<SeatQuantity, Integer> quantities(SeatDetails before) {

@@ -6,6 +6,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.PushSubscription;
@@ -328,6 +329,13 @@ public sealed interface SeatCommand {
 
     /** Changes the details of a branch, an area or the library. */
     record ChangePlace(Scope scope, PlaceDetails.Change change) implements SeatCommand, ForStaff {}
+
+    /**
+     * Changes the picture of a seat or, without one, of an area.
+     *
+     * @param area ignored if there is a seat
+     */
+    record SetPicture(Scope area, Optional<SeatId> seat, Picture.Change change) implements SeatCommand, ForStaff {}
 
     /**
      * Changes the library's own texts in a language. They are validated outside the state machine, because

@@ -9,6 +9,7 @@ import dlsms.core.seat.NamesEvent;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.OpeningHours;
 import dlsms.core.seat.OwnTexts;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlaceRecord;
 import dlsms.core.seat.Policy;
@@ -174,6 +175,15 @@ public final class SeatState {
             case OwnTexts own -> setOwnTexts(own.number(), Optional.of(own));
             case DailyDrawRecord record -> draws.put(record);
         }
+    }
+
+    /** Returns the file of each area and seat that has one. This scans all seats. */
+    public Stream<Picture.File> pictures() {
+        return Stream.concat(
+                        seats().stream().map(seat -> seat.details().picture()),
+                        places().details().all().stream().map(PlaceDetails::picture))
+                .map(Picture::file)
+                .filter(Picture.File::exists);
     }
 
     private void setOwnTexts(int number, Optional<OwnTexts> after) {

@@ -252,6 +252,7 @@ final class StateHash {
         LocalName.fields(set.localNames())
                 .forEach((language, name) -> hash.add(language.field()).add(name));
         LocalName.others(set.localNames()).forEach((tag, name) -> hash.add(tag).add(name));
+        set.picture().hashInto(hash);
         set.screensOff().ifPresent(off -> {
             hash.add(Micros.of(off.since()));
             add(off.until());

@@ -247,7 +247,9 @@ public enum Behaviour {
     /** An account with a local password can have an authenticator app as its second factor. */
     SECOND_FACTORS(Level.FOUR),
     /** The audit log shows the library's terms of use and links. */
-    AUDITED_LIBRARY_DETAILS(Level.FOUR);
+    AUDITED_LIBRARY_DETAILS(Level.FOUR),
+    /** Areas and seats can have a picture and descriptions. */
+    PICTURES(Level.FOUR);
 
     private final Level level;
 

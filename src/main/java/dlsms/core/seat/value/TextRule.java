@@ -19,6 +19,7 @@ public enum TextRule {
     FLOOR("floor", 50),
     CONTACT("contact", 200),
     NOTE("note", 200),
+    DESCRIPTION("descriptions", 300),
     EXPLANATION("explanation", 200),
     ROOM_QUESTION("room_question", 100),
     ROOM_ANSWER("room_answer", 200),

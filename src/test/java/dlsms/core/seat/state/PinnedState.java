@@ -38,6 +38,7 @@ import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.PeriodUse;
 import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlanShape;
 import dlsms.core.seat.Policy;
@@ -184,7 +185,8 @@ public final class PinnedState {
                 true,
                 new TreeMap<>(Map.of(SeatText.NOTE, "Draughty")),
                 List.of(slot(60)),
-                Optional.empty());
+                Optional.empty(),
+                Picture.NONE);
         return new Seat(SEAT, "Main", "Silent", true, false, true, "A1", details);
     }
 
@@ -265,7 +267,8 @@ public final class PinnedState {
                         new PlanShape(PlanShape.Kind.LABEL, 5, 6, 7, 8, "Exit")),
                 new TreeMap<>(Map.of(LibraryDetail.COLOUR, "#003366", LibraryDetail.UNUSED_MONTHS, "12")),
                 Optional.of(new PlaceDetails.ScreensOff(time(1), some(2))),
-                new TreeMap<>(Map.of("de", "Lesesaal", "zh", "阅览室")));
+                new TreeMap<>(Map.of("de", "Lesesaal", "zh", "阅览室")),
+                Picture.NONE);
     }
 
     private static QueuedMessage message() {

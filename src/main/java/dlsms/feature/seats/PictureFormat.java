@@ -1,0 +1,99 @@
+package dlsms.feature.seats;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
+
+/** The media type of a picture and its size in pixels, as a browser shows it. The pixels are never decoded. */
+record PictureFormat(String mediaType, int width, int height) {
+
+    /** Phones refuse to decode larger pictures. */
+    private static final long PIXELS_MAX = 32_000_000;
+
+    private static final String DAMAGED = "the picture is damaged or incomplete";
+
+    private static final int JPEG_SCAN = 0xDA;
+    private static final int JPEG_EXIF = 0xE1;
+    private static final int EXIF_ORIENTATION = 0x0112;
+
+    /** @throws ParseException with a message for the caller, if the file is refused */
+    static PictureFormat of(byte[] file) throws ParseException {
+        String text = new String(file, StandardCharsets.ISO_8859_1);
+        ByteBuffer bytes = ByteBuffer.wrap(file);
+        PictureFormat format;
+        try {
+            if (text.startsWith("\u0089PNG\r\n")) {
+                require(text.startsWith("IHDR", 12) && text.contains("IEND"));
+                format = new PictureFormat("image/png", bytes.getInt(16), bytes.getInt(20));
+            } else if (text.startsWith("\u00FF\u00D8\u00FF")) {
+                format = jpeg(bytes, text);
+            } else if (text.startsWith("RIFF") && text.startsWith("WEBP", 8)) {
+                format = webp(bytes.order(ByteOrder.LITTLE_ENDIAN), text);
+            } else {
+                return SvgFormat.of(file);
+            }
+        } catch (IndexOutOfBoundsException e) {
+            throw new ParseException(DAMAGED, 0);
+        }
+        require(format.width > 0 && format.height > 0);
+        if ((long) format.width * format.height > PIXELS_MAX) {
+            throw new ParseException(
+                    "the picture has more than " + PIXELS_MAX + " pixels (picturePixelsMax): scale it down", 0);
+        }
+        return format;
+    }
+
+    private static void require(boolean isWellFormed) throws ParseException {
+        if (!isWellFormed) {
+            throw new ParseException(DAMAGED, 0);
+        }
+    }
+
+    /** Walks through the segments before the image data (ITU-T T.81, annex B). */
+    private static PictureFormat jpeg(ByteBuffer bytes, String text) throws ParseException {
+        int width = 0;
+        int height = 0;
+        boolean isTurned = false;
+        int at = 2;
+        while (text.charAt(at + 1) != JPEG_SCAN) {
+            int marker = text.charAt(at + 1);
+            require(text.charAt(at) == 0xFF);
+            if (marker >= 0xC0 && marker <= 0xC2) { // the frame headers that browsers support
+                height = bytes.getChar(at + 5);
+                width = bytes.getChar(at + 7);
+            } else if (marker == JPEG_EXIF && text.startsWith("Exif", at + 4)) {
+                isTurned = isTurned(bytes.slice(at + 10, bytes.getChar(at + 2) - 8));
+            }
+            at += marker == 0xFF ? 1 : 2 + bytes.getChar(at + 2);
+        }
+        require(text.indexOf("\u00FF\u00D9", at) > 0);
+        return new PictureFormat("image/jpeg", isTurned ? height : width, isTurned ? width : height);
+    }
+
+    /** Returns whether the Exif data turns the picture by a quarter, as cameras do for upright photos. */
+    private static boolean isTurned(ByteBuffer exif) {
+        exif.order(exif.get(0) == 'I' ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN);
+        int directory = exif.getInt(4);
+        for (int entry = 0; entry < exif.getChar(directory); entry++) {
+            int at = directory + 2 + 12 * entry;
+            if (exif.getChar(at) == EXIF_ORIENTATION) {
+                return exif.getChar(at + 8) >= 5;
+            }
+        }
+        return false;
+    }
+
+    /** Reads the first chunk (RFC 9649). */
+    private static PictureFormat webp(ByteBuffer bytes, String text) throws ParseException {
+        require(Integer.toUnsignedLong(bytes.getInt(4)) + 8 <= bytes.limit());
+        String type = "image/webp";
+        return switch (text.substring(12, 16)) {
+            case "VP8 " -> new PictureFormat(type, bytes.getChar(26) & 0x3FFF, bytes.getChar(28) & 0x3FFF);
+            case "VP8L" ->
+                new PictureFormat(type, (bytes.getInt(21) & 0x3FFF) + 1, (bytes.getInt(21) >> 14 & 0x3FFF) + 1);
+            case "VP8X" -> new PictureFormat(type, (bytes.getInt(23) >>> 8) + 1, (bytes.getInt(26) >>> 8) + 1);
+            default -> throw new ParseException(DAMAGED, 0);
+        };
+    }
+}

@@ -1,0 +1,136 @@
+package dlsms.feature.seats;
+
+import dlsms.core.seat.Picture;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.TextRule;
+import dlsms.engine.hash.Sha256;
+import dlsms.integration.language.LanguageTags;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.nio.ByteBuffer;
+import java.text.ParseException;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Validates, stores and reads the pictures of areas and seats. Thread-safe. */
+public final class Pictures {
+
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+    private static final Result<Picture.Content> UNKNOWN =
+            Result.failed(new Failure.Rejected(Refusal.PICTURE_UNKNOWN.rejected()));
+    private static final Logger LOG = LoggerFactory.getLogger(Pictures.class);
+
+    private final Gateway gateway;
+
+    public Pictures(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** @param content the new file; no bytes remove the current one */
+    CompletableFuture<Result<Picture>> set(
+            Call call, Scope area, Optional<byte[]> content, Map<String, String> descriptions) {
+        return Inputs.check(Inputs.place(area))
+                .then(valid -> change(
+                        content,
+                        descriptions,
+                        change -> gateway.change(
+                                        call,
+                                        new SeatCommand.SetPicture(area, Optional.empty(), change),
+                                        PlaceDetails.class)
+                                .thenApply(result -> result.map(PlaceDetails::picture))));
+    }
+
+    CompletableFuture<Result<Picture>> set(
+            Call call, SeatId seat, Optional<byte[]> content, Map<String, String> descriptions) {
+        return change(
+                content,
+                descriptions,
+                change -> gateway.change(
+                                call, new SeatCommand.SetPicture(Scope.ALL, Optional.of(seat), change), Seat.class)
+                        .thenApply(result ->
+                                result.map(changed -> changed.details().picture())));
+    }
+
+    private CompletableFuture<Result<Picture>> change(
+            Optional<byte[]> content,
+            Map<String, String> descriptions,
+            Function<Picture.Change, CompletableFuture<Result<Picture>>> propose) {
+        return gateway.runAsync(() -> validated(content, descriptions))
+                .thenCompose(result -> result.then(propose))
+                .thenApply(result -> result.map(picture -> {
+                    LOG.info("event=picture-changed bytes={}", picture.file().bytes());
+                    return picture;
+                }));
+    }
+
+    private static Result<Picture.Change> validated(Optional<byte[]> content, Map<String, String> descriptions) {
+        var texts = new TreeMap<String, String>();
+        for (Map.Entry<String, String> each : descriptions.entrySet()) {
+            Optional<String> tag = LanguageTags.standard(each.getKey());
+            Optional<Failure> problem = Inputs.unless(
+                            tag.isPresent(), "descriptions", "each key of descriptions " + LanguageTags.RULE)
+                    .or(() -> Inputs.text(TextRule.DESCRIPTION, each.getValue()));
+            if (problem.isPresent()) {
+                return Result.failed(problem.get());
+            }
+            texts.put(tag.orElseThrow(), each.getValue().strip());
+        }
+        return content.isEmpty()
+                ? Result.ok(new Picture.Change(Optional.empty(), texts))
+                : upload(content.get()).map(upload -> new Picture.Change(Optional.of(upload), texts));
+    }
+
+    private static Result<Picture.Upload> upload(byte[] content) {
+        if (content.length == 0) {
+            return Result.ok(Picture.Upload.NONE);
+        }
+        if (content.length > Picture.FILE_BYTES_MAX) {
+            return Result.failed(new Failure.Invalid(
+                    Failure.Flaw.BAD_VALUE,
+                    "content",
+                    "the picture has more than " + Picture.FILE_BYTES_MAX + " bytes (pictureBytesMax): scale it down",
+                    OptionalLong.of(Picture.FILE_BYTES_MAX)));
+        }
+        try {
+            PictureFormat format = PictureFormat.of(content);
+            String hash = HexFormat.of().formatHex(Sha256.digest().digest(content));
+            return Result.ok(new Picture.Upload(
+                    new Picture.File(hash, content.length, format.width(), format.height()),
+                    new Picture.Content(format.mediaType(), ByteBuffer.wrap(content))));
+        } catch (ParseException e) {
+            return Result.failed(Inputs.bad("content", e.getMessage()));
+        }
+    }
+
+    /** Needs no majority if this node has the file, because a hash always names the same content. */
+    CompletableFuture<Result<Picture.Content>> content(Call call, String hash) {
+        if (!HASH.matcher(hash).matches()) {
+            return CompletableFuture.completedFuture(UNKNOWN);
+        }
+        return stored(hash)
+                .thenCompose(first -> first != UNKNOWN
+                        ? CompletableFuture.completedFuture(first)
+                        : gateway.read(call, state -> hash).thenCompose(current -> current.then(this::stored)));
+    }
+
+    private CompletableFuture<Result<Picture.Content>> stored(String hash) {
+        return gateway.runAsync(
+                () -> gateway.machine().picture(hash).map(Result::ok).orElse(UNKNOWN));
+    }
+}

@@ -1,0 +1,119 @@
+package dlsms.feature.seats;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.text.ParseException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParser;
+import javax.xml.parsers.SAXParserFactory;
+import org.xml.sax.Attributes;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/**
+ * Reads the size of an SVG file, and refuses one with scripts. The policy with which it is served would not run them
+ * either, but somebody may save the file and open it.
+ */
+final class SvgFormat extends DefaultHandler {
+
+    private static final String NAMESPACE = "http://www.w3.org/2000/svg";
+    private static final String NO_PICTURE = "the file is no PNG, JPEG, WebP or SVG picture";
+
+    /** The length of the longer side. A drawing has no pixels, and its own units may be metres or micrometres. */
+    private static final int SIDE = 4_000;
+
+    private static final String NUMBER = "([-+]?(?:\\d{1,12}(?:\\.\\d*)?|\\.\\d+)(?:[eE][-+]?\\d{1,2})?)";
+    private static final Pattern VIEW_BOX = Pattern.compile(String.join("[\\s,]+", NUMBER, NUMBER, NUMBER, NUMBER));
+    private static final Pattern LENGTH = Pattern.compile(NUMBER + "(|px|pt|pc|mm|cm|in)");
+    private static final Map<String, Double> PIXELS_PER_UNIT =
+            Map.of("", 1.0, "px", 1.0, "pt", 96 / 72.0, "pc", 16.0, "mm", 96 / 25.4, "cm", 96 / 2.54, "in", 96.0);
+
+    private int elements;
+    private boolean isSvg;
+    private boolean hasScript;
+    private double width;
+    private double height;
+
+    private SvgFormat() {}
+
+    /** @throws ParseException with a message for the caller, if the file is refused */
+    static PictureFormat of(byte[] file) throws ParseException {
+        var svg = new SvgFormat();
+        try {
+            parser().parse(new ByteArrayInputStream(file), svg);
+        } catch (SAXException | IOException e) {
+            throw new ParseException(svg.isSvg ? "the SVG file is damaged or incomplete" : NO_PICTURE, 0);
+        }
+        if (!svg.isSvg) {
+            throw new ParseException(NO_PICTURE, 0);
+        }
+        if (svg.hasScript) {
+            throw new ParseException("the SVG file contains a script: save it without, or as a PNG file", 0);
+        }
+        if (svg.width <= 0 || svg.height <= 0) {
+            throw new ParseException("the SVG file has no size: give it a viewBox, or save it as a PNG file", 0);
+        }
+        double scale = SIDE / Math.max(svg.width, svg.height);
+        return new PictureFormat("image/svg+xml", pixels(svg.width * scale), pixels(svg.height * scale));
+    }
+
+    private static int pixels(double length) {
+        return (int) Math.max(1, Math.round(length));
+    }
+
+    /** Drawing programs write a DTD with entities, so it is allowed, but nothing outside the file is read. */
+    private static SAXParser parser() throws SAXException {
+        try {
+            SAXParserFactory factory = SAXParserFactory.newDefaultNSInstance();
+            factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
+            factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
+            factory.setFeature("http://xml.org/sax/features/external-parameter-entities", false);
+            return factory.newSAXParser();
+        } catch (ParserConfigurationException e) {
+            throw new IllegalStateException("the JDK's parser has these features", e);
+        }
+    }
+
+    @Override
+    public void processingInstruction(String target, String data) {
+        hasScript |= target.equals("xml-stylesheet") && !data.contains("text/css"); // XSLT can write a script
+    }
+
+    @Override
+    public void startElement(String namespace, String name, String qualifiedName, Attributes attributes) {
+        if (elements++ == 0) {
+            isSvg = namespace.equals(NAMESPACE) && name.equals("svg");
+            readSize(attributes);
+        }
+        hasScript |= name.matches("script|iframe|object|embed");
+        for (int at = 0; at < attributes.getLength(); at++) {
+            String value = attributes.getValue(at).replaceAll("\\s", "").toLowerCase(Locale.ROOT);
+            hasScript |= attributes.getQName(at).matches("on[a-z]+") || value.contains("javascript:");
+        }
+    }
+
+    private void readSize(Attributes root) {
+        width = length(root, "width");
+        height = length(root, "height");
+        Matcher box = VIEW_BOX.matcher(value(root, "viewBox"));
+        if ((width <= 0 || height <= 0) && box.matches()) {
+            width = Double.parseDouble(box.group(3));
+            height = Double.parseDouble(box.group(4));
+        }
+    }
+
+    /** Returns 0 for a missing or relative length. */
+    private static double length(Attributes root, String name) {
+        Matcher length = LENGTH.matcher(value(root, name));
+        return length.matches() ? Double.parseDouble(length.group(1)) * PIXELS_PER_UNIT.get(length.group(2)) : 0;
+    }
+
+    private static String value(Attributes root, String name) {
+        return Objects.requireNonNullElse(root.getValue(name), "").strip();
+    }
+}
