@@ -84,8 +84,9 @@ class ArchitectureTest {
             "java.math",
             "java.io");
 
-    /** Deterministic classes from JDK packages whose other classes depend on the locale or on randomness. */
+    /** Deterministic classes from JDK packages whose other classes depend on files, the locale or randomness. */
     private static final Set<String> PURE_CLASSES = Set.of(
+            "java.nio.ByteBuffer",
             "java.text.Normalizer",
             "java.text.Normalizer$Form",
             "java.security.MessageDigest",
@@ -240,6 +241,7 @@ class ArchitectureTest {
 
     private static boolean jdkExtension(JavaClass target) {
         return target.getPackageName().startsWith("javax.")
+                || target.getPackageName().startsWith("org.xml.sax")
                 || target.getPackageName().startsWith("com.sun.net.httpserver")
                 || target.getPackageName().startsWith("com.sun.management")
                 || target.isPrimitive();

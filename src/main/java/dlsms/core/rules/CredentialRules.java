@@ -43,7 +43,7 @@ final class CredentialRules {
                 .anyMatch(key -> key.issuer().equals(person.id()));
     }
 
-    /** Returns whether staff who sign in only through the university act on their own account, or a key of theirs does. */
+    /** Returns whether staff without a local password act on their own account, in person or with their key. */
     private static boolean isOwnUniversityAccount(RuleContext context, User user) {
         return user.passwordHash().isEmpty()
                 && (user.isPrivileged() && context.actor().user().equals(user.id()) || isByKeyOf(context, user));

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.util.stream.IntStream;
 
 /** The media type of a picture and its size in pixels, as a browser shows it. The pixels are never decoded. */
 record PictureFormat(String mediaType, int width, int height) {
@@ -73,15 +74,15 @@ record PictureFormat(String mediaType, int width, int height) {
 
     /** Returns whether the Exif data turns the picture by a quarter, as cameras do for upright photos. */
     private static boolean isTurned(ByteBuffer exif) {
-        exif.order(exif.get(0) == 'I' ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN);
-        int directory = exif.getInt(4);
-        for (int entry = 0; entry < exif.getChar(directory); entry++) {
-            int at = directory + 2 + 12 * entry;
-            if (exif.getChar(at) == EXIF_ORIENTATION) {
-                return exif.getChar(at + 8) >= 5;
-            }
+        try {
+            exif.order(exif.get(0) == 'I' ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN);
+            int directory = exif.getInt(4);
+            return IntStream.range(0, exif.getChar(directory))
+                    .map(entry -> directory + 2 + 12 * entry)
+                    .anyMatch(at -> exif.getChar(at) == EXIF_ORIENTATION && exif.getChar(at + 8) >= 5);
+        } catch (IndexOutOfBoundsException e) {
+            return false; // browsers ignore damaged metadata too
         }
-        return false;
     }
 
     /** Reads the first chunk (RFC 9649). */

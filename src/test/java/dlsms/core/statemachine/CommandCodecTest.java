@@ -13,6 +13,8 @@ import dlsms.core.rules.SeatCommands;
 import dlsms.core.seat.Actor;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Picture;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.SeatPreference;
 import dlsms.core.seat.SeatWish;
 import dlsms.core.seat.command.PartyCommand;
@@ -25,11 +27,14 @@ import dlsms.core.seat.value.Slot;
 import dlsms.core.seat.value.UserId;
 import dlsms.engine.node.NodeTooOldException;
 import dlsms.engine.raft.LogEntry;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +70,14 @@ class CommandCodecTest {
                             new SeatCommand.Notify(SEAT, "free\nnow"),
                             new SeatCommand.Operation("x".repeat(65_536), "client-1"),
                             new SeatCommand.EndSeatReport(new SeatId(1), true),
+                            new SeatCommand.SetPicture(
+                                    new Scope("Main", "Hall"),
+                                    Optional.of(SEAT),
+                                    new Picture.Change(
+                                            Optional.of(new Picture.Upload(
+                                                    new Picture.File("ab", 2, 4, 3),
+                                                    new Picture.Content("image/png", ByteBuffer.wrap(new byte[2])))),
+                                            new TreeMap<>(Map.of("de", "Hell")))),
                             new SeatCommand.SetRetention(-1)))
             .toList();
 

@@ -1,0 +1,156 @@
+package dlsms.feature.seats;
+
+import static dlsms.feature.seats.MadeUpPictures.firstHalf;
+import static dlsms.feature.seats.MadeUpPictures.noise;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PictureFormatTest {
+
+    private static final String SVG = "<svg xmlns='http://www.w3.org/2000/svg' %s>%s</svg>";
+
+    /** Files of 5 by 3 pixels: lossy, lossless, and lossy with transparency. */
+    private static final List<String> WEBP = List.of(
+            "52494646240000005745425056503820180000003001009d012a0500030002003425a400037000fefb538000",
+            "524946461e000000574542505650384c110000002f0480001007d0842634a1808188e87f0000",
+            "524946464800000057454250565038580a00000010000000040000020000414c50480a000000010750c088084444ff03"
+                    + "56503820180000003001009d012a0500030002003425a400037000fefb538000");
+
+    private static byte[] svg(String attributes, String content) {
+        return SVG.formatted(attributes, content).getBytes(UTF_8);
+    }
+
+    private static void assertRefused(byte[] file, String cause) {
+        assertThatThrownBy(() -> PictureFormat.of(file))
+                .isInstanceOf(ParseException.class)
+                .hasMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"png", "jpeg"})
+    void sizeIsReadAndAnIncompleteFileIsRefused(String format) throws ParseException {
+        byte[] file = noise(format, 300, 200, 1);
+
+        assertThat(PictureFormat.of(file)).isEqualTo(new PictureFormat("image/" + format, 300, 200));
+        assertRefused(firstHalf(file), "incomplete");
+    }
+
+    @Test
+    void eachKindOfWebpIsRead() throws ParseException {
+        for (String hex : WEBP) {
+            byte[] file = HexFormat.of().parseHex(hex);
+            assertThat(PictureFormat.of(file)).isEqualTo(new PictureFormat("image/webp", 5, 3));
+            assertRefused(firstHalf(file), "incomplete");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4d4d002a000000080001011200030000000100060000, 20",
+        "49492a00080000000100120103000100000008000000, 20",
+        "49492a00080000000100120103000100000003000000, 30",
+        "49492a00ffff00000100120103000100000008000000, 30"
+    })
+    void uprightPhotoHasTheSizeThatBrowsersShow(String exif, int width) throws ParseException {
+        byte[] photo = noise("jpeg", 30, 20, 1);
+        byte[] start = HexFormat.of().parseHex("ffd8ffe1001e457869660000" + exif);
+        byte[] file = ByteBuffer.allocate(start.length + photo.length - 2)
+                .put(start)
+                .put(photo, 2, photo.length - 2)
+                .array();
+
+        assertThat(PictureFormat.of(file)).isEqualTo(new PictureFormat("image/jpeg", width, 50 - width));
+    }
+
+    @Test
+    void smallFileWithTooManyPixelsIsRefused() {
+        byte[] file = noise("png", 4, 3, 1);
+        ByteBuffer.wrap(file).putInt(16, 70_000).putInt(20, 70_000);
+
+        assertRefused(file, "picturePixelsMax");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "viewBox='0 0 40 20'",
+                "viewBox=' -5,-5, .4 2e-1 ' width='100%' height='100%'",
+                "width='20cm' height='100mm'",
+                "width='800' height='400px' viewBox='0 0 1 1'"
+            })
+    void drawingKeepsItsProportions(String size) throws ParseException {
+        assertThat(PictureFormat.of(svg(size, ""))).isEqualTo(new PictureFormat("image/svg+xml", 4_000, 2_000));
+    }
+
+    @Test
+    void drawingMayHaveADocumentTypeWithEntitiesButReadsNoOtherFile(@TempDir Path folder)
+            throws IOException, ParseException {
+        Path other = Files.writeString(folder.resolve("other.xml"), "<script/>");
+        String file = """
+                <?xml version="1.0" encoding="UTF-16"?>
+                <!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "%s" [
+                  <!ENTITY ns "http://www.w3.org/2000/svg"> <!ENTITY other SYSTEM "%1$s">
+                ]>
+                <svg xmlns="&ns;" viewBox="0 0 1 1">&other;</svg>""".formatted(other.toUri());
+
+        assertThat(PictureFormat.of(file.getBytes(UTF_16)).width()).isEqualTo(4_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<script>alert(1)</script>",
+                "<h:script xmlns:h='http://www.w3.org/1999/xhtml'/>",
+                "<rect onclick='alert(1)'/>",
+                "<a href='Java&#10;Script:alert(1)'/>",
+                "<foreignObject><iframe xmlns='http://www.w3.org/1999/xhtml' srcdoc='x'/></foreignObject>"
+            })
+    void drawingWithAScriptIsRefused(String content) {
+        assertRefused(svg("viewBox='0 0 1 1'", content), "contains a script");
+    }
+
+    @Test
+    void otherFilesAreRefusedWithTheCause() {
+        for (String text : List.of("%PDF-1.7", "GIF89a", "<html></html>", "<svg viewBox='0 0 1 1'/>", "\u00e9")) {
+            assertRefused(text.getBytes(UTF_8), "no PNG, JPEG, WebP or SVG");
+        }
+        assertRefused(svg("", ""), "has no size");
+        assertRefused(svg("viewBox='0 0 1 1'", "<g>"), "incomplete");
+    }
+
+    @Test
+    void damagedFileIsReadOrRefused() {
+        var random = new Random(1);
+        List<byte[]> files = List.of(
+                noise("png", 4, 3, 1),
+                noise("jpeg", 4, 3, 1),
+                HexFormat.of().parseHex(WEBP.getLast()),
+                svg("width='2cm' height='1e1' viewBox='0 0 2 1'", "<rect x='1'/>"));
+        for (int round = 0; round < 4_000; round++) {
+            byte[] file = files.get(round % files.size()).clone();
+            random.ints(3, 0, Math.min(file.length, 200)).forEach(at -> file[at] = (byte) random.nextInt());
+            try {
+                PictureFormat format = PictureFormat.of(file);
+                assertThat(Math.min(format.width(), format.height())).isPositive();
+            } catch (ParseException e) {
+                assertThat(e.getMessage()).startsWith("the ");
+            }
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dlsms.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonParser;
+import dlsms.core.seat.Picture;
+import dlsms.feature.seats.MadeUpPictures;
+import dlsms.tier.Tier;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stores as many bytes of pictures as a node's heap has, and follows them to a new node and through a restore. */
+@Tier.Release
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class PicturesIT {
+
+    private static final int PHOTOS = 300;
+    private static final int PLANS = 50;
+
+    /** The log's newest entries and the requests in progress take some memory, however many pictures there are. */
+    private static final long GROWTH_BYTES_MAX = 10 << 20;
+
+    private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("Total +\\d+ +(\\d+)");
+
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final List<String> hashes = new ArrayList<>();
+
+    @Test
+    void picturesStayOffTheHeapAndReachANewNodeAndARestore(@TempDir Path folder) throws IOException {
+        Path backup = folder.resolve("library.backup");
+        try (var cluster = RealCluster.start("PicturesIT", 3, List.of("--log-bytes-max", "32"))) {
+            RealNode leader = cluster.awaitLeader();
+            IntStream.range(0, PHOTOS)
+                    .forEach(room -> post(cluster, "/v1/branches/Main/seats", "{\"area\":\"A" + room % PLANS + "\"}"));
+            long empty = liveBytes(leader);
+            IntStream.range(0, PLANS).forEach(area -> upload(cluster, "/v1/branches/Main/areas/A" + area));
+            long withPlans = liveBytes(leader);
+            IntStream.rangeClosed(1, PHOTOS).forEach(room -> upload(cluster, "/v1/seats/" + room));
+            long withAll = liveBytes(leader);
+            System.out.printf(
+                    "heap in kB: %d empty, %d with plans, %d with all%n",
+                    empty / 1_000, withPlans / 1_000, withAll / 1_000);
+            assertThat(withAll - withPlans).isLessThan(GROWTH_BYTES_MAX);
+
+            RealNode follower = cluster.nodes().stream()
+                    .filter(node -> node != leader)
+                    .findFirst()
+                    .orElseThrow();
+            follower.kill();
+            succeeds("rebuild", "--data", follower.data().toString(), "--yes");
+            follower.launch();
+            follower.awaitReady();
+            await().atMost(Duration.ofMinutes(5))
+                    .until(() -> download(follower, hashes.getLast()).statusCode() == 200);
+            assertHasAll(follower);
+
+            succeeds(
+                    "backup",
+                    backup.toString(),
+                    "--nodes",
+                    "127.0.0.1:" + leader.grpcPort(),
+                    "--data",
+                    leader.data().toString());
+        }
+        try (var restored = RealCluster.prepare("PicturesIT", 1, List.of())) {
+            RealNode node = restored.node(0);
+            succeeds("restore", backup.toString(), "--data", node.data().toString(), "--id", node.id());
+            assertThat(succeeds("verify", "--data", node.data().toString())).containsPattern("pictures\\W+350");
+            restored.started();
+            assertHasAll(node);
+        }
+    }
+
+    private void upload(RealCluster cluster, String owner) {
+        String answer = post(cluster, owner + "/picture", MadeUpPictures.upload(file(hashes.size())));
+        hashes.add(JsonParser.parseString(answer).getAsJsonObject().get("hash").getAsString());
+    }
+
+    private static byte[] file(int number) {
+        return MadeUpPictures.ofSize(Picture.FILE_BYTES_MAX, number);
+    }
+
+    private String post(RealCluster cluster, String path, String body) {
+        HttpRequest request = request(cluster.node(0), path)
+                .header("Authorization", "Bearer " + cluster.operatorToken())
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        HttpResponse<String> response =
+                client.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    private void assertHasAll(RealNode node) {
+        for (int number = 0; number < hashes.size(); number++) {
+            assertThat(download(node, hashes.get(number)).body()).isEqualTo(file(number));
+        }
+    }
+
+    private HttpResponse<byte[]> download(RealNode node, String hash) {
+        return client.sendAsync(request(node, "/v1/pictures/" + hash).build(), HttpResponse.BodyHandlers.ofByteArray())
+                .join();
+    }
+
+    private static HttpRequest.Builder request(RealNode node, String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort() + path));
+    }
+
+    private static long liveBytes(RealNode node) {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        Matcher total = HISTOGRAM_TOTAL.matcher(Tool.run(jcmd, List.of(Long.toString(node.pid()), "GC.class_histogram"))
+                .output());
+        assertThat(total.find()).isTrue();
+        return Long.parseLong(total.group(1));
+    }
+
+    private static String succeeds(String... words) {
+        Tool.Result result = Tool.run("bin/dlsms", List.of(words));
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return result.output();
+    }
+}
