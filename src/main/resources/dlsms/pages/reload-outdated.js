@@ -8,7 +8,12 @@ const intervalMillis = 60_000;
 const key = 'dlsms.reloaded';
 
 if (!document.querySelector('script[src^="/static/"]') && document.querySelector('#app > *')) {
-  addEventListener('hashchange', () => location.reload()); // staff may decline this reload to save their changes
+  // The page may outlast this reload, for example if staff decline it to save their changes.
+  addEventListener('click', (event) => {
+    if (/** @type {Element} */ (event.target).closest('nav a')) {
+      setTimeout(() => location.reload());
+    }
+  });
   if (Date.now() - Number(sessionStorage.getItem(key)) > intervalMillis) {
     sessionStorage.setItem(key, String(Date.now()));
     location.reload();
