@@ -1,12 +1,21 @@
 package dlsms.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.api.HttpBody;
 import com.google.gson.JsonParser;
 import dlsms.core.seat.Picture;
 import dlsms.feature.seats.MadeUpPictures;
 import dlsms.tier.Tier;
+import dlsms.wire.v1.GetPictureFileRequest;
+import dlsms.wire.v1.PictureServiceGrpc;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stores as many bytes of pictures as a node's heap has, and follows them to a new node and through a restore. */
+/** Checks the memory that pictures of the largest size need, and follows them to a new node and through a restore. */
 @Tier.Release
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class PicturesIT {
@@ -84,6 +93,42 @@ class PicturesIT {
             assertThat(succeeds("verify", "--data", node.data().toString())).containsPattern("pictures\\W+350");
             restored.started();
             assertHasAll(node);
+        }
+    }
+
+    @Test
+    void slowGrpcCallersCannotFillTheMemory() {
+        try (var cluster = RealCluster.start("PicturesIT", 1, List.of("--sample-data"))) {
+            upload(cluster, "/v1/seats/1");
+            var request = GetPictureFileRequest.newBuilder()
+                    .setHash(hashes.getFirst())
+                    .build();
+            ManagedChannel channel = NettyChannelBuilder.forAddress(
+                            "127.0.0.1", cluster.node(0).grpcPort())
+                    .usePlaintext()
+                    .flowControlWindow(1 << 16)
+                    .build();
+            try {
+                var stub = PictureServiceGrpc.newBlockingStub(channel);
+                for (int call = 0; call < 40; call++) {
+                    assertThat(stub.getPictureFile(request).getData().size()).isEqualTo(Picture.FILE_BYTES_MAX);
+                }
+                var unread = new ArrayList<ClientCall<GetPictureFileRequest, HttpBody>>();
+                while (unread.size() < 16) {
+                    unread.add(channel.newCall(PictureServiceGrpc.getGetPictureFileMethod(), CallOptions.DEFAULT));
+                    unread.getLast().start(new ClientCall.Listener<>() {}, new Metadata());
+                    unread.getLast().sendMessage(request);
+                    unread.getLast().halfClose();
+                }
+
+                assertThatThrownBy(() -> stub.getPictureFile(request)).hasMessageContaining("pictureDownloadsMax");
+                assertHasAll(cluster.node(0));
+                unread.forEach(call -> call.cancel("done", null));
+                await().ignoreExceptions()
+                        .until(() -> !stub.getPictureFile(request).getData().isEmpty());
+            } finally {
+                channel.shutdownNow();
+            }
         }
     }
 

@@ -4,22 +4,32 @@ import com.google.api.HttpBody;
 import com.google.protobuf.ByteString;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.value.SeatId;
+import dlsms.service.Failure;
+import dlsms.service.Result;
+import dlsms.service.grpc.DirectCalls;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.GetPictureFileRequest;
 import dlsms.wire.v1.Picture;
 import dlsms.wire.v1.PictureServiceGrpc;
 import dlsms.wire.v1.SetAreaPictureRequest;
 import dlsms.wire.v1.SetSeatPictureRequest;
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
 /** Implements the gRPC service dlsms.v1.PictureService. */
 public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase {
 
+    /** gRPC keeps a copy of the file for each call until the caller has read it, unlike HTTP. */
+    private static final int GRPC_DOWNLOADS_MAX = 16;
+
     private final Pictures pictures;
+    private final Semaphore grpcDownloads = new Semaphore(GRPC_DOWNLOADS_MAX);
 
     /** The files that are being sent, by hash, so that a crowd of callers shares one copy. */
     private final Map<String, WeakReference<HttpBody>> inTransit = new HashMap<>();
@@ -58,10 +68,17 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
 
     @Override
     public void getPictureFile(GetPictureFileRequest request, StreamObserver<HttpBody> to) {
+        boolean holdsPermit = !DirectCalls.isCurrent() && grpcDownloads.tryAcquire();
         Replies.send(
                 to,
-                incoming -> pictures.content(incoming.read(), request.getHash()),
+                incoming -> holdsPermit || DirectCalls.isCurrent()
+                        ? pictures.content(incoming.read(), request.getHash())
+                        : CompletableFuture.completedFuture(Result.failed(new Failure.Busy("pictureDownloadsMax"))),
                 content -> shared(request.getHash(), content));
+        if (holdsPermit) {
+            // The context ends when the response has been written, or when the caller has gone.
+            Context.current().addListener(ended -> grpcDownloads.release(), Runnable::run);
+        }
     }
 
     private synchronized HttpBody shared(String hash, dlsms.core.seat.Picture.Content content) {

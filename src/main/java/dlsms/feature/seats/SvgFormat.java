@@ -33,6 +33,14 @@ final class SvgFormat extends DefaultHandler {
     private static final Map<String, Double> PIXELS_PER_UNIT =
             Map.of("", 1.0, "px", 1.0, "pt", 96 / 72.0, "pc", 16.0, "mm", 96 / 25.4, "cm", 96 / 2.54, "in", 96.0);
 
+    /** The JDK's defaults refuse drawings that name each style by an entity, or that embed their escaped source. */
+    private static final Map<String, String> PARSER_LIMITS = Map.of(
+            "jdk.xml.entityExpansionLimit", "200000",
+            "jdk.xml.entityReplacementLimit", "1000000",
+            "jdk.xml.totalEntitySizeLimit", "5000000",
+            "jdk.xml.maxGeneralEntitySizeLimit", "5000000",
+            "jdk.xml.maxElementDepth", "1000");
+
     private int elements;
     private boolean isSvg;
     private boolean hasScript;
@@ -73,7 +81,11 @@ final class SvgFormat extends DefaultHandler {
             factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
             factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
             factory.setFeature("http://xml.org/sax/features/external-parameter-entities", false);
-            return factory.newSAXParser();
+            SAXParser parser = factory.newSAXParser();
+            for (Map.Entry<String, String> limit : PARSER_LIMITS.entrySet()) {
+                parser.setProperty(limit.getKey(), limit.getValue());
+            }
+            return parser;
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("the JDK's parser has these features", e);
         }
@@ -81,7 +93,7 @@ final class SvgFormat extends DefaultHandler {
 
     @Override
     public void processingInstruction(String target, String data) {
-        hasScript |= target.equals("xml-stylesheet") && !data.contains("text/css"); // XSLT can write a script
+        hasScript |= target.equals("xml-stylesheet"); // it may be XSLT, which can write a script
     }
 
     @Override

@@ -42,6 +42,8 @@ public final class DirectCalls {
 
     private static final String GET_SESSION = "dlsms.v1.AccountService/GetSession";
 
+    private static final Context.Key<Boolean> IS_DIRECT = Context.keyWithDefault("dlsms-direct", false);
+
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final CallGuard guard;
     private final Gate gate;
@@ -99,6 +101,11 @@ public final class DirectCalls {
 
         /** Cancels the call because the caller has disconnected. */
         void cancel();
+    }
+
+    /** Returns whether the current call was made through this class, rather than over gRPC. */
+    public static boolean isCurrent() {
+        return IS_DIRECT.get();
     }
 
     /** Calls a method by its full name. Must be called on the caller's thread. */
@@ -161,7 +168,7 @@ public final class DirectCalls {
         MethodRule rule = GrpcApi.METHODS.of(method.getMethodDescriptor().getFullMethodName());
         var arrival = gate.arrive(
                 StreamWatch.kind(rule), caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
-        Context known = Context.ROOT.withValue(StreamInfo.KEY, new StreamInfo(arrival, false));
+        Context known = Context.ROOT.withValues(StreamInfo.KEY, new StreamInfo(arrival, false), IS_DIRECT, true);
         Context.CancellableContext context = time(rule.time())
                 .map(time -> known.withDeadline(Deadline.after(time.toNanos(), TimeUnit.NANOSECONDS), timer))
                 .orElseGet(known::withCancellation);

@@ -117,12 +117,24 @@ class PictureFormatTest {
             strings = {
                 "<script>alert(1)</script>",
                 "<h:script xmlns:h='http://www.w3.org/1999/xhtml'/>",
+                "<?xml-stylesheet type='text/xsl' href='#a' title='text/css'?>",
                 "<rect onclick='alert(1)'/>",
                 "<a href='Java&#10;Script:alert(1)'/>",
                 "<foreignObject><iframe xmlns='http://www.w3.org/1999/xhtml' srcdoc='x'/></foreignObject>"
             })
     void drawingWithAScriptIsRefused(String content) {
         assertRefused(svg("viewBox='0 0 1 1'", content), "contains a script");
+    }
+
+    @Test
+    void drawingMayHaveManyEntitiesAndDeepGroups() throws ParseException {
+        String styles = "<!DOCTYPE svg [<!ENTITY st0 '%s'>]>".formatted("fill:none;".repeat(11));
+        String size = "viewBox='0 0 1 1' content='%s'".formatted("&lt;".repeat(110_000));
+        String content = "<g>".repeat(200) + "<path style='&st0;'/>".repeat(9_000) + "</g>".repeat(200);
+
+        assertThat(PictureFormat.of((styles + SVG.formatted(size, content)).getBytes(UTF_8))
+                        .width())
+                .isPositive();
     }
 
     @Test

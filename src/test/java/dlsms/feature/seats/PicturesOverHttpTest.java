@@ -43,8 +43,12 @@ class PicturesOverHttpTest extends OnOneNode {
     void anybodyGetsTheLargestFileAndMayKeepIt() throws IOException {
         byte[] file = ofSize(Picture.FILE_BYTES_MAX, 1);
 
-        HttpResponse<InputStream> response = node.open(node.request(address(area, file)));
+        String address = address(area, file);
 
+        HttpResponse<String> head = node.send(node.request(address).HEAD());
+        HttpResponse<InputStream> response = node.open(node.request(address));
+
+        assertThat(head.headers().firstValueAsLong("Content-Length")).hasValue(file.length);
         assertThat(response.body().readAllBytes()).isEqualTo(file);
         assertThat(response.headers().firstValue("Content-Type")).contains("image/png");
         assertThat(response.headers().firstValue("Cache-Control").orElseThrow()).endsWith("immutable");
