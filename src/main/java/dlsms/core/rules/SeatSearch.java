@@ -1,5 +1,7 @@
 package dlsms.core.rules;
 
+import dlsms.core.seat.Picture;
+import dlsms.core.seat.Scope;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatPreference;
@@ -99,12 +101,13 @@ final class SeatSearch {
         if (centre.isEmpty() && index.seat(numbers.nextSetBit(0)).details().people() == 1) {
             return index.seats((BitSet) numbers.clone()).iterator();
         }
+        Picture.File picture = centre.map(this::planOf).orElse(Picture.File.NONE);
         List<Ranked> all = new ArrayList<>();
         for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
             Seat seat = index.seat(number);
             all.add(new Ranked(
                     centre.isPresent()
-                            ? cost(centre.get(), seat)
+                            ? cost(centre.get(), seat, picture)
                             : seat.details().people(),
                     seat));
         }
@@ -112,12 +115,16 @@ final class SeatSearch {
         return Stream.generate(heap::remove).limit(all.size()).map(Ranked::seat).iterator();
     }
 
+    private Picture.File planOf(Seat seat) {
+        return context.state().places().detailsOf(Scope.of(seat)).picture().file();
+    }
+
     /** Returns the distance from the centre. From level 4 on, a smaller room comes before a nearer one. */
-    private double cost(Seat centre, Seat seat) {
+    private double cost(Seat centre, Seat seat, Picture.File picture) {
         boolean countsSize = context.has(Behaviour.ONE_SEAT_CHOOSER)
                 && seat.isRoom()
                 && !seat.id().equals(centre.id());
-        return centre.distanceTo(seat)
+        return centre.distanceTo(seat, picture)
                 + (countsSize ? COST_PER_PERSON * seat.details().people() : 0);
     }
 
@@ -138,7 +145,8 @@ final class SeatSearch {
             if (left.get(seat.number()) && isFree(seat)) {
                 group.add(seat);
                 if (group.size() < max) {
-                    index.neighboursOf(seat).forEach(next -> reached.add(new Ranked(first.distanceTo(next), next)));
+                    index.neighboursOf(seat)
+                            .forEach(next -> reached.add(new Ranked(first.distanceTo(next, planOf(first)), next)));
                 }
             }
             left.clear(seat.number());

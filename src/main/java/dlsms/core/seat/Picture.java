@@ -40,6 +40,15 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
         public boolean exists() {
             return !hash.isEmpty();
         }
+
+        /** Returns the plan's width as a share of its longer side. A plan without a picture is square. */
+        public double relativeWidth() {
+            return width >= height ? 1 : (double) width / height;
+        }
+
+        public double relativeHeight() {
+            return height >= width ? 1 : (double) height / width;
+        }
     }
 
     public record Content(String mediaType, ByteBuffer bytes) {

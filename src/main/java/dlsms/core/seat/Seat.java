@@ -54,9 +54,9 @@ public record Seat(
      * Returns the distance to a seat of the same area on the floor plan. Seats without a position are further away than
      * all others, in the order of their numbers.
      */
-    public double distanceTo(Seat other) {
+    public double distanceTo(Seat other, Picture.File picture) {
         return details.position().isPresent() && other.details.position().isPresent()
-                ? details.position().get().distanceTo(other.details.position().get())
+                ? details.position().get().distanceTo(other.details.position().get(), picture)
                 : 2 * SeatDetails.Position.MAX + Math.abs(number() - other.number());
     }
 

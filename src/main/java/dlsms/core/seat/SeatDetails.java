@@ -87,10 +87,13 @@ public record SeatDetails(
         /** Marks a seat that is not on a floor plan. */
         public static final Position NONE = new Position(0, 0);
 
-        /** Returns the distance. Unlike {@code Math.hypot}, a square root is the same on every machine. */
-        public double distanceTo(Position other) {
-            long across = x - other.x;
-            long down = y - other.y;
+        /**
+         * Returns the distance on a plan with this picture. Unlike {@code Math.hypot}, a square root is the same on
+         * every machine.
+         */
+        public double distanceTo(Position other, Picture.File picture) {
+            double across = (x - other.x) * picture.relativeWidth();
+            double down = (y - other.y) * picture.relativeHeight();
             return Math.sqrt(across * across + down * down);
         }
 

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.seat.Offer;
 import dlsms.core.seat.Outcome;
 import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Picture;
 import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlanShape;
 import dlsms.core.seat.Refusal;
@@ -29,6 +30,7 @@ import dlsms.core.seat.value.SeatId;
 import dlsms.core.seat.value.Slot;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -157,6 +159,24 @@ class AnySeatTest {
 
         assertThat(seats(together(2))).containsExactly(12, 13);
         refused(Refusal.NO_SEAT_FITS, together(2));
+    }
+
+    @Test
+    void distancesFollowTheProportionsOfThePlansPicture() {
+        addHall(1_000, 1_000, 1_000, 2_000);
+        for (int row = 0; row < 4; row++) {
+            var position = new SeatDetails.Position(row < 3 ? 1_000 : 2_000, 1_000 + 2_000 * (row % 3));
+            library.does(new SeatCommand.ChangeSeat(
+                    new SeatId(10 + row),
+                    SeatChange.builder().position(position).build(),
+                    SeatCommand.WhenReserved.CANCEL));
+        }
+        var wide = new Picture.Upload(new Picture.File("hash", 1, 4_000, 1_000), Picture.Content.NONE);
+        library.does(new SeatCommand.SetPicture(
+                new Scope("Main", "Hall"), Optional.empty(), new Picture.Change(Optional.of(wide), new TreeMap<>())));
+
+        refused(Refusal.NO_SEAT_FITS, together(4));
+        assertThat(seats(together(3))).containsExactly(10, 11, 12);
     }
 
     @Test

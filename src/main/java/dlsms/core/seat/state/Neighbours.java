@@ -1,5 +1,7 @@
 package dlsms.core.seat.state;
 
+import dlsms.core.seat.Picture;
+import dlsms.core.seat.PlaceDetails;
 import dlsms.core.seat.PlanShape;
 import dlsms.core.seat.Seat;
 import dlsms.core.seat.SeatDetails;
@@ -26,14 +28,16 @@ final class Neighbours {
     private static final int ADJACENT_MAX = 16;
 
     private final Map<SeatId, List<Seat>> bySeat = new TreeMap<>();
+    private final Picture.File picture;
 
     /** @param seats the area's seats, ordered by id */
-    Neighbours(List<Seat> seats, List<PlanShape> plan) {
+    Neighbours(List<Seat> seats, PlaceDetails area) {
+        picture = area.picture().file();
         List<Seat> placed = seats.stream()
                 .filter(seat -> seat.details().position().isPresent())
                 .toList();
         double spacing = placed.size() > 1 ? typicalSpacing(placed) : 0;
-        addTables(placed, plan, spacing);
+        addTables(placed, area.plan(), spacing);
         if (bySeat.isEmpty() && placed.size() == seats.size()) {
             addAdjacent(placed, REACH * spacing);
         } else if (bySeat.isEmpty()) {
@@ -49,13 +53,13 @@ final class Neighbours {
     }
 
     /** Returns the median distance from a seat to its nearest neighbour, estimated from a sample. */
-    private static double typicalSpacing(List<Seat> seats) {
+    private double typicalSpacing(List<Seat> seats) {
         int step = Math.ceilDiv(seats.size(), SPACING_SAMPLES);
         double[] distances = IntStream.iterate(0, at -> at < seats.size(), at -> at + step)
                 .mapToObj(seats::get)
                 .mapToDouble(one -> seats.stream()
                         .filter(other -> other != one)
-                        .mapToDouble(one::distanceTo)
+                        .mapToDouble(other -> one.distanceTo(other, picture))
                         .min()
                         .orElseThrow())
                 .sorted()
@@ -79,6 +83,7 @@ final class Neighbours {
     }
 
     private void addAdjacent(List<Seat> seats, double reach) {
+        int reachX = (int) (reach / picture.relativeWidth());
         NavigableMap<Integer, List<Seat>> byX = new TreeMap<>();
         seats.forEach(seat -> byX.computeIfAbsent(position(seat).x(), any -> new ArrayList<>())
                 .add(seat));
@@ -86,19 +91,21 @@ final class Neighbours {
             int x = position(seat).x();
             bySeat.put(
                     seat.id(),
-                    byX.subMap(x - (int) reach, true, x + (int) reach, true).values().stream()
+                    byX.subMap(x - reachX, true, x + reachX, true).values().stream()
                             .flatMap(List::stream)
-                            .filter(other -> seat.distanceTo(other) <= reach)
+                            .filter(other -> seat.distanceTo(other, picture) <= reach)
                             .limit(ADJACENT_MAX)
                             .toList());
         }
     }
 
-    private static double distance(Seat seat, PlanShape table) {
+    private double distance(Seat seat, PlanShape table) {
         SeatDetails.Position at = position(seat);
-        return at.distanceTo(new SeatDetails.Position(
-                Math.clamp(at.x(), table.x(), table.x() + table.width()),
-                Math.clamp(at.y(), table.y(), table.y() + table.height())));
+        return at.distanceTo(
+                new SeatDetails.Position(
+                        Math.clamp(at.x(), table.x(), table.x() + table.width()),
+                        Math.clamp(at.y(), table.y(), table.y() + table.height())),
+                picture);
     }
 
     private static SeatDetails.Position position(Seat seat) {

@@ -183,7 +183,7 @@ public final class SeatIndex {
                                 seats(areaOf(seat))
                                         .filter(each -> !each.details().retired())
                                         .toList(),
-                                state.places().detailsOf(area).plan()))
+                                state.places().detailsOf(area)))
                 .of(seat);
     }
 
