@@ -1,6 +1,7 @@
 /** Renders the seats of an area: at their positions if every seat has one, otherwise in rows. */
 
 import { html, nothing, svg } from './lib/lit-html.js';
+import { backdrop, extentOf, stretched } from './plan-picture.js';
 import { isRoom, nameOf } from './standing.js';
 import { clock, lastDay, libraryNow, shortDay, zoneNow } from './times.js';
 import { say } from './words.js';
@@ -17,6 +18,9 @@ import { say } from './words.js';
 /** @typedef {{x: number, y: number}} Point */
 /** @typedef {{kind?: string, x?: number, y?: number, width?: number, height?: number, text?: string}} Shape */
 /** @typedef {{shapes?: Shape[]}} Plan in ten-thousandths of its width and height */
+/** @typedef {{plan?: Plan, picture?: import('./plan-picture.js').Picture}} Area */
+/** @typedef {import('./plan-picture.js').Size} Size */
+/** @typedef {Size & {seats?: Point & Size}} PlanSize in pixels, with the part of a picture that has the seats */
 
 /** The centre-to-centre distance of neighbouring seats in pixels, large enough to tap a single seat. */
 const seatDistance = 50;
@@ -29,6 +33,12 @@ const few = 12;
 
 /** The size of a seat in the plan editor, unless the seats are closer together. */
 export const cellMax = 400;
+
+/** The smallest size of a seat in the plan editor and on a picture. */
+export const cellMin = 40;
+
+/** The largest size of a seat on a picture. A phone then shows the whole picture. */
+export const cellOnPictureMax = 800;
 
 /** A plan with few seats is at most this many seats wide, however close together they are. */
 const columnsMax = 80;
@@ -110,21 +120,33 @@ export function shortNames(names, widthMax = letters) {
     .reduce((best, next) => (new Set(next).size > new Set(best).size ? next : best));
 }
 
-/** @param {Seat[]} area */
-const hasPositions = (area) => area.length > 1 && area.every((seat) => seat.position);
+/** @param {Seat[]} seats @param {Area} [area] */
+const hasPositions = (seats, area) =>
+  seats.length > (area?.picture?.hash ? 0 : 1) && seats.every((seat) => seat.position);
+
+/**
+ * Returns an area's shapes in square units.
+ * @param {Area} [area]
+ */
+export const shapesOf = (area) => (area?.plan?.shapes ?? []).map((each) => stretched(each, extentOf(area?.picture)));
 
 /**
  * @param {Shown[]} seats
  * @param {Shown[]} chosen
- * @param {Plan | undefined} plan
+ * @param {Area} [area]
  */
-export function room(seats, chosen, plan) {
+export function room(seats, chosen, area) {
   const first = chosen[0] ?? seats.find((each) => each.fits) ?? seats[0];
-  const area = seats.map((each) => each.seat);
-  const names = hasPositions(area) ? shortNames(area.map(nameOf)) : area.map(nameOf);
+  const all = seats.map((each) => each.seat);
+  const isPlan = hasPositions(all, area);
+  const names = isPlan ? shortNames(all.map(nameOf)) : all.map(nameOf);
+  const picture = isPlan && area?.picture?.hash ? area.picture : undefined;
+  const shapes = isPlan ? shapesOf(area).map(drawn) : [];
   return html`
-    <div class="floor">
-      ${plan?.shapes?.length ? html`<svg class="shapes" aria-hidden="true">${plan.shapes.map(drawn)}</svg>` : nothing}
+    <div class=${picture ? 'floor on-picture' : 'floor'}>
+      ${picture ? html`
+        <svg class="shapes" role="img" aria-label=${say('seats.picture')}>${backdrop(picture)}${shapes}</svg>`
+    : shapes.length ? html`<svg class="shapes" aria-hidden="true">${shapes}</svg>` : nothing}
       <span id="filtered" hidden>${say('seats.filtered')}</span>
       <ul class="room" aria-label=${say('seats.plan')}>
         ${seats.map((each, at) => seatButton(each, names[at], chosen.includes(each), each === first))}</ul></div>`;
@@ -146,29 +168,23 @@ function drawn({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
 /**
  * Positions the seats. This is done by script because the content security policy forbids inline styles.
  * @param {HTMLElement} floor
- * @param {Seat[]} area all seats of the area, in list order
- * @param {Plan | undefined} plan
- * @returns {{width: number, height: number} | undefined} the size of the plan, or undefined if the seats are laid out
- *     in rows
+ * @param {Seat[]} all all seats of the area, in list order
+ * @param {Area} [area]
+ * @returns {PlanSize | undefined} undefined if the seats are laid out in rows
  */
-export function arrange(floor, area, plan) {
+export function arrange(floor, all, area) {
   const list = /** @type {HTMLElement} */ (floor.querySelector('.room'));
   const items = /** @type {HTMLElement[]} */ ([...list.children]);
-  const isPlan = hasPositions(area);
+  const isPlan = hasPositions(all, area);
   list.classList.toggle('plan', isPlan);
-  list.classList.toggle('few', !isPlan && area.length <= few);
-  list.classList.toggle('long-names', !isPlan && area.some((seat) => widthOf(nameOf(seat)) > letters));
+  list.classList.toggle('few', !isPlan && all.length <= few);
+  list.classList.toggle('long-names', !isPlan && all.some((seat) => widthOf(nameOf(seat)) > letters));
   list.removeAttribute('style');
   if (!isPlan) {
     items.forEach((item) => item.removeAttribute('style'));
     return undefined;
   }
-  const given = area.map(place);
-  const corners = (plan?.shapes ?? []).flatMap(({ x = 0, y = 0, width = 0, height = 0 }) =>
-    [{ x, y }, { x: x + width, y: y + height }]);
-  const [first, last] = ends([...given, ...corners].map((each) => each.x));
-  const cell = Math.max(typicalDistance(given) ?? cellMax, (last - first) / Math.max(columnsMax, given.length));
-  const seats = separate(given, cell);
+  const { cell, seats, corners } = area?.picture?.hash ? onPicture(all, area) : withoutPicture(all, area);
   const points = [...seats, ...corners];
   const [left, right] = ends(points.map((each) => each.x));
   const [top, bottom] = ends(points.map((each) => each.y));
@@ -184,7 +200,58 @@ export function arrange(floor, area, plan) {
   const margin = seatDistance / 2 / scale;
   shapes?.setAttribute('viewBox', [left - margin, top - margin, size.width / scale, size.height / scale].join(' '));
   shapes?.setAttribute('font-size', String(13 / scale));
-  return size;
+  const [[x, lastX], [y, lastY]] = [ends(seats.map((each) => each.x)), ends(seats.map((each) => each.y))];
+  return !area?.picture?.hash ? size : { ...size, seats: { x: (x - left) * scale, y: (y - top) * scale,
+    width: (lastX - x) * scale + seatDistance, height: (lastY - y) * scale + seatDistance } };
+}
+
+/**
+ * @typedef {object} Placed
+ * @property {number} cell the size of a seat, including its spacing
+ * @property {Point[]} seats their centres
+ * @property {Point[]} corners further points that the plan includes, with half a seat around them
+ */
+
+/** @param {Seat[]} all @param {Area} [area] @returns {Placed} */
+function withoutPicture(all, area) {
+  const given = all.map(place);
+  const corners = shapesOf(area).flatMap(({ x, y, width, height }) => [{ x, y }, { x: x + width, y: y + height }]);
+  const [first, last] = ends([...given, ...corners].map((each) => each.x));
+  const cell = Math.max(typicalDistance(given) ?? cellMax, (last - first) / Math.max(columnsMax, given.length));
+  return { cell, seats: separate(given, cell), corners };
+}
+
+/**
+ * Places seats on a picture, in square units. A seat belongs to its desk in the picture, so all seats become smaller
+ * if that keeps more of them in place.
+ * @param {Seat[]} all
+ * @param {Area} area
+ * @returns {Placed}
+ */
+export function onPicture(all, { picture }) {
+  const extent = extentOf(picture);
+  const given = all.map((seat) => stretched(place(seat), extent));
+  const usual = Math.min(typicalDistance(given) ?? Infinity, cellOnPictureMax);
+  const { cell, seats } = [1, 0.8, 0.64, 0.5].map((share) => Math.max(share * usual, cellMin)).map((size) => {
+    const spots = separate(given, size);
+    return { cell: size, seats: spots, moved: spots.filter((spot, at) => spot !== given[at]).length };
+  }).reduce((best, next) => (next.moved < best.moved ? next : best));
+  const half = cell / 2;
+  return { cell, seats, corners: [{ x: half, y: half }, { x: extent.width - half, y: extent.height - half }] };
+}
+
+/**
+ * Scrolls to the middle of the seats, which may fill only a part of their picture.
+ * @param {HTMLElement} viewport
+ * @param {PlanSize} size
+ * @param {number} zoom
+ */
+export function centreSeats(viewport, { seats }, zoom) {
+  if (seats) {
+    const [frame, plan] = [viewport, viewport.children[0]].map((each) => each.getBoundingClientRect());
+    viewport.scrollBy(plan.x - frame.x + (seats.x + seats.width / 2) * zoom - viewport.clientWidth / 2,
+      plan.y - frame.y + (seats.y + seats.height / 2) * zoom - viewport.clientHeight / 2);
+  }
 }
 
 /**
@@ -225,9 +292,10 @@ export function typicalDistance(points) {
  * Moves each seat that overlaps an earlier one to the nearest free spot. The other points are returned as they are.
  * @param {Point[]} points
  * @param {number} cell the size of a seat, including its spacing
- * @param {number} [limit] keeps the coordinates between 0 and this value, as long as there is room
+ * @param {Point} [limit] keeps the coordinates between 0 and these values, as long as there is room
  */
-export function separate(points, cell, limit = 0) {
+export function separate(points, cell, limit = { x: 0, y: 0 }) {
+  const isInside = (/** @type {Point} */ { x, y }) => x >= 0 && x <= limit.x && y >= 0 && y <= limit.y;
   const size = 0.9 * cell;
   /** @type {Map<number, Point>} a grid whose squares hold at most one seat each */
   const taken = new Map();
@@ -244,7 +312,7 @@ export function separate(points, cell, limit = 0) {
       for (let aside = 0; aside <= far; aside = aside > 0 ? -aside : cell / 2 - aside) {
         const spot = [[far, aside], [-far, aside], [aside, far], [aside, -far]]
           .map(([x, y]) => ({ x: point.x + x, y: point.y + y }))
-          .find((each) => (far > limit || distance(each, { x: limit / 2, y: limit / 2 }) <= limit / 2) && claim(each));
+          .find((each) => (far > Math.max(limit.x, limit.y) || isInside(each)) && claim(each));
         if (spot) {
           return spot;
         }

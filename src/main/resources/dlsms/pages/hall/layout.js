@@ -1,11 +1,12 @@
 /** Scales and arranges an area's seats, tables and walls to fill the screen. */
 
-import { cellMax, place, separate, typicalDistance } from '../room.js';
+import { extentOf } from '../plan-picture.js';
+import { cellMax, cellMin, onPicture, place, separate, shapesOf, typicalDistance } from '../room.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {{x: number, y: number}} Point */
 /** @typedef {{width: number, height: number}} Size */
-/** @typedef {Point & Size & {kind?: string, text?: string, isTurned?: boolean}} Shape */
+/** @typedef {Point & Size & {kind?: string, text?: string, isTurned?: boolean, picture?: Schemas['Picture']}} Shape */
 /** @typedef {Size & {places: (Point & {seat: Schemas['Seat']})[], shapes: Shape[]}} Layout */
 
 /** The size of a seat including its spacing, in SVG units. It is large because browsers don't render tiny fonts. */
@@ -14,8 +15,11 @@ export const apart = 100;
 /** The margin around a plan, so that its walls are not clipped. */
 const margin = 6;
 
-/** The smallest seat size that the plan editor uses, in API units. */
-const cellMin = 40;
+/** A picture that is more seats long than this is cropped, because its seats would be too small to read. */
+const wholeCellsMax = 30;
+
+/** How many seats wide the part of a cropped picture around the seats is. */
+const cropMarginCells = 2;
 
 /** A plan is rotated by 90 degrees only if that enlarges it by at least this factor. */
 const turnGain = 1.3;
@@ -25,11 +29,13 @@ const turnGain = 1.3;
  * @param {Schemas['PlanShape'][]} shapes
  * @param {Size} screen
  * @param {boolean} mayTurn
+ * @param {Schemas['Picture']} [picture]
  * @returns {Layout & {isBeside: boolean}} `isBeside` is true if the seat count goes beside the plan instead of above it
  */
-export function arrange(seats, shapes, screen, mayTurn) {
+export function arrange(seats, shapes, screen, mayTurn, picture) {
   const sorted = [...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0));
-  const drawn = sorted.length && sorted.every((seat) => seat.position) ? asDrawn(sorted, shapes) : undefined;
+  const drawn = !sorted.length || sorted.some((seat) => !seat.position) ? undefined
+    : picture?.hash ? withPicture(sorted, shapes, picture) : asDrawn(sorted, shapes);
   // The fractions of the screen that hall.css leaves for the plan.
   const above = { width: screen.width * 0.96, height: screen.height - 0.27 * Math.min(screen.width, screen.height) };
   const beside = { width: screen.width * 0.73, height: screen.height * 0.94 };
@@ -64,8 +70,35 @@ function asDrawn(seats, given) {
     ({ x, y, width, height, kind, text }));
   const cell = seatSize(seats.map(place), shapes);
   const points = separate(seats.map(place), cell);
-  const boxes = [...shapes,
-    ...points.map(({ x, y }) => ({ x: x - cell / 2, y: y - cell / 2, width: cell, height: cell }))];
+  return framed(seats, { cell, points, shapes }, [...shapes, ...points.map((each) => around(each, cell))]);
+}
+
+/**
+ * @param {Schemas['Seat'][]} seats
+ * @param {Schemas['PlanShape'][]} given
+ * @param {Schemas['Picture']} picture
+ * @returns {Layout}
+ */
+function withPicture(seats, given, picture) {
+  const area = { plan: { shapes: given }, picture };
+  const { cell, seats: points } = onPicture(seats, area);
+  const sheet = { x: 0, y: 0, ...extentOf(picture), picture };
+  const isWhole = Math.max(sheet.width, sheet.height) <= wholeCellsMax * cell;
+  const boxes = points.map((each) => around(each, isWhole ? cell : cell * (1 + 2 * cropMarginCells)));
+  return framed(seats, { cell, points, shapes: [sheet, ...shapesOf(area)] }, isWhole ? [sheet, ...boxes] : boxes);
+}
+
+/** @param {Point} centre @param {number} size */
+const around = ({ x, y }, size) => ({ x: x - size / 2, y: y - size / 2, width: size, height: size });
+
+/**
+ * Scales a plan to SVG units.
+ * @param {Schemas['Seat'][]} seats
+ * @param {{cell: number, points: Point[], shapes: Shape[]}} plan
+ * @param {(Point & Size)[]} boxes what must be visible
+ * @returns {Layout}
+ */
+function framed(seats, { cell, points, shapes }, boxes) {
   const scale = apart / cell;
   const left = Math.min(...boxes.map((each) => each.x));
   const top = Math.min(...boxes.map((each) => each.y));

@@ -1,6 +1,7 @@
 /** Renders an area's plan as a full-screen SVG. Free seats have a frame, and taken seats have a bar. */
 
 import { html, nothing, svg } from '../lib/lit-html.js';
+import { backdrop } from '../plan-picture.js';
 import { shortNames } from '../room.js';
 import { nameOf } from '../standing.js';
 import { say } from '../words.js';
@@ -36,11 +37,16 @@ export function planOf({ places, shapes, width, height }, now, isOpen) {
         <span class="keys"><span class="key free">${say('hall-is-free')}</span>
           <span class="key taken">${say('hall-is-taken')}</span></span></p>
       <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', counts)}>
-        ${shapes.map(outline)}
+        ${shapes.map((each) => (each.picture ? sheet(each, each.picture) : outline(each)))}
         ${places.map(({ seat, x, y }, at) => seatPicture(seat, names[at], x, y, isOpen && isFree(seat, now)))}
         ${shapes.map((each) => caption(each, letters))}</svg>
     </main>`;
 }
+
+/** @param {import('./layout.js').Shape} shape @param {import('../plan-picture.js').Picture} picture */
+const sheet = ({ x, y, width, height, isTurned }, picture) => svg`
+  <g class="sheet" transform=${isTurned ? `translate(${x + width} ${y}) rotate(90)` : `translate(${x} ${y})`}>
+    ${backdrop(picture, isTurned ? { width: height, height: width } : { width, height })}</g>`;
 
 /** @param {import('./layout.js').Shape} shape */
 const outline = ({ kind, x, y, width, height }) => (kind === 'LABEL' ? nothing : svg`

@@ -149,7 +149,7 @@ export class Screen {
     const hours = /** @type {Hours} */ (this.hours);
     const area = this.areas.find((each) => each.id === this.wanted.get('area'));
     const layout = area && arrange(seats.filter((each) => each.area === area.id), area.plan?.shapes ?? [],
-      { width: innerWidth, height: innerHeight }, !this.wanted.has('upright'));
+      { width: innerWidth, height: innerHeight }, !this.wanted.has('upright'), area.picture);
     // Freeze the seat counts while offline. Otherwise seats would appear to become free as reservations end.
     const isStale = this.isStale();
     const known = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;

@@ -1,7 +1,7 @@
 /** Shows who is at an area's seats right now. A seat opens its reservation, or the form for a new one. */
 
 import { html } from '../../lib/lit-html.js';
-import { arrange, room, words } from '../../room.js';
+import { arrange, centreSeats, room, words } from '../../room.js';
 import { isReported, standing } from '../../standing.js';
 import { clock, deadline, libraryNow, time } from '../../times.js';
 import { say } from '../../words.js';
@@ -51,7 +51,7 @@ export function livePlan(today, reservations) {
   };
   return html`
     <div class="live-plan" @click=${pressed} @keydown=${moveFocus}>
-      ${room(seats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)), [], area?.plan)}</div>
+      ${room(seats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)), [], area)}</div>
     <p class="plan-key small" aria-hidden="true">${/** @type {const} */ (['free', 'taken', 'expected', 'closed'])
     .map((kind) => html`<span><i class="seat ${kind}"></i>${say(`today.key-${kind}`)}</span>`)}</p>`;
 }
@@ -118,13 +118,14 @@ export function fitPlan() {
   arranged = inputs;
   const floor = /** @type {HTMLElement} */ (frame.querySelector('.floor'));
   floor.removeAttribute('style');
-  const size = arrange(floor, all, area?.plan);
+  const size = arrange(floor, all, area);
   if (size) {
     const fitting = Math.min(floor.clientWidth / size.width, floor.clientHeight / size.height);
     const scale = Math.min(Math.max(fitting, scaleMin), scaleMax);
     const [width, height] = [size.width, size.height].map((length) => `${Math.floor(length * scale)}px`);
     Object.assign(floor.style, { flex: 'none', width, height, margin: '0 auto' });
     /** @type {HTMLElement} */ (floor.querySelector('.room')).style.transform = `scale(${scale})`;
+    centreSeats(frame, size, scale);
   }
 }
 

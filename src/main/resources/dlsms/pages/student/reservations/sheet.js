@@ -12,6 +12,7 @@ import { featureName, toggleTimePicker } from '../seats/header.js';
 import { called, lazily, page, show } from '../page.js';
 import { besideOwn, moveOffer } from './own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
+import { aboutRoom } from '../seats/pictures.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
 import { weekly, weeksWanted } from './several.js';
 import { isSittingOnly } from './slots.js';
@@ -64,6 +65,7 @@ export function sheet(group, wish, area) {
             @click=${() => { page.chosen = undefined; show(); }}>✕</button>`
     : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`}
       </div>
+      ${isOpen ? aboutRoom(seat) : nothing}
       ${isOpen ? html`<div class="row bar"><div class="grow">
         ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.from)}${bar()?.dayAxis(wish.from)}</div>
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}

@@ -7,6 +7,7 @@ import { byName, say } from '../../words.js';
 import { watch, watchArea } from '../data.js';
 import { favourites } from './choice.js';
 import { page, show, value } from '../page.js';
+import { areaDescription } from './pictures.js';
 import { sizeFilter } from './rooms.js';
 import { togetherFilter } from '../reservations/several.js';
 
@@ -71,6 +72,7 @@ export function header(wish, kind, showsSeats = true) {
             @click=${() => { page.isList[kind] = !page.isList[kind]; show(); }}>
           ${page.isList[kind] ? say('seats.as-plan') : say('seats.as-list')}</button>
       </div>
+      ${areaDescription()}
       <div class="filters" role="group" aria-label=${say('seats.filters')}>
         <button class="chip when" aria-expanded=${page.isAsking} aria-haspopup="dialog" @click=${toggleTimePicker}>
           ${page.start ? when(wish.from) : say('when.now')} –

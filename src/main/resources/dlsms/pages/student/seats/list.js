@@ -9,6 +9,7 @@ import { called, show } from '../page.js';
 import { dayAxis, dayBar } from '../reservations/day.js';
 import { openSheet } from '../reservations/sheet.js';
 import { canHave, endAt, rulesThen } from '../reservations/wish.js';
+import { description, photo } from './pictures.js';
 import { featuresOf } from './rooms.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
@@ -51,7 +52,9 @@ function roomRow({ seat, now }, isChosen, wish) {
   const until = isChosen && canHave({ now }, wish) ? endAt(wish, now) : wish.from;
   return html`
     <li data-seat=${seat.id}><button class="group-room" aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
-      <span class="grow"><b>${say('seats.seat', called(seat.id))}</b><small>${about.join(' · ')}</small></span>
+      ${photo(seat)}
+      <span class="grow"><b>${say('seats.seat', called(seat.id))}</b><small>${about.join(' · ')}</small>
+        ${description(seat.picture)}</span>
       <small class="state ${now.kind}">${now.kind === 'free' ? say('seats.free') : words(now)}</small>
       ${now.kind === 'closed' && !now.until ? nothing : dayBar(seat, wish.from, until)}
     </button></li>`;

@@ -1,5 +1,7 @@
 /** Pans and zooms a plan by touch, mouse, wheel and keyboard. Panning uses native scrolling, which is the smoothest. */
 
+import { centreSeats } from '../../room.js';
+
 const zoomMost = 3;
 const step = 1.25;
 const sharpAfter = 200;
@@ -21,7 +23,7 @@ export class Moves {
   constructor(hall, isSheetOpen) {
     this.hall = hall;
     this.zoom = 1;
-    /** @type {{width: number, height: number} | undefined} */
+    /** @type {import('../../room.js').PlanSize | undefined} */
     this.size = undefined;
     hall.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
     hall.addEventListener('touchstart', (event) => this.pinch(event), { passive: true });
@@ -35,7 +37,7 @@ export class Moves {
 
   /**
    * Fits the whole plan, or else its width, into the viewport, provided that the seats stay large enough.
-   * @param {{width: number, height: number}} [size] undefined if the seats are laid out in rows
+   * @param {import('../../room.js').PlanSize} [size] undefined if the seats are laid out in rows
    */
   show(size) {
     this.size = size;
@@ -46,9 +48,13 @@ export class Moves {
   fit() {
     this.width = this.hall.offsetWidth;
     if (this.size && this.isFitted) {
-      const wide = (this.hall.clientWidth - 2 * paddingPixels) / this.size.width;
-      const high = (this.hall.clientHeight - 2 * paddingPixels) / this.size.height;
+      const width = this.hall.clientWidth - 2 * paddingPixels;
+      // If a picture is too wide to fit, the part with the seats may still do.
+      const part = width / this.size.width < smallest ? this.size.seats ?? this.size : this.size;
+      const wide = width / part.width;
+      const high = (this.hall.clientHeight - 2 * paddingPixels) / part.height;
       this.apply(wide < smallest ? comfortable : Math.min(wide, high >= smallest ? high : step, largest));
+      centreSeats(this.hall, this.size, this.zoom);
     } else if (!this.size) {
       this.floor.removeAttribute('style');
       this.seats.style.transform = '';

@@ -178,7 +178,7 @@ function seatsPage(wish, seats, isOld) {
   return html`
     <main class=${isOld ? 'find old' : 'find'}>
       ${isList ? listed()?.list(seats, group, wish) : html`
-        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, planOf())}</div></div>`}
+        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, shownArea())}</div></div>`}
       <div class="under">
         ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, allFree.length, isList ? [] : seats)}
         <div class="zoom">
@@ -190,7 +190,7 @@ function seatsPage(wish, seats, isOld) {
     </main>`;
 }
 
-const planOf = () => page.areas.find((each) => each.id === page.area)?.plan;
+const shownArea = () => page.areas.find((each) => each.id === page.area);
 
 /** The free-seat count for screen readers. It is announced when the user changes a filter, not on every live update. */
 const announced = { choice: '', text: '' };
@@ -246,8 +246,8 @@ export function settle() {
  * @param {HTMLElement} hall
  */
 function layOutIfChanged(hall) {
-  const plan = planOf();
-  const place = [page.branch, page.area, page.live?.layout, plan?.shapes?.length].join();
+  const area = shownArea();
+  const place = [page.branch, page.area, page.live?.layout, area?.plan?.shapes?.length, area?.picture?.hash].join();
   if (moves?.hall === hall && arranged === place) {
     return false;
   }
@@ -255,7 +255,7 @@ function layOutIfChanged(hall) {
   arranged = place;
   const floor = /** @type {HTMLElement} */ (hall.querySelector('.floor'));
   const seats = areaSeats(wanted()).map((each) => each.seat);
-  const size = arrange(floor, seats, plan);
+  const size = arrange(floor, seats, area);
   hall.classList.toggle('short-names', seats.every((seat) => /^[ -~]{1,3}$/.test(nameOf(seat))));
   hall.parentElement?.classList.toggle('is-plan', size !== undefined);
   moves.show(size);

@@ -1,0 +1,62 @@
+/**
+ * The picture behind a plan. The API counts in ten-thousandths of the picture's width and of its height. Plans are
+ * drawn in square units instead, of which the picture's longer side has 10,000.
+ */
+
+import { svg } from './lib/lit-html.js';
+
+/** @typedef {import('dlsms/api').components['schemas']['Picture']} Picture */
+/** @typedef {{width: number, height: number}} Size */
+
+/** A plan's width and height in the API. */
+export const whole = 10_000;
+
+/** A hall screen runs for weeks, so a picture that failed to load is requested again after this time. */
+const retryMillis = 30_000;
+
+/** @param {Picture} picture */
+export const addressOf = ({ hash }) => `/v1/pictures/${hash}`;
+
+/**
+ * Returns the size of a plan in square units.
+ * @param {Picture} [picture]
+ * @returns {Size}
+ */
+export function extentOf(picture) {
+  const { width = 1, height = 1 } = picture?.hash ? picture : {};
+  const longer = Math.max(width, height);
+  return { width: whole * width / longer, height: whole * height / longer };
+}
+
+/**
+ * Converts a point or a box from a plan of one size to a plan of another. By default it comes from the API.
+ * @template {{x?: number, y?: number, width?: number, height?: number}} Box
+ * @param {Box} box
+ * @param {Size} to
+ */
+export function stretched(box, to, from = extentOf()) {
+  const { x = 0, y = 0, width = 0, height = 0 } = box;
+  const [across, down] = [to.width / from.width, to.height / from.height];
+  return { ...box, x: x * across, y: y * down, width: width * across, height: height * down };
+}
+
+/**
+ * Renders the picture inside an SVG element. It lies on white, because drawings are often black on transparent, and
+ * under a veil, which makes the seats stand out.
+ * @param {Picture} picture
+ * @param {Size} size
+ */
+export const backdrop = (picture, { width, height } = extentOf(picture)) => svg`<g class="backdrop">
+  <rect fill="#fff" width=${width} height=${height}></rect>
+  <image href=${addressOf(picture)} width=${width} height=${height} preserveAspectRatio="none"
+    @load=${hideIfFailed} @error=${hideIfFailed}></image>
+  <rect class="veil" width=${width} height=${height}></rect></g>`;
+
+/** @param {Event} event */
+function hideIfFailed({ type, target }) {
+  const image = /** @type {SVGImageElement} */ (target);
+  image.classList.toggle('failed', type === 'error');
+  if (type === 'error') {
+    setTimeout(() => image.isConnected && image.setAttribute('href', image.getAttribute('href') ?? ''), retryMillis);
+  }
+}

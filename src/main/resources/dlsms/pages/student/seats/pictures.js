@@ -1,0 +1,58 @@
+/** The photos and descriptions of rooms, and the description of an area. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { addressOf } from '../../plan-picture.js';
+import { widthOf } from '../../room.js';
+import { nameOf } from '../../standing.js';
+import { localName, say } from '../../words.js';
+import { page, show } from '../page.js';
+
+/** @typedef {import('../page.js').Seat} Seat */
+
+/** A longer description of an area is folded, so that it leaves room for the plan. */
+const unfoldedCharsMax = 110;
+
+/**
+ * The hashes of the photos that failed to load.
+ * @type {Set<string | undefined>}
+ */
+const failed = new Set();
+
+addEventListener('online', () => failed.clear());
+
+/** @param {Seat} seat */
+export function photo(seat) {
+  const { picture } = seat;
+  // `loading` comes first, because some browsers start to load as soon as they see `src`.
+  return !picture?.hash || failed.has(picture.hash) ? nothing : html`
+    <img class="photo" loading="lazy" src=${addressOf(picture)} width=${picture.width} height=${picture.height}
+      alt=${say('room.photo', { seat: nameOf(seat) })} @error=${() => { failed.add(picture.hash); show(); }}>`;
+}
+
+/**
+ * Renders a description in the page's language, else in its base language, else in any.
+ * @param {Seat['picture']} picture
+ */
+export function description(picture) {
+  const [tag, text] = chosenDescription(picture);
+  return text ? html`<small class="description" lang=${tag} dir="auto">${text}</small>` : nothing;
+}
+
+/** @param {Seat['picture']} picture @returns {string[]} the language and the text */
+function chosenDescription(picture) {
+  const all = Object.entries(picture?.descriptions ?? {});
+  const local = localName(picture?.descriptions);
+  return all.find(([, text]) => text === local) ?? all[0] ?? ['', ''];
+}
+
+/** Renders the photo beside the description, so that the sheet's button stays in sight. @param {Seat} seat */
+export const aboutRoom = (seat) => (seat.picture
+  ? html`<div class="row about-room">${photo(seat)}${description(seat.picture)}</div>` : nothing);
+
+export function areaDescription() {
+  const picture = page.areas.find((each) => each.id === page.area)?.picture;
+  const [, text] = chosenDescription(picture);
+  return !text ? nothing : widthOf(text) > unfoldedCharsMax
+    ? html`<details class="about-area"><summary>${description(picture)}</summary></details>`
+    : html`<p class="about-area">${description(picture)}</p>`;
+}
