@@ -14,6 +14,7 @@ const optional = [
   'BarcodeDetector', // the student types the number of the seat
   'HTMLDialogElement.showModal', 'HTMLDialogElement.close', // staff/dialog.js
   'supportedValuesOf', // staff type the time zone
+  'CanvasImageSmoothing.imageSmoothingQuality', // a picture is scaled down less smoothly
   'TouchEvent.touches', 'TouchList.length', // only used on touch devices
   // student/messages/phone.js checks for PushManager first, and no other script creates notifications.
   'Notification', 'Notification.permission', 'Notification.requestPermission', 'Notification.data',

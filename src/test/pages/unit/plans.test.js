@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as hall from '/hall/layout.js';
-import { arrange, separate, shortNames } from '/room.js';
+import { arrange, onPicture, separate, shortNames } from '/room.js';
 import { Draft } from '/staff/seats/draft.js';
 import { labelAfter } from '/staff/seats/labels.js';
 
@@ -119,4 +119,33 @@ test('edits during a save stay unsaved, and new seats get their ids', () => {
   assert.deepEqual([draft.isChanged, draft.items[2].id], [true, 7]);
   draft.isSaved(draft.items, new Map());
   assert.equal(draft.isChanged, false);
+});
+
+const picture = { hash: 'a', width: 2000, height: 1000 };
+
+test('seats on a picture become smaller instead of moving', () => {
+  const seats = row(400, 650, 1200, 1600, 2000, 2400, 2800, 3200);
+  assert.deepEqual(onPicture(seats, { picture }).seats.map(({ x, y }) => [x, y]),
+    seats.map(({ position }) => [position.x, 200]));
+});
+
+test('a new picture and another seat size keep unsaved moves and their undo steps', () => {
+  const draft = new Draft(row(400, 800), []);
+  const centre = () => [draft.items[0].x + draft.cell / 2, draft.items[0].y + draft.cell / 2];
+  draft.choose([draft.items[0]]);
+  draft.move(1000, 1000);
+  draft.usePicture(picture);
+  draft.scaleSeats(0.5);
+  assert.deepEqual(centre(), [1400, 700]);
+  draft.undo();
+  assert.deepEqual(centre(), [400, 200]);
+  assert.equal(draft.isChanged, false);
+});
+
+test('unplaced seats fit on a picture of any shape', () => {
+  for (const [width, height] of [[4000, 500], [500, 4000], [3000, 2000]]) {
+    const draft = new Draft(Array.from({ length: 200 }, (_, id) => ({ id: id + 1 })), [], { hash: 'a', width, height });
+    assert.equal(draft.overlaps().size, 0);
+    assert.ok(draft.items.every((each) => each.x + each.width <= draft.extent.width));
+  }
 });

@@ -1,6 +1,7 @@
-/** A plan that is being edited, with its selection and undo history. Positions are in API units. */
+/** A plan that is being edited, with its selection and undo history. Positions are in square units. */
 
-import { cellMax, place, separate, typicalDistance } from '../../room.js';
+import { extentOf, stretched, whole } from '../../plan-picture.js';
+import { cellMax, cellMin, cellOnPictureMax, onPicture, place, separate, typicalDistance } from '../../room.js';
 import { labelAfter } from './labels.js';
 
 /**
@@ -18,27 +19,32 @@ import { labelAfter } from './labels.js';
  * @property {number} [people]
  */
 
-/** The plan's width and height. */
-export const whole = 10_000;
+/** @typedef {import('../../plan-picture.js').Picture} Picture */
 
 const undoMax = 200;
 
 const byNumber = new Intl.Collator(undefined, { numeric: true });
 
 export class Draft {
-  /** @param {import('../desk.js').Seat[]} seats @param {import('../desk.js').Schemas['PlanShape'][]} shapes */
-  constructor(seats, shapes) {
+  /**
+   * @param {import('../desk.js').Seat[]} seats
+   * @param {import('../desk.js').Schemas['PlanShape'][]} shapes
+   * @param {Picture} [picture]
+   */
+  constructor(seats, shapes, picture) {
     const placed = seats.filter((seat) => seat.position);
-    this.cell = cellOf(placed, seats.length);
+    this.picture = picture?.hash ? picture : undefined;
+    this.extent = extentOf(picture);
+    this.cell = this.picture ? cellOn(this.picture, placed, seats.length) : cellOf(placed, seats.length);
     this.count = 0;
     /** @type {Item[]} */
     this.items = [
-      ...shapes.map((each) => ({
-        key: this.key(), kind: kindOf(each.kind), x: each.x ?? 0, y: each.y ?? 0,
-        width: each.width ?? 0, height: each.height ?? 0,
-        text: each.text ?? '' })),
-      ...placed.map((seat) => this.seat(seat, (seat.position?.x ?? 0) - this.cell / 2,
-        (seat.position?.y ?? 0) - this.cell / 2)),
+      ...shapes.map((each) => (
+        { ...stretched(each, this.extent), key: this.key(), kind: kindOf(each.kind), text: each.text ?? '' })),
+      ...placed.map((seat) => {
+        const { x, y } = stretched(place(seat), this.extent);
+        return this.seat(seat, x - this.cell / 2, y - this.cell / 2);
+      }),
     ];
     this.saved = this.items;
     /** @type {Item[][]} */
@@ -52,10 +58,47 @@ export class Draft {
     this.chosen = new Set();
     const others = seats.filter((seat) => !seat.position);
     this.addedCount = others.length;
-    const columns = Math.max(10, Math.min(Math.ceil(Math.sqrt(others.length)), Math.floor(whole / this.cell) - 1));
+    const { width, height } = this.extent;
+    const columns = Math.max(1,
+      Math.min(Math.max(10, Math.ceil(Math.sqrt(others.length * width / height))), Math.floor(width / this.cell) - 1));
     if (others.length) {
       this.items = [...this.items, ...this.inRows(others.map((seat) => this.seat(seat, 0, 0)), columns)];
     }
+  }
+
+  /**
+   * Changes the picture. All items keep their relative positions.
+   * @param {Picture} [picture]
+   */
+  usePicture(picture) {
+    const from = this.extent;
+    this.picture = picture?.hash ? picture : undefined;
+    this.extent = extentOf(picture);
+    this.convert((each) => stretched(each, this.extent, from));
+  }
+
+  /**
+   * Changes the size at which seats are drawn, so that they fit the picture's desks. It isn't saved: the other pages
+   * derive it from the distances between the seats.
+   * @param {number} factor
+   */
+  scaleSeats(factor) {
+    this.cell = Math.min(Math.max(Math.round(this.cell * factor), cellMin), cellOnPictureMax);
+    this.convert((each) => each);
+  }
+
+  /**
+   * Converts every version of the items, which is not an undo step. Seats get the current size around their centres.
+   * @param {(item: Item) => Item} how
+   */
+  convert(how) {
+    const { cell } = this;
+    const versions = new Map([this.items, this.saved, ...this.before, ...this.after].map((items) => [items,
+      items.map(how).map((each) => (each.kind !== 'SEAT' ? each : { ...each, width: cell, height: cell,
+        x: each.x + (each.width - cell) / 2, y: each.y + (each.height - cell) / 2 }))]));
+    const converted = (/** @type {Item[]} */ items) => versions.get(items) ?? items;
+    Object.assign(this, { items: converted(this.items), saved: converted(this.saved),
+      before: this.before.map(converted), after: this.after.map(converted) });
   }
 
   key() {
@@ -79,7 +122,7 @@ export class Draft {
     return items.map((each, at) => ({
       ...each,
       x: this.cell * (1 + (at % columns)),
-      y: Math.min(whole - this.cell, top + this.cell * Math.floor(at / columns)),
+      y: Math.min(this.extent.height - this.cell, top + this.cell * Math.floor(at / columns)),
     }));
   }
 
@@ -104,7 +147,8 @@ export class Draft {
   overlaps() {
     const seats = this.items.filter((each) => each.kind === 'SEAT')
       .sort((one, other) => Number(this.chosen.has(one.key)) - Number(this.chosen.has(other.key)));
-    return new Map(separate(seats, this.cell, whole - this.cell)
+    const limit = { x: this.extent.width - this.cell, y: this.extent.height - this.cell };
+    return new Map(separate(seats, this.cell, limit)
       .flatMap((spot, at) => (spot === seats[at] ? [] : [/** @type {const} */ ([seats[at], spot])])));
   }
 
@@ -178,19 +222,24 @@ export class Draft {
   /** @param {Item} item @returns {Item} */
   inside(item) {
     const least = item.kind === 'SEAT' ? this.cell : this.cell / 2;
-    const width = Math.min(Math.max(Math.round(item.width), least), whole);
-    const height = Math.min(Math.max(Math.round(item.height), least), whole);
+    const width = Math.min(Math.max(Math.round(item.width), least), this.extent.width);
+    const height = Math.min(Math.max(Math.round(item.height), least), this.extent.height);
     return { ...item, width, height,
-      x: Math.min(Math.max(Math.round(item.x), 0), whole - width),
-      y: Math.min(Math.max(Math.round(item.y), 0), whole - height) };
+      x: Math.min(Math.max(Math.round(item.x), 0), this.extent.width - width),
+      y: Math.min(Math.max(Math.round(item.y), 0), this.extent.height - height) };
+  }
+
+  /** The distance by which items move. It is finer on a picture, whose desks follow no grid. */
+  get step() {
+    return this.cell / (this.picture ? 8 : 2);
   }
 
   /**
-   * Snaps a length to the half-seat grid.
+   * Rounds a length to whole steps.
    * @param {number} length
    */
   snapped(length) {
-    return Math.round(length / (this.cell / 2)) * (this.cell / 2);
+    return Math.round(length / this.step) * this.step;
   }
 
   /** @param {number} x @param {number} y */
@@ -231,7 +280,7 @@ export class Draft {
     const right = Math.max(...this.those.map((each) => each.x + each.width))
       - Math.min(...this.those.map((each) => each.x));
     const bottom = Math.max(...this.those.map((each) => each.y + each.height));
-    const isRoomBelow = bottom + this.cell + right < whole;
+    const isRoomBelow = bottom + this.cell + right < this.extent.height;
     const height = bottom - Math.min(...this.those.map((each) => each.y)) + this.cell;
     const copies = this.those.map((each) => {
       last = each.kind === 'SEAT' ? labelAfter(last, 1) : last;
@@ -306,5 +355,17 @@ const kindOf = (kind) => (kind === 'TABLE' || kind === 'LABEL' ? kind : 'WALL');
  */
 function cellOf(placed, /** @type {number} */ count) {
   const room = Math.floor(whole / Math.ceil(Math.sqrt(count * 2) + 2) / 20) * 20;
-  return Math.max(40, Math.min(cellMax, typicalDistance(placed.map(place)) ?? room));
+  return Math.max(cellMin, Math.min(cellMax, typicalDistance(placed.map(place)) ?? room));
+}
+
+/**
+ * Returns the seat size on a picture: the one that students see, but small enough for unplaced seats to fit.
+ * @param {Picture} picture
+ * @param {import('../desk.js').Seat[]} placed
+ * @param {number} count
+ */
+function cellOn(picture, placed, count) {
+  const { width, height } = extentOf(picture);
+  const room = placed.length < count ? Math.min(cellMax, Math.sqrt(width * height / (3 * count))) : Infinity;
+  return Math.max(cellMin, Math.floor(Math.min(room, onPicture(placed, { picture }).cell)));
 }

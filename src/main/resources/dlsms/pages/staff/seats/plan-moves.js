@@ -85,7 +85,7 @@ export function key(event, draft) {
     if (!draft.chosen.has(focused)) {
       draft.chosen = new Set([focused]);
     }
-    draft[event.shiftKey ? 'resize' : 'move'](arrow[0] * draft.cell / 2, arrow[1] * draft.cell / 2);
+    draft[event.shiftKey ? 'resize' : 'move'](arrow[0] * draft.step, arrow[1] * draft.step);
   } else if (event.key === ' ' || event.key === 'Enter') {
     toggle(focused, draft);
   } else if (event.key === 'Delete' || event.key === 'Backspace') {

@@ -2,12 +2,14 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
+import { backdrop, extentOf, stretched, whole } from '../../plan-picture.js';
 import { shortNames } from '../../room.js';
 import { contextOf, labelCharsMax } from '../../standing.js';
 import { count, say } from '../../words.js';
 import { areaName, attempt, close, desk, open, path, refreshAreas, seats, show } from '../desk.js';
-import { Draft, whole } from './draft.js';
+import { Draft } from './draft.js';
 import { createSeats } from './new-seats.js';
+import { editAreaPicture } from './picture-form.js';
 import { grab, key } from './plan-moves.js';
 import { field, form } from '../parts.js';
 import { change, featureBoxes, features } from './seat-forms.js';
@@ -19,6 +21,9 @@ import { change, featureBoxes, features } from './seat-forms.js';
  * @type {Map<string, Draft>}
  */
 const drafts = new Map();
+
+/** The factor by which one press changes the size of the seats. */
+const sizeStep = 1.25;
 
 let area = '';
 
@@ -32,16 +37,18 @@ export function openPlan(id) {
   area = id;
   // An unchanged draft is outdated if seats have been added since it was created.
   const isOld = known && !known.isChanged && seats(id).some((seat) => !known.items.some((each) => each.id === seat.id));
-  if (known && !isOld) {
+  const { plan, picture } = desk.areas.find((each) => each.id === id) ?? {};
+  const hasNewPicture = known && (known.picture?.hash ?? '') !== (picture?.hash ?? '');
+  if (known && !isOld && (!hasNewPicture || known.before.length)) {
     draft = known;
+    if (hasNewPicture) {
+      draft.usePicture(picture);
+    }
     return;
   }
-  draft = new Draft(seats(id), shapesOf(id));
+  draft = new Draft(seats(id), plan?.shapes ?? [], picture);
   drafts.set(place, draft);
 }
-
-/** @param {string} id */
-const shapesOf = (id) => desk.areas.find((each) => each.id === id)?.plan?.shapes ?? [];
 
 addEventListener('beforeunload', (event) => {
   if ([...drafts.values()].some((each) => each.before.length && each.isChanged)) {
@@ -95,9 +102,19 @@ const write = () => open(() => form(say('staff.text'), html`
   },
 }));
 
-/** @param {Item} each */
-const positionOf = (each) => (
-  { x: Math.max(1, Math.round(each.x + each.width / 2)), y: Math.max(1, Math.round(each.y + each.height / 2)) });
+/** Returns a seat's centre in API units. @param {Item} item @param {Draft} plan */
+function positionOf(item, plan) {
+  const { x, y, width, height } = stretched(item, extentOf(), plan.extent);
+  return { x: Math.max(1, Math.round(x + width / 2)), y: Math.max(1, Math.round(y + height / 2)) };
+}
+
+/** Returns a shape in API units. @param {Item} item @param {Draft} plan */
+function shapeOf(item, plan) {
+  const box = stretched(item, extentOf(), plan.extent);
+  const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(Math.round);
+  return { kind: item.kind, x, y, width: Math.min(width, whole - x), height: Math.min(height, whole - y),
+    text: item.text };
+}
 
 /** Saves the plan. Only changes are sent. */
 const save = () => attempt(async () => {
@@ -108,24 +125,24 @@ const save = () => attempt(async () => {
   await Promise.all(seats.map((each) => {
     const old = before.get(each.key);
     const isAsBefore = old?.x === each.x && old.y === each.y && old.text === each.text;
-    return each.id && !isAsBefore ? change(each, { label: each.text, position: positionOf(each) }) : undefined;
+    return each.id && !isAsBefore ? change(each, { label: each.text, position: positionOf(each, plan) }) : undefined;
   }));
   const added = seats.filter((each) => !each.id);
   const labels = added.map((each) => each.text);
   const made = added.length ? await createSeats({ branch: desk.branch, area }, labels, (at) => ({
     ...Object.fromEntries((added[at].features ?? []).map((each) => [each, true])),
-    people: added[at].people, position: positionOf(added[at]),
+    people: added[at].people, position: positionOf(added[at], plan),
   })) : [];
-  await saveShapes(items);
+  await saveShapes(items, plan);
   plan.isSaved(items, new Map(added.map((each, at) => [each.key, made[at].id ?? 0])));
   await refreshAreas();
 }, say('staff.said-plan'));
 
-/** @param {Item[]} items */
-async function saveShapes(items) {
+/** @param {Item[]} items @param {Draft} plan */
+async function saveShapes(items, plan) {
   const shapes = (/** @type {Item[]} */ from) => from.filter((each) => each.kind !== 'SEAT')
-    .map(({ kind, x, y, width, height, text }) => ({ kind, x, y, width, height, text }));
-  if (JSON.stringify(shapes(items)) !== JSON.stringify(shapes(draft.saved))) {
+    .map((each) => shapeOf(each, plan));
+  if (JSON.stringify(shapes(items)) !== JSON.stringify(shapes(plan.saved))) {
     const body = { plan: { shapes: shapes(items) } };
     await ask(`${path(desk.branch)}/areas/${encodeURIComponent(area)}`, { verb: 'PATCH', body });
   }
@@ -145,11 +162,13 @@ export function planEditor() {
   return html`
     <div class="title"><a class="button" href="#seats">${say('staff.back')}</a>
       <h1>${say('staff.plan-of', { area: areaName(area) })}</h1>
+      <button class="edit-picture" @click=${() => editAreaPicture(area)}>${say('picture.title-plan')}</button>
       ${tool('staff.undo', () => draft.undo(), !draft.before.length)}
       ${tool('staff.redo', () => draft.redo(), !draft.after.length)}
       <button class="main" ?disabled=${!draft.isChanged} @click=${save}>${say('staff.save')}</button></div>
     ${draft.addedCount ? html`
-      <p class="lead">${count('staff.unplaced', draft.addedCount)}</p>` : nothing}
+      <p class="lead">${draft.picture ? say('picture.unplaced')
+    : count('staff.unplaced', draft.addedCount)}</p>` : nothing}
     <div class="tools" role="group" aria-label=${say('staff.tools')}>
       <button @click=${addSeats}>${say('staff.add-seats')}</button>
       ${tool('staff.add-room', () => add('WALL'))}${tool('staff.add-table', () => add('TABLE'))}
@@ -159,7 +178,9 @@ export function planEditor() {
       ${tool('staff.spread', () => draft.spread(), those.length < 3)}
       <button @click=${number}>${say('staff.number')}</button>
       <button ?disabled=${!one} @click=${write}>${say('staff.edit-text')}</button>
-      ${tool('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}</div>
+      ${tool('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}
+      ${draft.picture ? html`<i></i>${tool('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep))}
+        ${tool('picture.larger-seats', () => draft.scaleSeats(sizeStep))}` : nothing}</div>
     <div class="canvas">${drawing(new Set(overlapping))}</div>
     <div class="overlaps" role="status">${overlapping.length ? overlapWarning(overlapping) : nothing}</div>
     <p class="small">${say('staff.plan-keys')}</p>`;
@@ -177,7 +198,8 @@ const overlapWarning = (those) => html`
 /** @param {Set<Item>} overlapping */
 function drawing(overlapping) {
   const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
-  const height = Math.min(whole, Math.max(bottom, whole * 0.45));
+  const { width, height } = draft.picture ? draft.extent
+    : { width: whole, height: Math.min(whole, Math.max(bottom, whole * 0.45)) };
   const placed = draft.items.filter((each) => each.kind === 'SEAT');
   const names = shortNames(placed.map((each) => each.text || String(each.id ?? '')));
   const captions = new Map(placed.map((each, at) => [each, names[at]]));
@@ -186,13 +208,14 @@ function drawing(overlapping) {
   const order = { WALL: 0, TABLE: 1, LABEL: 2, SEAT: 3 };
   const items = [...draft.items].sort((one, other) => order[one.kind] - order[other.kind]);
   return html`
-    <svg viewBox="0 0 ${whole} ${height}" role="application"
+    <svg viewBox="0 0 ${width} ${height}" role="application" class=${draft.picture ? 'on-picture' : nothing}
         aria-label=${say('staff.plan-of', { area: areaName(area) })}
         @pointerdown=${(/** @type {PointerEvent} */ event) => grab(event, draft)}
         @keydown=${(/** @type {KeyboardEvent} */ event) => key(event, draft)}>
       <defs><pattern id="dots" width=${draft.cell} height=${draft.cell} patternUnits="userSpaceOnUse">
         <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
-      <rect class="ground" width=${whole} height=${height} fill="url(#dots)"></rect>
+      ${draft.picture ? backdrop(draft.picture)
+    : svg`<rect class="ground" width=${width} height=${height} fill="url(#dots)"></rect>`}
       ${items.map((each) => itemPicture(each, captions.get(each) ?? each.text, labelSize, overlapping.has(each)))}
     </svg>`;
 }

@@ -2,13 +2,14 @@
 
 import { floorName } from '../../library.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isClosed, lentAt } from '../../standing.js';
+import { isClosed, isRoom, lentAt } from '../../standing.js';
 import { fullDate, lastDay, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import {
   addBranch, addSeats, canReopen, closeSeats, editArea, editBranch, editSeats, namesOf, openSeats, retireSeats,
 } from './seat-forms.js';
 import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show, worksEverywhere } from '../desk.js';
+import { editRoomPhoto } from './picture-form.js';
 import { openPlan, planEditor } from './plan.js';
 import { whoSatHere } from '../audit/stays.js';
 import { importTable } from '../imports/tables.js';
@@ -127,6 +128,8 @@ function actions() {
       <b class="grow">${seatCount(those)}: ${namesOf(those)}</b>
       ${those.length === 1 ? html`<button @click=${() => whoSatHere(those[0])}>${say('sat.ask')}</button>` : nothing}
       <button @click=${() => editSeats(those, done)}>${say('staff.edit')}</button>
+      ${those.length === 1 && (isRoom(those[0]) || those[0].picture) ? html`
+        <button @click=${() => editRoomPhoto(those[0])}>${say('picture.title-photo')}</button>` : nothing}
       <button @click=${() => closeSeats(those, done)}>${say('staff.close-seats')}</button>
       ${isAnyShut ? html`<button @click=${() => openSeats(those, done)}>${say('staff.open-seats')}</button>` : nothing}
       <button class="danger" @click=${() => retireSeats(those, done)}>${say('staff.retire')}</button>

@@ -1,0 +1,138 @@
+/** Turns a file that staff have chosen into a picture that is small enough to upload. */
+
+import { inBase64 } from '../parts.js';
+
+/** @typedef {{pixels: number, bytes: number}} Budget */
+
+/** The server's limit. */
+const uploadBytesMax = 700_000;
+
+/** A larger file could exhaust the browser's memory. */
+export const fileMegabytesMax = 60;
+
+/** Some phones can't draw a canvas with a longer side. */
+const sidePixelsMax = 4_096;
+
+/** People zoom into a plan and read its labels, but only glance at a photo. */
+export const budgets = { plan: { pixels: 6_000_000, bytes: 500_000 }, photo: { pixels: 1_000_000, bytes: 120_000 } };
+
+/** The scales and qualities that are tried in turn, until a picture is within its budget. */
+const attempts = [[1, 0.85], [1, 0.65], [0.75, 0.65], [0.55, 0.6], [0.4, 0.5]];
+
+export const svgType = 'image/svg+xml';
+
+/** A file that can't be used. */
+export class Unusable extends Error {
+  /** @param {'unreadable' | 'too-large'} why */
+  constructor(why) {
+    super(why);
+    this.why = why;
+  }
+}
+
+/**
+ * Returns a small SVG file as it is. Everything else is drawn anew, which also drops a photo's location data.
+ * @param {Blob} file
+ * @param {Budget} budget
+ * @returns {Promise<Blob>}
+ * @throws {Unusable}
+ */
+export async function prepared(file, budget) {
+  if (file.size > fileMegabytesMax * 1e6) {
+    throw new Unusable('too-large');
+  }
+  const start = await file.slice(0, 10_000).text().catch(unreadable);
+  const typed = /^\s*</.test(start) ? new Blob([file], { type: svgType }) : file;
+  if (typed.type === svgType && typed.size <= uploadBytesMax) {
+    await decoded(typed).catch(unreadable);
+    return typed;
+  }
+  return rasterised(typed, budget);
+}
+
+/** @returns {never} */
+function unreadable() {
+  throw new Unusable('unreadable');
+}
+
+/**
+ * Returns a picture as a WebP or JPEG file.
+ * @param {Blob} file
+ * @param {Budget} budget
+ * @returns {Promise<Blob>}
+ * @throws {Unusable}
+ */
+export async function rasterised(file, budget) {
+  const image = await decoded(file).catch(unreadable);
+  const { naturalWidth: width, naturalHeight: height } = image;
+  const fitting = Math.min(Math.sqrt(budget.pixels / (width * height)), sidePixelsMax / Math.max(width, height),
+    file.type === svgType ? Infinity : 1);
+  let result = file;
+  for (const [scale, quality] of attempts) {
+    result = await encoded(image, fitting * scale, quality).catch(unreadable);
+    if (result.size <= budget.bytes) {
+      break;
+    }
+  }
+  if (result.size > uploadBytesMax) {
+    throw new Unusable('too-large');
+  }
+  return result;
+}
+
+/**
+ * Returns a `data:` address, because the content security policy forbids `blob:`.
+ * @param {Blob} file
+ */
+export const dataAddress = async (file) => `data:${file.type};base64,${await inBase64(file)}`;
+
+/**
+ * Decodes a file with an image element, which applies the Exif orientation and runs no script of an SVG file.
+ * @param {Blob} file
+ * @returns {Promise<HTMLImageElement>}
+ */
+async function decoded(file) {
+  const src = await dataAddress(file.type === svgType ? await withSize(file) : file);
+  return new Promise((resolve, reject) => {
+    const image = new Image();
+    Object.assign(image, { onload: () => resolve(image), onerror: reject, src });
+  });
+}
+
+/**
+ * Gives an SVG file the size of its view box if it has none, because browsers would guess one.
+ * @param {Blob} file
+ */
+async function withSize(file) {
+  const text = await file.text();
+  const root = text.match(/<(\w+:)?svg\s[^>]*>/)?.[0] ?? '';
+  if (root.match(/\s(width|height)\s*=\s*["'][\d.]+(px|pt|pc|mm|cm|in)?["']/g)?.length === 2) {
+    return file;
+  }
+  const [, , width, height] = root.match(/\sviewBox\s*=\s*["']\s*([^"']+)/)?.[1].split(/[\s,]+/).map(Number) ?? [];
+  if (!(width > 0 && height > 0)) {
+    unreadable();
+  }
+  const scale = sidePixelsMax / Math.max(width, height);
+  const sized = root.replace(/\s(width|height)\s*=\s*["'][^"']*["']/g, '')
+    .replace(/\s/, ` width="${width * scale}" height="${height * scale}" `);
+  return new Blob([text.replace(root, () => sized)], { type: svgType });
+}
+
+/** @param {HTMLImageElement} image @param {number} scale @param {number} quality @returns {Promise<Blob>} */
+async function encoded(image, scale, quality) {
+  const [width, height] = [image.naturalWidth, image.naturalHeight]
+    .map((length) => Math.max(1, Math.round(length * scale)));
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
+  context.fillStyle = '#fff'; // JPEG would turn transparent pixels black
+  context.fillRect(0, 0, width, height);
+  context.imageSmoothingQuality = 'high';
+  context.drawImage(image, 0, 0, width, height);
+  /** @type {(type: string) => Promise<Blob>} */
+  const as = (type) => new Promise((resolve, reject) => {
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('not encoded'))), type, quality);
+  });
+  const webp = await as('image/webp');
+  return webp.type === 'image/webp' ? webp : as('image/jpeg'); // Safari returns a PNG file instead
+}
