@@ -30,11 +30,13 @@ export const kinds = {
 /** The fields omitted from change lists, because they never change or another field covers them. */
 export const unlisted = [
   'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason', 'more_closures',
-  'other_names', 'report', 'reported_until', 'keys',
+  'other_names', 'report', 'reported_until', 'keys', 'descriptions',
 ];
 
 /** The events whose changed fields are listed. */
-const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'OpeningHoursSet', 'TermsSet'];
+const listing = [
+  'UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'PictureSet', 'OpeningHoursSet', 'TermsSet',
+];
 
 /** The fields whose values are not human-readable. The page only says that they changed. */
 const opaque = ['plan', 'plan_x', 'messages'];
@@ -56,6 +58,7 @@ const cases = {
   AllocationChanged: (after) => after.last_change?.startsWith('PUT_BACK') && 'back',
   ApplicationLeft: (after) => !['DECLINED', 'GAVE_BACK', 'GAVE_BACK_AT_DESK'].includes(after.left_because)
     && after.left_because,
+  PictureSet: (after) => 'has_power' in after && 'seat',
   KeyGiven: (after) => after.is_code && 'code',
   KeyReturned: (after) => after.is_code && 'code',
 };
@@ -230,8 +233,13 @@ function fieldsChanged(before, after, said, placeName) {
     .filter((name) => !unlisted.includes(name) && !said.includes(name) && (name !== 'area' || 'has_power' in after))
     .filter((name) => isNew(name) || name === 'plan_x' && isNew('plan_y'))
     .flatMap((name) => {
-      const title = name.startsWith('name_') ? say('field.name-in', { language: languageName(name.split('_')[1]) })
+      const [, translated, tag] = name.match(/^(name|description)_(.+)/) ?? [];
+      const title = tag ? optional(`field.${translated}-in`, { language: languageName(tag) })
         : optional(`field.${name}`);
+      if (name === 'picture') {
+        const value = say(!before.picture ? 'did.added' : after.picture ? 'did.replaced' : 'did.removed');
+        return [say('did.value', { name: title, value })];
+      }
       if (name === 'week' || name === 'special_days') {
         return daysChanged(before[name], after[name]);
       }
@@ -262,14 +270,16 @@ function rulesChanged(before, after) {
 }
 
 /**
- * Parses a record, and gives each translated name of a place a field of its own.
+ * Parses a record, and gives each translated name and description a field of its own.
  * @param {string} [json]
  * @returns {Row}
  */
 function parseRow(json) {
   const row = JSON.parse(json || '{}');
   const names = Object.entries(JSON.parse(row.other_names ?? '{}')).map(([tag, name]) => [`name_${tag}`, name]);
-  return { ...row, ...Object.fromEntries(names) };
+  const descriptions = [...(row.descriptions ?? '').matchAll(/^([\w-]+): (.*)/gm)]
+    .map(([, tag, text]) => [`description_${tag}`, text]);
+  return { ...row, ...Object.fromEntries([...names, ...descriptions]) };
 }
 
 /** @param {Entry} entry @param {PlaceName} placeName @returns {Told} */
