@@ -4,14 +4,24 @@ import { Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { loadLibrary } from './library.js';
 import { comeBack, mayHaveSession } from './session.js';
+import { meTab } from './student/account/me.js';
+import { signIn } from './student/account/sign-in.js';
 import { enter, refreshMine } from './student/data.js';
 import { leaveSheet, recordView, restoreTime } from './student/history.js';
 import { keepPages, showKept } from './student/kept.js';
+import { loanCount } from './student/loans/loan-data.js';
+import { loansPage } from './student/loans/loans.js';
+import { lookAfterPhone } from './student/messages/phone.js';
 import { newsCount } from './student/news.js';
-import { arrive, drawWith, go, lazily, loadParts, page, show } from './student/page.js';
+import { arrive, drawWith, go, page, show } from './student/page.js';
+import { deskPage } from './student/presence/desk.js';
+import { digitsPage, herePage } from './student/presence/here.js';
 import { asksDigits, scanNote, takeScan } from './student/presence/proof.js';
+import { scanTab } from './student/presence/scan.js';
 import { refusalAtTop } from './student/refusal.js';
 import { isDue } from './student/reservations/card.js';
+import { mineTab } from './student/reservations/mine.js';
+import { undoBar } from './student/reservations/undo.js';
 import { isPlanningAhead } from './student/reservations/wish.js';
 import { closeSheet } from './student/seats/dock.js';
 import { seatsTab, settle } from './student/seats/seats.js';
@@ -22,59 +32,22 @@ const minute = 60_000;
 /** After this time without a response, the page shows its saved data or reports that the server is slow. */
 const patienceMillis = 1_500;
 
-/** The delay before the other pages are prepared, so that they don't slow down the seat page. */
+/** The delay before non-essential requests, so that they don't slow down the first view. */
 const workLater = 2_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
-/**
- * The pages loaded so far. The seat page is loaded up front because most users open it first.
- * @type {Record<string, () => unknown>}
- */
-const pages = { seats: seatsTab };
+const pages = { seats: seatsTab, mine: mineTab, scan: scanTab, me: meTab, here: herePage, loans: loansPage };
 
-/**
- * The lazily loaded pages. Each is loaded when it is opened, or once the first page is complete.
- * @type {Record<string, () => Promise<any>>}
- */
-const others = {
-  mine: async () => (await import('./student/reservations/mine.js')).mineTab,
-  scan: async () => (await import('./student/presence/scan.js')).scanTab,
-  me: async () => (await import('./student/account/me.js')).meTab,
-  desk: async () => (await import('./student/presence/desk.js')).deskPage,
-  here: async () => (await import('./student/presence/here.js')).herePage,
-  digits: async () => (await import('./student/presence/here.js')).digitsPage,
-  loans: async () => (await import('./student/loans/loans.js')).loansPage,
-};
-
-/** @param {string} name */
-async function load(name) {
-  pages[name] = () => nothing;
-  try {
-    pages[name] = await others[name]();
-  } catch {
-    setTimeout(() => { delete pages[name]; show(); }, workLater); // the next render retries the import
-  }
-  show();
-}
-
-/** @param {string} name */
-function draw(name) {
-  if (!pages[name]) {
-    load(name);
-  }
-  return pages[name]();
-}
-
-const entrance = lazily(() => import('./student/account/sign-in.js'));
+const currentPage = () => (asksDigits() ? digitsPage() : page.desk ? deskPage() : pages[page.tab]());
 
 drawWith(() => {
   const title = say('seats.title');
   document.title = page.user && page.tab !== 'seats' ? `${say(`nav.${page.tab}`)} · ${title}` : title;
   root.toggleAttribute('aria-busy', page.isBusy);
   const hadFocus = root.contains(document.activeElement);
-  render(page.user ? shell(draw(asksDigits() ? 'digits' : page.desk ? 'desk' : page.tab))
-    : page.isSlow ? waits() : page.isKnown ? entrance()?.signIn([refusalAtTop(), scanNote()]) : nothing, root);
+  render(page.user ? shell(currentPage())
+    : page.isSlow ? waits() : page.isKnown ? signIn([refusalAtTop(), scanNote()]) : nothing, root);
   if (hadFocus && !root.contains(document.activeElement)) {
     next()?.focus({ preventScroll: true });
   }
@@ -110,7 +83,7 @@ const shell = (content) => html`
     <p class="unseen" role="status">${page.said}</p>
     <p class="unseen heard" aria-live="assertive">${page.heard}</p>
     ${content}
-    ${page.undo && !page.isBusy ? undo()?.undoBar() : nothing}
+    ${page.undo && !page.isBusy ? undoBar() : nothing}
   </div>
   <nav aria-label=${say('nav.title')}>
     ${tabs.map((tab) => html`
@@ -121,29 +94,21 @@ const shell = (content) => html`
         <span>${say(`nav.${tab}`)}${tab === 'mine' ? badge() : nothing}</span></a>`)}
   </nav>`;
 
-const loans = lazily(() => import('./student/loans/loan-data.js'));
-
 /** Counts what needs attention under "My seats". While the plan shows a later time, that includes due check-ins. */
 function badge() {
-  const number = newsCount() + ((page.isSettled && loans()?.loanCount()) || 0)
+  const number = newsCount() + (page.isSettled ? loanCount() : 0)
     + Number(page.tab === 'seats' && isPlanningAhead() && page.mine.some(isDue));
   return number ? html`<b class="badge" aria-hidden="true">${number}</b>
     <span class="unseen">${count('nav.news', number)}</span>` : nothing;
 }
 
-const undo = lazily(() => import('./student/reservations/undo.js'));
-
-/** Starts the other pages' modules, and stores this version for offline use. */
+/** Starts the non-essential requests, and stores this version for offline use. */
 async function prepare() {
   page.isSettled = true;
-  const missing = Object.keys(others).filter((name) => !pages[name] && name !== 'loans'); // loans are rarely used
-  await Promise.all([loadParts(), ...missing.map(load)]);
+  show();
   await keepPages().catch(() => {}); // if the browser refuses, the pages only work online
   lookAfterPhone();
 }
-
-/** Updates the push subscription, which may belong to a previous user of this browser. */
-const lookAfterPhone = () => import('./student/messages/phone.js').then((phone) => phone.lookAfterPhone(), () => {});
 
 // Startup ------------------------------------------------------------------------------------------------------------
 

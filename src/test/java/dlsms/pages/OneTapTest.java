@@ -61,12 +61,11 @@ class OneTapTest {
         browser.find(".any .main");
     }
 
-    /** Returns the path or a header of each request, once the lazily loaded modules have run. */
+    /** Returns the path or a header of each request, including those that the page postpones. */
     private List<String> calls(String part) {
         Object all = browser.run("""
-                const { page, loadParts } = await import('/student/page.js');
+                const { page } = await import('/student/page.js');
                 while (!page.isSettled || page.isBusy) await new Promise(requestAnimationFrame);
-                await loadParts();
                 (await import('/student/messages/phone.js')).lookAfterPhone();
                 await new Promise(requestAnimationFrame);
                 return calls.map(each => each[arguments[0]] ?? '');

@@ -192,7 +192,7 @@ public final class StudentAtPage implements AutoCloseable {
 
     /** Takes a screenshot, and checks that the page has no accessibility violations or horizontal overflow. */
     public void check(String picture) {
-        browser.find("main"); // a tab is empty until its script has loaded
+        browser.find("main");
         browser.picture(PICTURES.resolve(picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
         assertThat(browser.ask("return Math.max(0, document.documentElement.scrollWidth - innerWidth)"))

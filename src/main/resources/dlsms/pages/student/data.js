@@ -3,6 +3,7 @@
 import { ask } from '../api.js';
 import { useLibraryExceptLogo } from '../library.js';
 import { LiveSeats } from '../live.js';
+import { sentence } from '../notices.js';
 import { isRoom, nameOf, offersOf, stillWaits } from '../standing.js';
 import { date, dueAt, libraryNow, time, useZone } from '../times.js';
 import { say } from '../words.js';
@@ -188,28 +189,26 @@ async function loadNotices() {
 /** @param {import('./page.js').Notice[]} notices */
 function useNotices(notices) {
   const last = notices[0]?.id ?? '';
+  const added = notices.filter((each) => !page.told.some(({ id }) => id === each.id));
+  page.told = notices;
   if (newest !== undefined && newest !== last) {
-    const added = notices.filter((each) => !page.told.some(({ id }) => id === each.id));
     // Staff may have closed this area. The results of a draw don't suggest that, and reach thousands of pages at once.
     if (added.some((each) => !each.kind.startsWith('DRAW_'))) {
       refreshPlace();
     }
-    announce(added).catch(() => {}); // the badge shows them too
+    announce(added);
   }
   newest = last;
-  page.told = notices;
   show();
 }
 
 /** Reads new notices to users of screen readers. @param {import('./page.js').Notice[]} added */
-async function announce(added) {
-  const { sentence } = await import('../notices.js');
+function announce(added) {
   const current = news().map(({ id }) => id);
   const told = added.filter((each) => each.kind === 'INVITED' || current.includes(each.id));
   if (told.length) {
     page.heard = told.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
     page.said = ''; // the last confirmation may be outdated
-    show();
   }
 }
 

@@ -250,38 +250,6 @@ export function show() {
   }
 }
 
-/**
- * The loaders for deferred modules. Each extra file would delay the initial view on a slow phone.
- * @type {(() => Promise<void>)[]}
- */
-const parts = [];
-
-/**
- * Returns a getter for a lazily loaded module. The getter returns undefined until the module has loaded; the page then
- * renders again.
- * @template T
- * @param {() => Promise<T>} load
- * @param {boolean} isPreloaded false for modules that most libraries never need
- * @returns {() => T | undefined}
- */
-export function lazily(load, isPreloaded = true) {
-  /** @type {T | undefined} */
-  let module;
-  const fetch = () => load().then((loaded) => { module = loaded; show(); }, () => {}); // the page works without it
-  if (isPreloaded) {
-    parts.push(fetch);
-  }
-  return () => {
-    if (!module) {
-      fetch();
-    }
-    return module;
-  };
-}
-
-/** Preloads the lazily loaded modules. */
-export const loadParts = () => Promise.all(parts.map((each) => each()));
-
 /** @type {Element | null} the control that was pressed last */
 let pressed = null;
 document.addEventListener('click', ({ target }) => {

@@ -3,12 +3,14 @@
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { copyable } from '../../copy.js';
+import { addSecondFactor } from '../../credentials.js';
 import { brand, links, loadLibrary } from '../../library.js';
 import { isFromUniversity, leaveUniversity, newPassword, signInWays, staysSignedIn } from '../../session.js';
 import { count, language, languages, say, speak } from '../../words.js';
 import { messages, writeIn } from '../messages/messages.js';
-import { attempt, page, show, showProblem, signedOut } from '../page.js';
+import { attempt, page, show, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
+import { look, myData } from '../privacy/my-data.js';
 import { suspensions } from './barred.js';
 import { currentRules, laterRules } from './later-rules.js';
 import { termsCard } from './terms-card.js';
@@ -53,9 +55,8 @@ function setPassword(event) {
   });
 }
 
-const addSecondFactor = () => attempt(async () => {
-  const dialogs = await import('../../credentials.js').catch(() => { throw new Problem(0, {}); });
-  if (await dialogs.addSecondFactor(page.user?.student_id ?? '')) {
+const setUpSecondFactor = () => attempt(async () => {
+  if (await addSecondFactor(page.user?.student_id ?? '')) {
     page.user = (await ask('/v1/sessions/current')).user;
     page.said = say('me.factor-on');
   }
@@ -98,19 +99,10 @@ function showAddress({ path }) {
   show();
 }
 
-/** @type {typeof import('../privacy/my-data.js') | undefined} */
-let stored;
-
 /** @param {Event} event */
-async function showData(event) {
+function showData(event) {
   if (/** @type {HTMLDetailsElement} */ (event.target).open) {
-    stored = await import('../privacy/my-data.js').catch(() => undefined);
-    page.notice = '';
-    if (!stored) {
-      showProblem(new Problem(0, {}));
-    }
-    stored?.look();
-    show();
+    look();
   }
 }
 
@@ -173,7 +165,7 @@ export function meTab() {
         <details class="card second-factor">
           <summary>${say('me.factor')}</summary>
           <p>${say(user.second_factor ? 'me.factor-on' : 'me.factor-off')} ${say('me.signs-out')}</p>
-          <p><button @click=${user.second_factor ? removeSecondFactor : addSecondFactor}>
+          <p><button @click=${user.second_factor ? removeSecondFactor : setUpSecondFactor}>
             ${say(user.second_factor ? 'me.factor-remove' : 'me.factor-add')}</button></p>
         </details>`}
       <details class="card subscription" @toggle=${showCalendar}>
@@ -185,7 +177,7 @@ export function meTab() {
       ${termsCard()}
       <details class="card my-data" @toggle=${showData}>
         <summary>${say('me.data')}</summary>
-        ${stored?.myData()}
+        ${myData()}
       </details>
       ${page.said ? html`<p class="done">${page.said}</p>` : nothing}
       <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>

@@ -3,16 +3,16 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../api.js';
 import { brand, languageButtons, links } from '../../library.js';
+import { passwordReset } from '../../password-reset.js';
 import {
   comeBackTo, linkForm, needsLink, newPassword, sessionBegins, signInWays, signInWith, universityLinks,
 } from '../../session.js';
 import { say } from '../../words.js';
 import { enter } from '../data.js';
-import { attempt, lazily, page, show } from '../page.js';
+import { attempt, page, show } from '../page.js';
+import { freeByArea, freeInAll, title } from './welcome.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
-
-const welcome = lazily(() => import('./welcome.js'));
 
 /** @type {Way} */
 let way = 'password';
@@ -73,7 +73,6 @@ const change = (other, text) => html`
 
 /** @param {import('../../session.js').SignInWays} here */
 const forgot = (here) => attempt(async () => {
-  const { passwordReset } = await import('../../password-reset.js').catch(() => { throw new Problem(0, {}); });
   reset = await passwordReset({
     ways: here, idLabel: say('me.student-id'), attempt, enter: enterPatiently, leave: () => { reset = undefined; },
   });
@@ -96,8 +95,8 @@ export function signIn(notice) {
   return html`
   <main class="sign-in">
     ${brand()}
-    <h1>${welcome()?.title() ?? say('seats.title')}</h1>
-    <p class="free-now">${welcome()?.freeInAll()}</p>
+    <h1>${title()}</h1>
+    <p class="free-now">${freeInAll()}</p>
     ${notice}
     ${needsLink() ? linkForm(submit) : nothing}
     ${here?.university ? html`
@@ -108,7 +107,7 @@ export function signIn(notice) {
         <button class="quiet" @click=${() => { isOther = true; show(); }}>${say('enter.back')}</button>` : nothing}`
       : nothing}
     ${here?.passwords && (isOther || !here.university) ? reset?.() ?? withPassword(here) : nothing}
-    ${welcome()?.freeByArea()}
+    ${freeByArea()}
     ${here?.needs_first_account ? html`<a href="/staff">${say('enter.set-up')}</a>` : nothing}
     ${languageButtons()}
     ${links()}

@@ -2,6 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { termsText, title } from '../../terms.js';
 import { page, show } from '../page.js';
 
 /** @type {unknown} */
@@ -10,9 +11,7 @@ let visit = -1;
 
 async function load() {
   const terms = await ask('/v1/terms');
-  const view = terms.version ? await import('../../terms.js') : undefined;
-  card = view
-    ? html`<details class="card"><summary>${view.title}</summary>${view.termsText(terms)}</details>` : nothing;
+  card = terms.version ? html`<details class="card"><summary>${title}</summary>${termsText(terms)}</details>` : nothing;
   show();
 }
 

@@ -65,7 +65,7 @@ const card = (entry) => html`
     <button class="withdraw" ?disabled=${!!page.asOf} @click=${() => withdraw(entry)}>${say('daily.withdraw')}</button>
   </section>`;
 
-export const cards = () => all().map(card);
+export const entryCards = () => all().map(card);
 
 /** @param {Date} start */
 export function cardFor(start) {

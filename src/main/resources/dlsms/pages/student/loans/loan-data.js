@@ -1,10 +1,8 @@
-/**
- * Loads the allocations and the user's applications and loans. The rendering code and UI strings are loaded only if
- * there is something to show.
- */
+/** Loads the allocations and the user's applications and loans. */
 
 import { ask, Problem } from '../../api.js';
 import { page, show } from '../page.js';
+import { attentionCount, entry } from './loan-hints.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
@@ -68,23 +66,13 @@ export function overview() {
   return page.loans;
 }
 
-/** @type {typeof import('./loan-hints.js') | undefined} */
-let hints;
-
-/** Returns the module for hints, if there is anything to show. */
-function loadedHints() {
+function hasHints() {
   const all = overview();
-  if (!all || page.asOf || !(all.allocations.length || all.loans.length)) {
-    return undefined;
-  }
-  if (!hints) {
-    import('./loan-hints.js').then((loaded) => { hints = loaded; show(); }, () => {}); // the page works without it
-  }
-  return hints;
+  return Boolean(all && !page.asOf && (all.allocations.length || all.loans.length));
 }
 
 /** Counts the offers and overdue keys. */
-export const loanCount = () => (page.overview?.loans_need_attention && loadedHints()?.attentionCount()) || 0;
+export const loanCount = () => (page.overview?.loans_need_attention && hasHints() ? attentionCount() : 0);
 
 /** Renders the card under "My seats" that links to the loans page. */
-export const loanEntry = () => loadedHints()?.entry();
+export const loanEntry = () => (hasHints() ? entry() : undefined);

@@ -1,4 +1,4 @@
-/** Shows users the data that the library stores about them. This module and its UI strings are loaded on demand. */
+/** Shows users the data that the library stores about them. */
 
 import { Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';

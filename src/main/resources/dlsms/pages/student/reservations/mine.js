@@ -5,12 +5,12 @@ import { sentence } from '../../notices.js';
 import { clock, datedPeriod, daysUntil, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { asOf, card, cardsOf } from './card.js';
+import { awaitResults, entryCards } from '../daily-draw/entries.js';
 import { noticesMax, refreshPast } from '../data.js';
 import { invitations } from './invitations.js';
 import { loanEntry } from '../loans/loan-data.js';
 import { markRead, news, readUntil, unread } from '../news.js';
 import { called, go, linkedStay, page, seatAndArea, whereIs } from '../page.js';
-import { drawEntries } from '../seats/dock.js';
 import { waits } from './waits.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -63,7 +63,8 @@ export function mineTab() {
 }
 
 function everything() {
-  drawEntries()?.awaitResults();
+  awaitResults();
+  const entered = entryCards();
   const invited = invitations();
   const visit = [page.user?.id, page.visit].join();
   read = read.visit === visit ? read : { visit, until: readUntil() };
@@ -82,8 +83,8 @@ function everything() {
       ${invited}
       ${stays(page.mine.filter((each) => !isToday(each)))}
       ${waits(page.waiting.filter((each) => !each.held))}
-      ${drawEntries()?.cards()}
-      ${page.mine.length || page.waiting.length || invited.length || drawEntries() ? nothing : html`
+      ${entered}
+      ${page.mine.length || page.waiting.length || invited.length || entered.length ? nothing : html`
         <p>${say('mine.none')}</p>
         <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`}
       ${loanEntry()}

@@ -9,12 +9,15 @@ import { moveTo, reserveAll, reserveAny, sitDown, wait } from '../act.js';
 import { whyBarred } from '../account/barred.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
 import { featureName, toggleTimePicker } from '../seats/header.js';
-import { called, lazily, page, show } from '../page.js';
+import { called, page, show } from '../page.js';
+import { dayAxis, dayBar } from './day.js';
 import { besideOwn, moveOffer } from './own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
 import { weekly, weeksWanted } from './several.js';
 import { isSittingOnly } from './slots.js';
+import { waits } from './waits.js';
+import { neighbour } from './ways-out.js';
 import { canHave, endAt, rulesThen } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
@@ -23,12 +26,6 @@ import { canHave, endAt, rulesThen } from './wish.js';
 
 /** The default check-in deadline in minutes after the start, used if no rule sets one. */
 const graceMinutes = 15;
-
-const bar = lazily(() => import('./day.js'));
-
-export const waiting = lazily(() => import('./waits.js'));
-
-export const waysOut = lazily(() => import('./ways-out.js'));
 
 /** @param {Shown} shown */
 const freeUntil = ({ now }) => now.until?.getTime() ?? Infinity;
@@ -65,9 +62,9 @@ export function sheet(group, wish, area) {
     : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`}
       </div>
       ${isOpen ? html`<div class="row bar"><div class="grow">
-        ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.from)}${bar()?.dayAxis(wish.from)}</div>
+        ${dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.from)}${dayAxis(wish.from)}</div>
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}
-      ${isLost && !isBarred ? waysOut()?.neighbour(shown, wish, area) : nothing}
+      ${isLost && !isBarred ? neighbour(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
       ${isFree || isBarred ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
     : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? waitFor(seat, wish) : nothing}
@@ -81,7 +78,7 @@ export function sheet(group, wish, area) {
 export function waitFor({ id }, { from, until }) {
   const entry = page.waiting.find((each) => each.seat_id === id
     && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, from, until));
-  return entry ? waiting()?.waits([entry]) : html`
+  return entry ? waits([entry]) : html`
     <button class="wide wait" @click=${() => wait(from, until, id)}>${say('seats.wait-this', called(id))}</button>`;
 }
 

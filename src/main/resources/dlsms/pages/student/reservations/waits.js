@@ -1,12 +1,13 @@
 /** Cards for the user's waitlist entries. */
 
-import { html, nothing } from '../../lib/lit-html.js';
+import { html } from '../../lib/lit-html.js';
 import { dueAt, ending, left, libraryNow, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { reserve, waitNoLonger } from '../act.js';
 import { waitsNote } from './card.js';
 import { rulesAt } from '../data.js';
-import { called, lazily, page, whereIs } from '../page.js';
+import { tellMe } from '../messages/phone.js';
+import { called, page, whereIs } from '../page.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { fromNow, wanted } from './wish.js';
 
@@ -26,13 +27,11 @@ function inLine(entry) {
         <small>${times}</small>
         <small>${say('waiting.place', { place: entry.place ?? 0 })}</small>
         <small class="detail">${say('waiting.then', called(id))}</small></div>
-      ${phone()?.tellMe() ?? nothing}
+      ${tellMe()}
       <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.stop')}</button>
       ${waitsNote()}
     </section>`;
 }
-
-const phone = lazily(() => import('../messages/phone.js'));
 
 /**
  * Renders a waitlist offer, with buttons to accept or decline the held seat.

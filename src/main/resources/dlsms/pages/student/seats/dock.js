@@ -4,24 +4,20 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../standing.js';
 import { period, time } from '../../times.js';
 import { say } from '../../words.js';
-import { called, drawEntryOn, go, lazily, openingDay, page, show } from '../page.js';
+import { cardFor } from '../daily-draw/entries.js';
+import { called, drawEntryOn, go, openingDay, page, show } from '../page.js';
 import { refusalBesideButton } from '../refusal.js';
 import { card, closeOptions, isDue } from '../reservations/card.js';
 import { seatsWanted } from '../reservations/several.js';
-import { waiting } from '../reservations/sheet.js';
+import { waits } from '../reservations/waits.js';
+import { timeChoice } from '../reservations/when.js';
 import { isPlanningAhead } from '../reservations/wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
 
-const picker = lazily(() => import('../reservations/when.js'));
-const entries = lazily(() => import('../daily-draw/entries.js'), false);
-
-/** Returns the module for the user's entries in the daily draw, if they have any. */
-export const drawEntries = () => (page.overview?.draw_entries?.length ? entries() : undefined);
-
 /** @param {Wish} wish @param {Shown} [chosen] */
-export const timePicker = (wish, chosen) => (page.isAsking ? picker()?.timeChoice(wish, chosen) : nothing);
+export const timePicker = (wish, chosen) => (page.isAsking ? timeChoice(wish, chosen) : nothing);
 
 /** Closes the topmost sheet, and returns the focus to the control that opens it. */
 export function closeSheet() {
@@ -68,7 +64,7 @@ function ownCard(wish, area) {
     return card(reported);
   }
   if (offer) {
-    return waiting()?.waits([offer]) ?? nothing;
+    return waits([offer]);
   }
   if (seatsWanted(area.map(({ seat }) => seat)) > 1) { // the user is looking for further seats
     return undefined;
@@ -77,9 +73,9 @@ function ownCard(wish, area) {
     return card(stay);
   }
   if (page.start && drawEntryOn(openingDay(wish.from))) {
-    return drawEntries()?.cardFor(wish.from);
+    return cardFor(wish.from);
   }
-  return entry && (waiting()?.waits([entry]) ?? nothing);
+  return entry && waits([entry]);
 }
 
 /**

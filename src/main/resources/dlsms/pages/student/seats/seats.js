@@ -6,24 +6,25 @@ import { isReported, isRoom, nameOf, opensNext, overlaps, standing } from '../..
 import { clock, day } from '../../times.js';
 import { count, say } from '../../words.js';
 import { whyBarred } from '../account/barred.js';
+import { drawPage, isOver } from '../daily-draw/enter.js';
+import { awaitResults } from '../daily-draw/entries.js';
 import { asOf } from '../reservations/card.js';
 import { best, favourites, nearestTo, together } from './choice.js';
-import { dock, drawEntries } from './dock.js';
+import { dock } from './dock.js';
 import { header } from './header.js';
+import { list } from './list.js';
 import { Moves } from './moves.js';
-import { drawEntryOn, lazily, openingDay, page, show } from '../page.js';
+import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { sizeWanted } from './rooms.js';
 import { asksForPeople } from '../reservations/party.js';
 import { seatsWanted, weeksWanted } from '../reservations/several.js';
-import { anySheet, barredSheet, sheet, sittingSheet, waitingSheet, waysOut } from '../reservations/sheet.js';
+import { anySheet, barredSheet, sheet, sittingSheet, waitingSheet } from '../reservations/sheet.js';
 import { isSittingOnly } from '../reservations/slots.js';
+import { noneFree, noneTogether } from '../reservations/ways-out.js';
 import { drawThen, fitStart, rulesThen, wanted } from '../reservations/wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
-
-const listed = lazily(() => import('./list.js'));
-const dailyDraw = lazily(() => import('../daily-draw/enter.js'), false);
 
 /** Returns the user's reservations, excluding the reservation being changed. */
 const kept = () => page.mine.filter((each) => each !== page.changing);
@@ -144,11 +145,11 @@ export function seatsTab() {
   const wish = wanted();
   const seats = areaSeats(wish);
   const drawTime = drawThen();
-  drawEntries()?.awaitResults();
-  const isDrawn = drawTime && !dailyDraw()?.isOver(wish);
+  awaitResults();
+  const isDrawn = drawTime && !isOver(wish);
   return html`
     ${header(wish, kindOf(seats), !isDrawn)}
-    ${isDrawn ? dailyDraw()?.drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.isOld())}`;
+    ${isDrawn ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.isOld())}`;
 }
 
 /** Returns `rooms` if the area, or what the filters leave of it, has only group rooms. @param {Shown[]} seats */
@@ -169,15 +170,15 @@ function seatsPage(wish, seats, isOld) {
   leading = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
   const barred = hasOne(wish) || page.changing || page.chosen ? undefined : whyBarred(rulesThen());
   const alternatives = isOld || barred || group.length ? nothing : isSitting ? sittingSheet()
-    : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
-    : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats, !any.length) : nothing;
+    : !found ? noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
+    : seats.length && !free.length && !isTaking(wish) ? noneFree(wish, seats, !any.length) : nothing;
   const isList = page.isList[kindOf(seats)];
   // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
   lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet() : barred ? barredSheet(barred)
     : any.length ? anySheet(any, wish, free) : group.length ? sheet(group, wish, seats) : nothing;
   return html`
     <main class=${isOld ? 'find old' : 'find'}>
-      ${isList ? listed()?.list(seats, group, wish) : html`
+      ${isList ? list(seats, group, wish) : html`
         <div class="map"><div class="hall" @click=${choose}>${room(seats, group, planOf())}</div></div>`}
       <div class="under">
         ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, allFree.length, isList ? [] : seats)}
