@@ -65,21 +65,19 @@ class TruePagesTest {
     }
 
     @Test
-    void pagesClaimNothingWhileReadsAreHeldOrFail() {
+    void viewsSayThatTheyAreLoadingOrHaveFailedAndRecover() {
         alice.signIn("/");
-        for (String address : List.of("/s/" + FIRST_SEAT, "/#loans", "/s/" + FIRST_SEAT, "/#mine")) {
-            setReads("held", "/v1/(seats|allocations|users/me/(loans|reservations))");
-            alice.open(address);
-            browser.awaitThat("return window.isHeld === true");
-            boolean isMine = address.equals("/#mine"); // the overview has answered for it
-            assertThat(browser.text().replace(isMine ? "You have no reservations." : "", ""))
-                    .doesNotMatch(CLAIMS);
-            setReads("failing", "/v1/(seats|allocations|users/me/(loans|reservations))");
-            if (!isMine) {
-                browser.await("main button", "Try again");
-                assertThat(browser.text()).doesNotMatch(CLAIMS);
-            }
-        }
+        checkStates("desk", "/s/" + FIRST_SEAT, "/v1/seats", () -> {});
+        checkStates("loans", "/#loans", "/v1/allocations", () -> {});
+        checkStates("messages", "/?#me", "/messageSettings", () -> {});
+        checkStates("calendar", "/#me", "/calendarAddress", () -> browser.press(".subscription summary"));
+        checkStates("past", "/?#mine", "/me/reservations", () -> {});
+        checkStates("my-data", "/#me", "/me.*[dD]ata", () -> browser.press(".my-data summary"));
+    }
+
+    @Test
+    void firstViewClaimsNothingWhileReadsFail() {
+        alice.signIn("/");
         setReads("failing", "/v1/");
         browser.ask("localStorage.removeItem('dlsms.kept')");
         alice.open("/");
@@ -197,6 +195,26 @@ class TruePagesTest {
 
         browser.await("dialog", "Bob Smith");
         browser.await("dialog", "Reservation 1");
+    }
+
+    private void checkStates(String view, String address, String paths, Runnable open) {
+        setReads("held", paths);
+        alice.open(address);
+        open.run();
+        browser.awaitThat("return window.isHeld === true");
+        browser.await("main .loading", "Loading");
+        // The overview has answered whether there are reservations.
+        assertThat(browser.text().replace("You have no reservations.", "")).as(view).doesNotMatch(CLAIMS);
+
+        setReads("failing", paths);
+        browser.await("main .not-loaded", "Try again");
+        assertThat(browser.text().replace("You have no reservations.", "")).as(view).doesNotMatch(CLAIMS);
+        browser.ask("document.querySelector('.not-loaded').scrollIntoView({ block: 'center' })");
+        alice.check("failed-" + view);
+
+        setReads("working", "");
+        browser.ask("document.querySelector('.not-loaded button')?.click()");
+        browser.awaitNo(".loading, .not-loaded");
     }
 
     private void setReads(String state, String paths) {

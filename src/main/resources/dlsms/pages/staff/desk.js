@@ -95,7 +95,7 @@ export const path = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
 /** The error message of the last failed request in `look`. */
 let unseen = '';
 
-export const againMillis = 3_000;
+const againMillis = 3_000;
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let again;

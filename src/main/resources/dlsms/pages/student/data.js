@@ -212,16 +212,6 @@ function announce(added) {
   }
 }
 
-/** Loads the user's past reservations. */
-export async function refreshPast() {
-  const over = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
-  const past = await ask(`/v1/users/me/reservations?page_size=20&${over}`);
-  past.reservations.forEach(learnSeat);
-  page.past = past.reservations;
-  getAreas(page.past);
-  show();
-}
-
 /** @param {{seat_id?: number}[]} records */
 async function getNames(records) {
   const unknown = new Set(records.map((each) => each.seat_id ?? 0)

@@ -2,6 +2,7 @@
 
 import { overlaps } from '../standing.js';
 import { date, libraryNow, time } from '../times.js';
+import { knownLoans } from './loans/loan-data.js';
 import { page } from './page.js';
 
 /** @typedef {import('./page.js').Notice} Notice */
@@ -28,11 +29,11 @@ const isLatest = (notice, later) => isRecent(notice) && !later.some((each) => (n
   ? each.loan_id === notice.loan_id : each.allocation_id === notice.allocation_id));
 
 /** @param {string[]} statuses @returns {Check} */
-const hasApplication = (...statuses) => (notice, later) => isLatest(notice, later) && (page.loans?.applications
+const hasApplication = (...statuses) => (notice, later) => isLatest(notice, later) && (knownLoans()?.applications
   .some((each) => each.allocation_id === notice.allocation_id && statuses.includes(each.status)) ?? true);
 
 /** @param {Notice} notice */
-const loanOf = (notice) => page.loans?.loans.find(({ id }) => id === notice.loan_id);
+const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.loan_id);
 
 /** @param {Notice} notice */
 const isEntered = ({ start_time: start, end_time: end }) =>

@@ -85,15 +85,8 @@ export const page = {
    * @type {Reservation[]}
    */
   mine: [],
-  /**
-   * The user's past reservations.
-   * @type {Reservation[]}
-   */
-  past: [],
   /** @type {Reservation[]} the reservations to which the user is invited */
   invitations: [],
-  /** @type {import('./loans/loan-data.js').Overview | undefined} undefined until a page needs it */
-  loans: undefined,
   /** @type {WaitlistEntry[]} */
   waiting: [],
   /** @type {Notice[]} */
@@ -330,9 +323,8 @@ export function signedInAs(user) {
 export function signedOut() {
   page.live?.close();
   Object.assign(page, {
-    user: undefined, live: undefined, mine: [], past: [], waiting: [], told: [], chosen: undefined, asOf: undefined,
+    user: undefined, live: undefined, mine: [], waiting: [], told: [], chosen: undefined, asOf: undefined,
     changing: undefined, undo: undefined, wayOut: undefined, heard: '', overview: undefined, invitations: [],
-    loans: undefined,
     start: undefined, minutes: usualMinutes, together: 1, weeks: 1, features: new Set(), people: 0, isAsking: false,
   });
   sessionEnds();

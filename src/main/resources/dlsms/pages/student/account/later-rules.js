@@ -4,7 +4,8 @@ import { allRules, ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { date, libraryNow, weekdayList, weekdayOf } from '../../times.js';
 import { say } from '../../words.js';
-import { page, show } from '../page.js';
+import { page } from '../page.js';
+import { reader } from '../reads.js';
 import { daysAfter, firstOn } from '../reservations/slots.js';
 import { rulesOn } from '../reservations/wish.js';
 import { ruleLists } from './rules.js';
@@ -14,20 +15,9 @@ import { ruleLists } from './rules.js';
 /** The maximum number of periods shown, nearest first. */
 const periodsMax = 10;
 
-const state = {
-  /**
-   * Today's rules at the time of loading. The periods are reloaded whenever these are.
-   * @type {BookingRules | undefined}
-   */
-  loadedFor: undefined,
-  /** @type {{day: string, weekdays: string[], rules: BookingRules}[]} */
-  periods: [],
-};
-
-/** @param {string} group the user's group */
-async function load(group) {
-  const { branch, area, rules: current } = page;
-  state.loadedFor = current;
+const readPeriods = reader(async () => {
+  const { branch, area } = page;
+  const group = page.user?.group ?? '';
   const later = (await allRules())
     .filter((each) => (each.branch || branch) === branch && (each.area || area) === area
       && (each.group || group) === group)
@@ -35,13 +25,12 @@ async function load(group) {
     .filter(({ day }) => day > date(libraryNow())).sort((one, other) => one.day.localeCompare(other.day));
   const distinct = new Map(later.map((each) => [`${each.day} ${each.weekdays}`, each]));
   const path = `/v1/branches/${encodeURIComponent(branch)}/bookingRules?area=${encodeURIComponent(area)}`;
-  const periods = await Promise.all([...distinct.values()].slice(0, periodsMax)
+  return Promise.all([...distinct.values()].slice(0, periodsMax)
     .map(async (each) => ({ ...each, rules: await ask(`${path}&day=${firstOn(each.day, each.weekdays)}`) })));
-  if (state.loadedFor === current) {
-    state.periods = periods;
-    show();
-  }
-}
+});
+
+/** The periods are reloaded whenever today's rules are. */
+export const periodsRead = () => readPeriods({ subject: [page.branch, page.area].join(), version: page.rules });
 
 /**
  * Returns the rules without the one for desk staff, unless it concerns the user.
@@ -74,9 +63,7 @@ export function currentRules(group) {
 
 /** @param {string} group the user's group */
 export function laterRules(group) {
-  if (state.loadedFor !== page.rules) {
-    load(group).catch(() => {}); // today's rules remain readable offline
-  }
-  const lists = state.periods.flatMap(({ day, weekdays, rules }) => ruleLists(relevant(rules), group, day, weekdays));
+  const lists = (periodsRead().value ?? [])
+    .flatMap(({ day, weekdays, rules }) => ruleLists(relevant(rules), group, day, weekdays));
   return lists.length ? html`<h3>${say('rule.upcoming')}</h3>${lists}` : nothing;
 }

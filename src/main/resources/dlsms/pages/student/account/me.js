@@ -6,14 +6,16 @@ import { copyable } from '../../copy.js';
 import { addSecondFactor } from '../../credentials.js';
 import { brand, links, loadLibrary } from '../../library.js';
 import { isFromUniversity, leaveUniversity, newPassword, signInWays, staysSignedIn } from '../../session.js';
+import { loaded } from '../../view-state.js';
 import { count, language, languages, say, speak } from '../../words.js';
-import { messages, writeIn } from '../messages/messages.js';
+import { messages, settingsRead, writeIn } from '../messages/messages.js';
 import { attempt, page, show, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
-import { look, myData } from '../privacy/my-data.js';
+import { myData } from '../privacy/my-data.js';
+import { reader, stateOf } from '../reads.js';
 import { suspensions } from './barred.js';
-import { currentRules, laterRules } from './later-rules.js';
-import { termsCard } from './terms-card.js';
+import { currentRules, laterRules, periodsRead } from './later-rules.js';
+import { termsCard, termsRead } from './terms-card.js';
 
 const signOut = () => attempt(async () => {
   await leavePhone().catch(() => {}); // sign out even if this fails
@@ -77,33 +79,36 @@ async function choose(event) {
   speak(next);
 }
 
-/** @param {Event} event */
-async function showCalendar(event) {
-  const details = /** @type {HTMLDetailsElement} */ (event.target);
-  if (details.open) {
-    showAddress(await ask('/v1/users/me/calendarAddress'));
-  }
+/** How often each section with a read of its own has been closed. Opening it again loads it anew. */
+const closings = { subscription: 0, 'my-data': 0 };
+
+/**
+ * Renders a section whose content is loaded when the user opens it.
+ * @param {keyof closings} name @param {string} title @param {(subject: string) => unknown} content
+ */
+function section(name, title, content) {
+  const toggle = (/** @type {Event} */ event) => {
+    closings[name] += Number(!(/** @type {HTMLDetailsElement} */ (event.target).open));
+    show();
+  };
+  return html`
+    <details class="card ${name}" @toggle=${toggle}><summary>${title}</summary>
+      ${document.querySelector(`.${name}[open]`) ? content([page.visit, closings[name]].join()) : nothing}</details>`;
 }
 
-const renewCalendar = () => attempt(async () => {
-  showAddress(await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} }));
-  page.said = say('me.calendar-renewed');
-});
+const readCalendar = reader(() => /** @type {Promise<{path: string}>} */ (ask('/v1/users/me/calendarAddress')));
 
-/** @type {{user?: number, address: string} | undefined} */
-let calendar;
-
-/** @param {{path: string}} address */
-function showAddress({ path }) {
-  calendar = { user: page.user?.id, address: `${location.origin}${path}?language=${language}` };
-  show();
-}
-
-/** @param {Event} event */
-function showData(event) {
-  if (/** @type {HTMLDetailsElement} */ (event.target).open) {
-    look();
-  }
+/** @param {string} subject */
+function calendar(subject) {
+  const read = readCalendar({ subject });
+  const renew = () => attempt(async () => {
+    read.value = await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} });
+    page.said = say('me.calendar-renewed');
+  });
+  return loaded(read, ({ path }) => html`
+    <p>${say('me.calendar-how')}</p>
+    ${copyable(`${location.origin}${path}?language=${language}`)}
+    <p><button @click=${renew}>${say('me.calendar-renew')}</button></p>`);
 }
 
 let isLogoRequested = false;
@@ -141,6 +146,7 @@ export function meTab() {
         ${laterRules(user.group ?? '')}
         ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}
       </section>
+      ${stateOf(periodsRead(), settingsRead(), termsRead())}
       ${messages()}
       ${phoneCard()}
       <section class="card">
@@ -168,17 +174,9 @@ export function meTab() {
           <p><button @click=${user.second_factor ? removeSecondFactor : setUpSecondFactor}>
             ${say(user.second_factor ? 'me.factor-remove' : 'me.factor-add')}</button></p>
         </details>`}
-      <details class="card subscription" @toggle=${showCalendar}>
-        <summary>${say('me.calendar')}</summary>
-        <p>${say('me.calendar-how')}</p>
-        ${calendar && calendar.user === user.id ? copyable(calendar.address) : nothing}
-        <p><button @click=${renewCalendar}>${say('me.calendar-renew')}</button></p>
-      </details>
+      ${section('subscription', say('me.calendar'), calendar)}
       ${termsCard()}
-      <details class="card my-data" @toggle=${showData}>
-        <summary>${say('me.data')}</summary>
-        ${myData()}
-      </details>
+      ${section('my-data', say('me.data'), myData)}
       ${page.said ? html`<p class="done">${page.said}</p>` : nothing}
       <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>
       <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>

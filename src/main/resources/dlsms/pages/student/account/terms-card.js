@@ -3,22 +3,15 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { termsText, title } from '../../terms.js';
-import { page, show } from '../page.js';
+import { page } from '../page.js';
+import { reader } from '../reads.js';
 
-/** @type {unknown} */
-let card = nothing;
-let visit = -1;
+const readTerms = reader(() => /** @type {Promise<import('../../terms.js').Terms>} */ (ask('/v1/terms')));
 
-async function load() {
-  const terms = await ask('/v1/terms');
-  card = terms.version ? html`<details class="card"><summary>${title}</summary>${termsText(terms)}</details>` : nothing;
-  show();
-}
+export const termsRead = () => readTerms({ version: page.visit });
 
 export function termsCard() {
-  if (visit !== page.visit && !page.asOf) {
-    visit = page.visit;
-    load().catch(() => {}); // the page works without it
-  }
-  return card;
+  const terms = termsRead().value;
+  return terms?.version
+    ? html`<details class="card"><summary>${title}</summary>${termsText(terms)}</details>` : nothing;
 }

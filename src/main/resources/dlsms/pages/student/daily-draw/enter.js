@@ -3,10 +3,12 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { clock, date, day, deadline, libraryNow, time } from '../../times.js';
+import { loaded } from '../../view-state.js';
 import { count, say } from '../../words.js';
 import { act } from '../act.js';
 import { pathOf } from '../overview.js';
 import { drawEntryOn, openingDay, page, show } from '../page.js';
+import { reader } from '../reads.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../reservations/slots.js';
 import { rulesThen } from '../reservations/wish.js';
@@ -22,30 +24,22 @@ import { editPreference, preferenceList, seatsOf, suggested } from './preference
 const mondayToFriday = [1, 2, 3, 4, 5];
 
 /**
- * The last requested draw. It is reloaded whenever the overview is.
- * @type {{path?: string, overview?: object, draw?: import('dlsms/api').components['schemas']['DailyDraw']}}
- */
-let loaded = {};
-
-/**
  * The user's unsaved changes.
  * @type {{key?: string, preferences?: Preference[], weekdays?: number[]}}
  */
 let draft = {};
 
-/** Returns the draw of the requested day, or undefined until it has loaded. @param {Wish} wish */
-function drawOf({ from }) {
-  const path = `${pathOf(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`;
-  if (path !== loaded.path || page.overview !== loaded.overview) {
-    const next = { path, overview: page.overview, draw: path === loaded.path ? loaded.draw : undefined };
-    loaded = next;
-    ask(path, { isLocal: true }).then((draw) => { next.draw = draw; show(); }, () => {}); // entering still works
-  }
-  return loaded.draw;
-}
+const readDraw = reader((path) =>
+  /** @type {Promise<import('dlsms/api').components['schemas']['DailyDraw']>} */ (ask(path, { isLocal: true })));
+
+/** Returns the read of the requested day's draw. It is repeated whenever the overview is. @param {Wish} wish */
+const drawOf = ({ from }) => readDraw({
+  subject: `${pathOf(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`,
+  version: page.overview,
+});
 
 /** Whether the server has no open draw, although the rules of the user's group suggest one. @param {Wish} wish */
-export const isOver = (wish) => ['NONE', 'DONE'].includes(drawOf(wish)?.state ?? '');
+export const isOver = (wish) => ['NONE', 'DONE'].includes(drawOf(wish).value?.state ?? '');
 
 /** @param {Date} from @param {Date} drawTime */
 function title(from, drawTime) {
@@ -77,7 +71,8 @@ const enter = (body) => act(async () => {
  * @param {Date} drawTime the time according to the rules, which is shown until the draw has loaded
  */
 export function drawPage(wish, area, drawTime) {
-  const draw = drawOf(wish);
+  const read = drawOf(wish);
+  const draw = read.value;
   const entry = drawEntryOn(openingDay(wish.from));
   const key = [page.user?.id, page.branch, page.visit, entry?.id].join();
   draft = draft.key === key ? draft : { key };
@@ -108,8 +103,8 @@ export function drawPage(wish, area, drawTime) {
         ${whyExcluded(rules) ? html`<p class="barred">${whyExcluded(rules)}</p>`
     : isShared ? peopleForm({ seat: undefined, rules, known }, button, send)
     : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`}
-        <p class="small entries">${page.asOf ? say('offline.waits')
-    : draw ? count('daily.entries', draw.entries, { seats: draw.seats }) : nothing}</p>
+        <div class="small entries">${page.asOf ? say('offline.waits')
+    : loaded(read, ({ entries, seats }) => count('daily.entries', entries, { seats }))}</div>
       </div>${refusalBesideButton()}</div>
     </main>`;
 }

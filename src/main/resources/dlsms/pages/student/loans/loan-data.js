@@ -1,7 +1,8 @@
 /** Loads the allocations and the user's applications and loans. */
 
-import { ask, Problem } from '../../api.js';
-import { page, show } from '../page.js';
+import { ask } from '../../api.js';
+import { page } from '../page.js';
+import { reader } from '../reads.js';
 import { attentionCount, entry } from './loan-hints.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
@@ -16,33 +17,15 @@ const hintMillis = 300_000;
 /** The page's state at the time of the latest request, used to decide when to reload. */
 let asked = { user: 0, notice: '', refreshes: 0, at: 0, visit: 0 };
 
-let problem = '';
+/** @type {import('../../view-state.js').Read<Overview> | undefined} */
+let latest;
 
-/** Returns the error message of the latest request, or an empty string if it succeeded. */
-export const loanProblem = () => problem;
-
-export async function refreshLoans() {
-  const user = page.user?.id ?? 0;
-  const { refreshes, visit } = page;
-  const request = { user, notice: page.told[0]?.id ?? '', refreshes, at: Date.now(), visit };
-  asked = request;
-  try {
-    const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
-    const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
-    const lacksMail = allocations.length > 0 && page.tab === 'loans' && await getsNoMail();
-    if (asked === request && user === page.user?.id) {
-      page.loans = { allocations, applications, loans, lacksMail };
-      problem = '';
-    }
-  } catch (error) {
-    if (!(error instanceof Problem)) {
-      throw error;
-    }
-    problem = asked === request ? error.message : problem;
-    error.afterOutage(() => asked === request && page.user && refreshLoans());
-  }
-  show();
-}
+const readLoans = reader(async () => {
+  const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
+  const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
+  const lacksMail = allocations.length > 0 && page.tab === 'loans' && await getsNoMail();
+  return /** @type {Overview} */ ({ allocations, applications, loans, lacksMail });
+});
 
 /** Whether the library sends email but has no working address for the user. */
 async function getsNoMail() {
@@ -54,20 +37,27 @@ async function getsNoMail() {
 function isOld() {
   const isRenewed = asked.refreshes !== page.refreshes;
   return asked.user !== page.user?.id || asked.notice !== (page.told[0]?.id ?? '')
-    || (page.loans && !['mine', 'loans'].includes(page.tab) ? isRenewed && Date.now() - asked.at > hintMillis
+    || (knownLoans() && !['mine', 'loans'].includes(page.tab) ? isRenewed && Date.now() - asked.at > hintMillis
       : isRenewed || asked.visit !== page.visit);
 }
 
-/** Returns the cached loan data of this user, and reloads it in the background if it may be stale. */
-export function overview() {
-  if (isOld() && !page.asOf && !page.isBusy) {
-    refreshLoans();
+/** Returns the read of the user's loans, and repeats it in the background if its data may be stale. */
+export function loansRead() {
+  if (isOld() && (asked.user !== page.user?.id || (!page.asOf && !page.isBusy))) {
+    const { user, told, refreshes, visit } = page;
+    asked = { user: user?.id ?? 0, notice: told[0]?.id ?? '', refreshes, at: Date.now(), visit };
   }
-  return page.loans;
+  latest = readLoans({ version: asked });
+  return latest;
 }
 
+export const refreshLoans = () => latest?.start();
+
+/** Returns the user's loans if a page has loaded them. */
+export const knownLoans = () => (asked.user === page.user?.id ? latest?.value : undefined);
+
 function hasHints() {
-  const all = overview();
+  const all = loansRead().value;
   return Boolean(all && !page.asOf && (all.allocations.length || all.loans.length));
 }
 

@@ -3,6 +3,7 @@
 import { html } from '../../lib/lit-html.js';
 import { calendarDay } from '../../times.js';
 import { plain, say } from '../../words.js';
+import { knownLoans } from './loan-data.js';
 import { deadlineName, placeName, tell } from './loan-words.js';
 import { go, page } from '../page.js';
 
@@ -26,7 +27,7 @@ export const isForMyGroup = ({ groups }) =>
  * @returns {Line[]}
  */
 function lines() {
-  const { allocations = [], applications = [], loans = [] } = page.loans ?? {};
+  const { allocations = [], applications = [], loans = [] } = knownLoans() ?? {};
   const offers = applications.filter((each) => each.status === 'OFFERED').map((each) => {
     const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
     return tell('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });

@@ -1,12 +1,13 @@
 /** The loans page: the user's offers and loans, and the allocations in which places are drawn. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { failed, loaded } from '../../view-state.js';
 import { say } from '../../words.js';
 import { allocationCard, drawLink } from './allocation-card.js';
 import { asOf } from '../reservations/card.js';
 import { outcome } from './loan-actions.js';
 import { loanCard, pastLoan } from './loan-card.js';
-import { loanProblem, overview, refreshLoans } from './loan-data.js';
+import { loansRead } from './loan-data.js';
 import { hasKey } from './loan-hints.js';
 import { wishesPage } from './loan-wishes.js';
 import { daysOf, tell } from './loan-words.js';
@@ -15,17 +16,16 @@ import { page } from '../page.js';
 /** @typedef {import('./loan-data.js').Allocation} Allocation */
 
 export function loansPage() {
-  const all = overview();
-  const problem = page.asOf ? '' : loanProblem();
+  const read = loansRead();
+  const all = read.value;
+  const isEmpty = !all?.allocations.length && !all?.loans.length;
   return (all && wishesPage(all)) ?? html`
     <main class="reads loans">
       <h1 tabindex="-1">${say('nav.loans')}</h1>
       ${asOf()}
       ${outcome() ? html`<p class="done">${outcome()}</p>` : nothing}
-      ${problem ? html`
-        <p class="offline" role="status">${all ? tell('old') : problem}</p>
-        <button @click=${refreshLoans}>${say('here.again')}</button>` : nothing}
-      ${all ? sections(all) : problem ? nothing : html`<p role="status">${say('here.wait')}</p>`}
+      ${all && read.problem && !page.asOf ? failed(read, tell('old')) : nothing}
+      ${loaded(read, sections, isEmpty ? tell('none') : '')}
     </main>`;
 }
 
@@ -40,7 +40,6 @@ function sections({ allocations, applications, loans, lacksMail }) {
   const mayGetOffer = allocations.some((each) => each.stage === 'OPEN'
     || (['LISTED', 'WAITING'].includes(own(each)?.status ?? '') && !['OVER', 'CANCELLED'].includes(each.stage)));
   return html`
-    ${allocations.length || loans.length ? nothing : html`<p>${tell('none')}</p>`}
     ${section('offers', part('offers').map(card))}
     ${section('held', held.map((loan) => loanCard(loan, allocations.find(({ id }) => id === loan.allocation_id),
     applications.find((each) => each.loan_id === loan.id))))}

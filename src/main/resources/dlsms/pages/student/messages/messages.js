@@ -4,6 +4,7 @@ import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { language, say } from '../../words.js';
 import { attempt, page, show } from '../page.js';
+import { reader } from '../reads.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
 /** @typedef {import('dlsms/api').components['schemas']['MessageChoice']} MessageChoice */
@@ -20,24 +21,19 @@ const topics = /** @type {const} */ ({
 });
 
 const mails = {
-  visit: -1,
-  /** @type {MessageSettings | undefined} undefined until loaded */
-  settings: undefined,
   /** The email address to which a confirmation code was sent. */
   unconfirmed: '',
   /** Whether the user is changing the email address. */
   isChanging: false,
 };
 
-async function loadSettings() {
-  mails.visit = page.visit;
-  mails.settings = await ask(path).catch(() => undefined);
-  show();
-}
+const readSettings = reader(() => /** @type {Promise<MessageSettings>} */ (ask(path)));
+
+export const settingsRead = () => readSettings({ version: page.visit });
 
 /** @param {object} body */
 async function change(body) {
-  mails.settings = await ask(path, { verb: 'PATCH', body });
+  settingsRead().value = await ask(path, { verb: 'PATCH', body });
 }
 
 /**
@@ -63,22 +59,20 @@ function sendCode(event) {
 
 /** @param {string} email @param {object} [proof] the code and the password */
 const confirm = (email, proof) => attempt(async () => {
-  mails.settings = await ask('/v1/users/me:confirmEmail', { verb: 'POST', body: { email, ...proof } })
+  settingsRead().value = await ask('/v1/users/me:confirmEmail', { verb: 'POST', body: { email, ...proof } })
     .catch((error) => {
       throw error.reason === 'CREDENTIALS_WRONG' ? Object.assign(error, { message: say('me.old-wrong') }) : error;
     });
   mails.unconfirmed = '';
   mails.isChanging = false;
-  if (email && !mails.settings?.language) {
+  if (email && !settingsRead().value?.language) {
     await change({ language });
   }
 });
 
 export function messages() {
-  if (mails.visit !== page.visit) {
-    loadSettings();
-  }
-  const { settings, unconfirmed, isChanging } = mails;
+  const settings = settingsRead().value;
+  const { unconfirmed, isChanging } = mails;
   return settings?.sends_mail ? html`
     <section class="card messages">
       <h2>${say('messages.title')}</h2>
@@ -124,7 +118,7 @@ function changeAddress() {
 }
 
 const resume = () => attempt(async () => {
-  mails.settings = await ask('/v1/users/me:resumeMail', { verb: 'POST', body: {} });
+  settingsRead().value = await ask('/v1/users/me:resumeMail', { verb: 'POST', body: {} });
 });
 
 /** @param {string} email */
@@ -139,7 +133,7 @@ const stopped = (email) => html`
  * Renders the topic switches for a channel.
  * @param {Channel} channel
  */
-export const switches = (channel) => html`
+export const switches = (channel) => settingsRead().value && html`
   <ul class="switches">${Object.entries(topics)
     .filter(([topic]) => channel === 'mail' || topic !== 'RESERVATIONS') // these messages are for calendars
     .map(([topic, text]) => html`
@@ -149,14 +143,14 @@ export const switches = (channel) => html`
 
 /** @param {Channel} channel @param {string} topic */
 const isWanted = (channel, topic) =>
-  mails.settings?.choices?.find((each) => each.topic === topic)?.[channel] ?? false;
+  settingsRead().value?.choices?.find((each) => each.topic === topic)?.[channel] ?? false;
 
 /** @param {Channel} channel @param {string} topic @param {Event} event */
 async function choose(channel, topic, event) {
   const box = /** @type {HTMLInputElement} */ (event.target);
   const { checked } = box;
   await attempt(() => {
-    const before = mails.settings?.choices?.find((each) => each.topic === topic);
+    const before = settingsRead().value?.choices?.find((each) => each.topic === topic);
     return change({ choices: [{ ...before, [channel]: checked }] });
   });
   box.checked = isWanted(channel, topic); // revert if the change was refused

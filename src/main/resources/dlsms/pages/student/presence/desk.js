@@ -5,6 +5,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { widthOf, words } from '../../room.js';
 import { isReported, isRoom, nameOf, overlaps, standing } from '../../standing.js';
 import { ending, libraryNow } from '../../times.js';
+import { loaded } from '../../view-state.js';
 import { say } from '../../words.js';
 import { reserve, sitDown } from '../act.js';
 import { whyBarred } from '../account/barred.js';
@@ -14,8 +15,9 @@ import { besideOwn, canMove, moveOffer } from '../reservations/own-seat.js';
 import { nearestTo } from '../seats/choice.js';
 import { rulesAt, watch } from '../data.js';
 import { reportButton } from './empty.js';
-import { areaName, attempt, called, go, learnSeat, page, whereIs } from '../page.js';
+import { areaName, called, go, learnSeat, page, whereIs } from '../page.js';
 import { ticket } from './proof.js';
+import { reader } from '../reads.js';
 import { reportNote, waitFor } from '../reservations/sheet.js';
 import { isSittingOnly } from '../reservations/slots.js';
 import { lengthChips } from '../reservations/when.js';
@@ -23,50 +25,35 @@ import { canHave, endAt, latest, wanted } from '../reservations/wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../reservations/card.js').SeatAction} SeatAction */
 
-const desk = {
-  visit: -1,
-  /** @type {Seat | undefined} */
-  seat: undefined,
-  isUnknown: false,
-  /** @type {import('dlsms/api').components['schemas']['SeatAction'][]} */
-  actions: [],
-};
-
-/** @param {number} id */
-function loadSeat(id) {
-  desk.visit = page.visit;
-  desk.seat = undefined;
-  desk.actions = [];
-  desk.isUnknown = false;
+/** Reads the scanned seat and its actions, and switches to its area. The result is undefined if it doesn't exist. */
+const readDesk = reader(async () => {
+  const { desk: id = 0, visit } = page;
   page.start = undefined;
-  attempt(async () => {
-    const [seat, { actions }] = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)])
-      .catch((error) => {
-        desk.isUnknown = error.status === 404 || error.status === 400;
-        throw error;
-      });
-    desk.seat = seat;
-    learnSeat({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) }); // the plan may load later
-    desk.actions = actions;
-    if (page.branch !== seat.branch) {
-      watch(seat.branch, seat.area);
-    }
-    page.area = seat.area;
-  });
-}
+  /** @type {[Seat, {actions: SeatAction[]}] | undefined} */
+  const found = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)])
+    .catch((error) => ([400, 404].includes(error.status) ? undefined : Promise.reject(error)));
+  if (!found || page.visit !== visit || !page.user) {
+    return undefined;
+  }
+  const [seat, { actions }] = found;
+  learnSeat({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) }); // the plan may load later
+  if (page.branch !== seat.branch) {
+    watch(seat.branch, seat.area);
+  }
+  page.area = seat.area;
+  return { seat, actions };
+});
 
 export function deskPage() {
   const id = page.desk ?? 0;
-  if (desk.visit !== page.visit && !page.isBusy) { // if busy, the next render loads it
-    loadSeat(id);
-  }
-  const seat = page.live?.seats.get(id) ?? desk.seat;
+  const read = readDesk({ subject: [id, page.visit].join() });
+  const seat = read.value || page.asOf ? page.live?.seats.get(id) ?? read.value?.seat : undefined;
   if (!seat) {
-    return html`<main class="reads">${page.isBusy ? html`<p role="status">${say('here.wait')}</p>` : html`
-      ${desk.isUnknown ? html`<h1>${say('desk.unknown')}</h1>`
-    : html`<button class="wide" @click=${() => loadSeat(id)}>${say('here.again')}</button>`}
-      <button class="main wide" @click=${() => go('seats')}>${say('desk.others')}</button>`}</main>`;
+    return html`<main class="reads"><h1>${say(read.isLoaded ? 'desk.unknown' : 'seats.title')}</h1>
+      ${loaded(read, () => nothing)}
+      <button class="main wide" @click=${() => go('seats')}>${say('desk.others')}</button></main>`;
   }
   const wish = wanted();
   const soon = new Date(libraryNow().getTime() + 3.6e6);
@@ -79,13 +66,14 @@ export function deskPage() {
       <h1 class=${widthOf(nameOf(seat)) > 9 ? 'long' : ''}>${nameOf(seat)}</h1>
       ${asOf()}
       ${page.user && !own && seat.people > 1 ? invitations(isHere) : nothing}
-      ${own ? card(own) : html`<fieldset ?disabled=${!!page.asOf}>${offer(seat, wish)}${waitsNote()}</fieldset>`}
+      ${own ? card(own) : html`
+        <fieldset ?disabled=${!!page.asOf}>${offer(seat, wish, read.value?.actions ?? [])}${waitsNote()}</fieldset>`}
       <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
     </main>`;
 }
 
-/** @param {Seat} seat @param {Wish} wish */
-function offer(seat, wish) {
+/** @param {Seat} seat @param {Wish} wish @param {SeatAction[]} actions */
+function offer(seat, wish, actions) {
   const now = standing(seat, wish, page.mine);
   const barred = besideOwn(seat, wish.from, wish.until).old ? undefined : whyBarred(rulesAt(seat));
   if (barred) {
@@ -95,12 +83,12 @@ function offer(seat, wish) {
     return taken(seat, now, wish);
   }
   const { until: end, old: other } = besideOwn(seat, wish.from, endAt(wish, now));
-  const sitting = desk.actions.find((each) => each.kind === 'SIT_DOWN');
+  const sitting = actions.find((each) => each.kind === 'SIT_DOWN');
   if (!other && sitting?.reason === 'RESERVATION_NEEDED') {
     return reserveFirst(seat, now, whyNot(sitting));
   }
   // The API checks a stay of one hour. Ignore a "taken" refusal, because a shorter stay may still be possible.
-  const why = whyNot(desk.actions.find((each) => each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN')
+  const why = whyNot(actions.find((each) => each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN')
     && !(each.reason === 'CODE_NEEDED' && ticket())));
   return html`
     <p class="state free">${words(now)}</p>
@@ -150,7 +138,7 @@ function taken(seat, now, wish) {
       ${takeNext(next.seat, wish.from, endAt(wish, next.now))}`
     : page.live?.isKnown ? html`<p>${say('desk.none')}</p>` : nothing}
     ${now.kind === 'taken' && !isSittingOnly(rulesAt(seat)) ? waitFor(seat, wish) : nothing}
-    ${reportButton(seat.id)}`;
+    ${reportButton()}`;
 }
 
 /**

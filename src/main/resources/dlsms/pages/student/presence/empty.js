@@ -3,53 +3,42 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { clock, time } from '../../times.js';
+import { loaded } from '../../view-state.js';
 import { say } from '../../words.js';
 import { proven } from '../act.js';
 import { whyNot } from '../reservations/card.js';
-import { called, page, show } from '../page.js';
+import { called, page } from '../page.js';
+import { reader } from '../reads.js';
 
 /**
- * @typedef {object} Known
- * @property {number} seat
- * @property {number} visit
+ * @typedef {object} Report
  * @property {import('../reservations/card.js').SeatAction} [action] undefined if the seat can't be reported
  * @property {string} [said] the confirmation of the user's report
  */
 
-/** @type {Known} the seat that was shown last */
-let known = { seat: 0, visit: -1 };
-
-/** @param {Known} shown */
-async function loadAction(shown) {
-  const { actions = [] } = await ask(`/v1/seats/${shown.seat}/actions`).catch(() => ({}));
-  shown.action = actions.find((/** @type {{kind: string}} */ each) => each.kind === 'REPORT_EMPTY');
-  show();
-}
-
-/** @param {Known} shown */
-const report = (shown) => proven(async (code) => {
-  const answer = await ask(`/v1/seats/${shown.seat}:reportEmpty`, { verb: 'POST', body: { code } });
-  shown.said = say('empty.said', { ...called(shown.seat), time: clock(time(answer.release_time)) });
-  return shown.said;
+const readReport = reader(async () => {
+  const { actions } = await ask(`/v1/seats/${page.desk}/actions`);
+  const action = actions.find((/** @type {{kind: string}} */ each) => each.kind === 'REPORT_EMPTY');
+  return /** @type {Report} */ ({ action });
 });
 
-/**
- * Renders the button for reporting an empty seat, if this seat can be reported.
- * @param {number} [seat]
- */
-export function reportButton(seat = 0) {
-  if (known.seat !== seat || known.visit !== page.visit) {
-    known = { seat, visit: page.visit };
-    loadAction(known);
+/** @param {number} seat @param {Report} report */
+const send = (seat, report) => proven(async (code) => {
+  const answer = await ask(`/v1/seats/${seat}:reportEmpty`, { verb: 'POST', body: { code } });
+  report.said = say('empty.said', { ...called(seat), time: clock(time(answer.release_time)) });
+  return report.said;
+});
+
+/** Renders the button for reporting the scanned seat as empty, if it can be reported. */
+export const reportButton = () => loaded(readReport({ subject: [page.desk, page.visit].join() }), (report) => {
+  const { action, said } = report;
+  if (said) {
+    return html`<p class="done">${said}</p>`;
   }
-  const shown = known;
-  if (shown.said) {
-    return html`<p class="done">${shown.said}</p>`;
-  }
-  if (!shown.action || shown.action.reason === 'CANNOT_REPORT') {
+  if (!action || action.reason === 'CANNOT_REPORT') {
     return nothing;
   }
-  return shown.action.allowed || shown.action.reason === 'CODE_NEEDED'
-    ? html`<button class="wide empty" @click=${() => report(shown)}>${say('empty.report')}</button>`
-    : html`<p><b>${say('empty.report')}</b><br><small>${whyNot(shown.action)}</small></p>`;
-}
+  return action.allowed || action.reason === 'CODE_NEEDED'
+    ? html`<button class="wide empty" @click=${() => send(page.desk ?? 0, report)}>${say('empty.report')}</button>`
+    : html`<p><b>${say('empty.report')}</b><br><small>${whyNot(action)}</small></p>`;
+});

@@ -1,12 +1,13 @@
 /** Shows users the data that the library stores about them. */
 
-import { Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
 import { personalData, saveData } from '../../personal-file.js';
 import { clock, ending, span, time, zoneNow } from '../../times.js';
+import { loaded } from '../../view-state.js';
 import { languageName, loadTexts, locale, say } from '../../words.js';
-import { called, learnSeat, page, show } from '../page.js';
+import { called, learnSeat, page } from '../page.js';
+import { reader } from '../reads.js';
 
 /** @typedef {import('../../personal-file.js').PersonalData} PersonalData */
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -18,42 +19,14 @@ const tell = await loadTexts('data');
 /** The maximum number of entries shown per list. The rest are only in the downloaded file. */
 const shownMax = 20;
 
-const state = {
-  /** @type {PersonalData | undefined} */
-  data: undefined,
-  problem: '',
-  /** The request counter, used to ignore stale responses. */
-  asked: 0,
-};
+const readData = reader(async () => {
+  const data = await personalData('me');
+  [...data.reservations ?? [], ...data.invitations ?? []].forEach(learnSeat);
+  return data;
+});
 
-/** Reloads the user's personal data. */
-export async function look() {
-  const asked = ++state.asked;
-  Object.assign(state, { data: undefined, problem: '' });
-  show();
-  const answer = await personalData('me').then((data) => ({ data }), (error) => {
-    if (!(error instanceof Problem)) {
-      throw error;
-    }
-    error.afterOutage(() => asked === state.asked && page.user && look());
-    return { problem: error.message };
-  });
-  if (asked === state.asked) {
-    Object.assign(state, answer);
-    [...state.data?.reservations ?? [], ...state.data?.invitations ?? []].forEach(learnSeat);
-    show();
-  }
-}
-
-export function myData() {
-  const data = state.data?.account.id === page.user?.id ? state.data : undefined;
-  return html`
-    <div class="stored">
-      ${data ? stored(data) : state.problem ? html`
-        <p class="alert" role="alert">${state.problem}</p>
-        <button @click=${look}>${tell('again')}</button>` : html`<p role="status">${tell('looking')}</p>`}
-    </div>`;
-}
+/** @param {string} subject changes each time the section is opened */
+export const myData = (subject) => html`<div class="stored">${loaded(readData({ subject }), stored)}</div>`;
 
 /** @param {PersonalData} data */
 function stored(data) {

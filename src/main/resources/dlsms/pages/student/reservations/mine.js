@@ -1,16 +1,18 @@
 /** The page with the user's current, future and past reservations, and their notices. */
 
+import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
 import { clock, datedPeriod, daysUntil, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { asOf, card, cardsOf } from './card.js';
 import { awaitResults, entryCards } from '../daily-draw/entries.js';
-import { noticesMax, refreshPast } from '../data.js';
+import { getAreas, noticesMax } from '../data.js';
 import { invitations } from './invitations.js';
-import { loanEntry } from '../loans/loan-data.js';
+import { loanEntry, loansRead } from '../loans/loan-data.js';
 import { markRead, news, readUntil, unread } from '../news.js';
-import { called, go, linkedStay, page, seatAndArea, whereIs } from '../page.js';
+import { called, go, learnSeat, linkedStay, page, seatAndArea, whereIs } from '../page.js';
+import { reader, stateOf } from '../reads.js';
 import { waits } from './waits.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -32,22 +34,23 @@ const causes = {
 /** What the user had read on opening the page. Later notices stay at the top until they leave it. */
 let read = { visit: '', until: 0 };
 
-/** The open reservation ids as of the last history load. A change triggers a reload of the history. */
-let known = '';
+const readPast = reader(async () => {
+  const over = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
+  /** @type {{reservations: Reservation[]}} */
+  const { reservations } = await ask(`/v1/users/me/reservations?page_size=20&${over}`);
+  reservations.forEach(learnSeat);
+  getAreas(reservations);
+  return reservations;
+});
 
-function askForPast() {
-  const now = page.mine.map((each) => each.id).join() + page.user?.id;
-  if (known !== now && !page.asOf) {
-    known = now;
-    refreshPast().catch(() => { known = ''; });
-  }
-}
+/** The past reservations are reloaded when the open ones change. */
+const pastRead = () => readPast({ version: page.mine.map((each) => each.id).join() });
 
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linked() {
   const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStay();
   const cards = [...page.mine.filter(isLinked).map((each) => card(each)), ...invitations(isLinked)];
-  const past = page.past.filter(isLinked);
+  const past = (pastRead().value ?? []).filter(isLinked);
   return cards.length || past.length ? html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
@@ -57,10 +60,7 @@ function linked() {
     </main>` : undefined;
 }
 
-export function mineTab() {
-  askForPast();
-  return linked() ?? everything();
-}
+export const mineTab = () => linked() ?? everything();
 
 function everything() {
   awaitResults();
@@ -71,7 +71,7 @@ function everything() {
   markRead();
   const fresh = unread(read.until);
   const older = news().filter((each) => !fresh.includes(each));
-  const past = page.past.filter((each) => !each.continued || each.status === 'COMPLETED');
+  const past = (pastRead().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
@@ -90,6 +90,7 @@ function everything() {
       ${loanEntry()}
       ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older)}` : nothing}
       ${past.length ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${past.map(over)}</ul>` : nothing}
+      ${stateOf(pastRead(), loansRead())}
     </main>`;
 }
 

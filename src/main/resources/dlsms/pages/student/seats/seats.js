@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { arrange, room } from '../../room.js';
 import { isReported, isRoom, nameOf, opensNext, overlaps, standing } from '../../standing.js';
 import { clock, day } from '../../times.js';
+import { loading } from '../../view-state.js';
 import { count, say } from '../../words.js';
 import { whyBarred } from '../account/barred.js';
 import { drawPage, isOver } from '../daily-draw/enter.js';
@@ -138,7 +139,7 @@ export function seatsTab() {
   }
   if (!page.live?.isKnown) {
     return html`<main class="reads"><h1>${say('seats.title')}</h1>
-      <p role="status">${say(page.live?.isOld() || page.asOf ? 'seats.unknown' : 'here.wait')}</p></main>`;
+      ${page.live?.isOld() || page.asOf ? html`<p role="status">${say('seats.unknown')}</p>` : loading()}</main>`;
   }
   page.changing = page.mine.find((each) => each.id === page.changing?.id);
   fitStart();

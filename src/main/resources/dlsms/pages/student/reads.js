@@ -1,0 +1,64 @@
+/** Starts the reads of the student views. A view asks for its read on each render. */
+
+import { nothing } from '../lib/lit-html.js';
+import { loaded, Read } from '../view-state.js';
+import { page, show, showProblem, signedOut } from './page.js';
+
+/** @param {unknown} error */
+function escalate(error) {
+  const problem = /** @type {import('../api.js').Problem} */ (error);
+  if (!problem.isSignedOut) {
+    throw error;
+  }
+  if (page.user) {
+    showProblem(problem);
+    signedOut();
+  }
+}
+
+/**
+ * Returns a function that gives a view its read, and starts the read if necessary. A new `subject` or user discards the
+ * last response. A new `version` keeps it on the screen until the next one arrives.
+ * @template T
+ * @param {(subject: string) => Promise<T>} work
+ * @returns {(key: {subject?: string, version?: unknown}) => Read<T>}
+ */
+export function reader(work) {
+  /** @type {{read: Read<T>, owner: string, version: unknown, occasion: string} | undefined} */
+  let last;
+  const occasion = () => [page.user?.id, page.visit, page.refreshes].join();
+
+  /** @param {string} subject */
+  function create(subject) {
+    /** @type {Read<T>} */
+    const read = new Read(() => work(subject), {
+      run: (request) => {
+        show();
+        return request().finally(show);
+      },
+      isShown: () => last?.read === read && last.occasion === occasion() && !page.asOf && !document.hidden,
+      escalate,
+    });
+    return read;
+  }
+
+  return ({ subject = '', version }) => {
+    const owner = [page.user?.id, subject].join();
+    const old = last?.owner === owner ? last : undefined;
+    last = { read: old?.read ?? create(subject), owner, version, occasion: occasion() };
+    if (!old || old.version !== version || (old.read.problem && old.occasion !== last.occasion)) {
+      last.read.start();
+    }
+    return last.read;
+  };
+}
+
+/**
+ * Renders one state for the reads behind a page's optional parts. Offline, the page leaves those parts out.
+ * @param {Read<any>[]} reads
+ */
+export function stateOf(...reads) {
+  const open = reads.filter((each) => !each.isLoaded);
+  const read = open.find((each) => each.problem) ?? open[0];
+  return read && !page.asOf ? loaded(read, () => nothing) : nothing;
+}
