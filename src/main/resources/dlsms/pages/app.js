@@ -18,7 +18,7 @@ import { deskPage } from './student/presence/desk.js';
 import { digitsPage, herePage } from './student/presence/here.js';
 import { asksDigits, scanNote, takeScan } from './student/presence/proof.js';
 import { scanTab } from './student/presence/scan.js';
-import { refusalAtTop } from './student/refusal.js';
+import { placeRefusal, refusalSlot } from './student/refusal.js';
 import { isDue } from './student/reservations/card.js';
 import { mineTab } from './student/reservations/mine.js';
 import { undoBar } from './student/reservations/undo.js';
@@ -47,7 +47,8 @@ drawWith(() => {
   root.toggleAttribute('aria-busy', page.isBusy);
   const hadFocus = root.contains(document.activeElement);
   render(page.user ? shell(currentPage())
-    : page.isSlow ? waits() : page.isKnown ? signIn([refusalAtTop(), scanNote()]) : nothing, root);
+    : page.isSlow ? waits() : page.isKnown ? signIn([refusalSlot('top'), scanNote()]) : nothing, root);
+  placeRefusal();
   if (hadFocus && !root.contains(document.activeElement)) {
     next()?.focus({ preventScroll: true });
   }
@@ -79,7 +80,7 @@ const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me'])
 /** @param {unknown} content */
 const shell = (content) => html`
   <div class="page">
-    ${refusalAtTop()}
+    ${refusalSlot('top')}
     <p class="unseen" role="status">${page.said}</p>
     <p class="unseen heard" aria-live="assertive">${page.heard}</p>
     ${content}

@@ -9,6 +9,7 @@ import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -157,6 +158,71 @@ class TruePagesTest {
     }
 
     @Test
+    void refusedChangeOffersWhatIsLeft() {
+        alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":240}");
+        Instant start = tomorrow();
+        reserveForAlice(start.minus(Duration.ofHours(4)), Duration.ofHours(2));
+        reserveForAlice(start, Duration.ofHours(1));
+        alice.signIn("/#mine");
+        browser.press(".mine + .mine .next");
+        browser.press(".asks .lengths .chip:nth-child(3)");
+
+        browser.press(".sheet .main");
+
+        browser.await(".dock .notice button", "Change to");
+        assertThat(browser.text()).doesNotContain("Available from");
+        alice.check("refused-change");
+        browser.press(".notice button");
+        browser.find(".undo");
+        assertThat(lengths()).containsExactly(Duration.ofHours(2), Duration.ofHours(2));
+    }
+
+    @Test
+    void refusedExtensionAppearsOnItsCardAndOffersAShorterOneOrAnotherSeat() {
+        Instant start = tomorrow();
+        reserveForAlice(start.minus(Duration.ofHours(4)), Duration.ofHours(2));
+        reserveForAlice(start, Duration.ofHours(1));
+        alice.othersTake(FIRST_SEAT, start.plus(Duration.ofMinutes(75)), Duration.ofHours(1));
+        alice.signIn("/#mine");
+        browser.press(".mine + .mine .options");
+
+        browser.pressText("Extend by 30 min");
+
+        browser.await(".mine + .mine .notice button", "Extend by 15 min");
+        alice.check("refused-extension");
+        browser.press(".notice button");
+        browser.await("[role=status]", "is yours");
+        assertThat(lengths()).containsExactly(Duration.ofHours(2), Duration.ofMinutes(75));
+        browser.pressText("Extend by 30 min");
+        browser.await(".mine + .mine .notice button", "Find a seat");
+        browser.press(".notice button");
+        browser.find(".sheet .beside");
+    }
+
+    @Test
+    void refusedRoomOffersWhatIsLeftUntilTheGuestsChange() {
+        alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":180}");
+        alice.changeSeat(FIRST_SEAT + 1, "{\"people\":4,\"group_room\":true}");
+        reserveForAlice(tomorrow(), Duration.ofHours(2));
+        alice.signIn("/");
+        browser.press(".when");
+        browser.press(".asks .tomorrow");
+        browser.press("[data-seat='%d'] button".formatted(FIRST_SEAT + 1));
+        browser.press(".people .main");
+        browser.await(".dock .notice button", " instead");
+
+        browser.fill("[name=guests]", "S2021002");
+
+        browser.awaitNo(".notice");
+        browser.press(".people .main");
+        browser.await(".dock .notice button", " instead");
+        alice.check("refused-room");
+        browser.press(".notice button");
+        browser.await(".mine .party", "S2021002");
+        assertThat(lengths()).containsExactly(Duration.ofHours(1), Duration.ofHours(2));
+    }
+
+    @Test
     void backClosesASheetAndAReloadKeepsTheDay() {
         alice.signIn("/");
         browser.press(".when");
@@ -204,11 +270,15 @@ class TruePagesTest {
         browser.awaitThat("return window.isHeld === true");
         browser.await("main .loading", "Loading");
         // The overview has answered whether there are reservations.
-        assertThat(browser.text().replace("You have no reservations.", "")).as(view).doesNotMatch(CLAIMS);
+        assertThat(browser.text().replace("You have no reservations.", ""))
+                .as(view)
+                .doesNotMatch(CLAIMS);
 
         setReads("failing", paths);
         browser.await("main .not-loaded", "Try again");
-        assertThat(browser.text().replace("You have no reservations.", "")).as(view).doesNotMatch(CLAIMS);
+        assertThat(browser.text().replace("You have no reservations.", ""))
+                .as(view)
+                .doesNotMatch(CLAIMS);
         browser.ask("document.querySelector('.not-loaded').scrollIntoView({ block: 'center' })");
         alice.check("failed-" + view);
 
@@ -219,6 +289,11 @@ class TruePagesTest {
 
     private void setReads(String state, String paths) {
         browser.ask("Object.assign(localStorage, { reads: arguments[0], paths: arguments[1] })", state, paths);
+    }
+
+    /** Returns tomorrow's noon in the library's time zone. */
+    private Instant tomorrow() {
+        return alice.node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(1));
     }
 
     private void reserveForAlice(Instant start, Duration length) {

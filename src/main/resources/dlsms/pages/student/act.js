@@ -2,15 +2,13 @@
 
 import { ask, Problem } from '../api.js';
 import { sentence } from '../refusals.js';
-import { ending, libraryNow, period, shortDay, time } from '../times.js';
+import { ending, libraryNow, period, shortDay, span, time } from '../times.js';
 import { say } from '../words.js';
-import { addOwn, refreshAfter } from './data.js';
-import {
-  afterAction, allCalled, areaName, attempt, called, go, isPending, page, rememberSeat, seatName,
-} from './page.js';
+import { addOwn, refreshAfter, rulesAt, watchSeat } from './data.js';
+import { allCalled, areaName, attempt, called, go, isPending, page, rememberSeat, seatName } from './page.js';
 import { withProof } from './presence/proof.js';
-import { currentSelection } from './refusal.js';
-import { offerInstead } from './reservations/instead.js';
+import { isTaken, offeringInstead } from './reservations/instead.js';
+import { minutesMore } from './reservations/slots.js';
 import { fromNow } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
@@ -18,6 +16,7 @@ import { fromNow } from './reservations/wish.js';
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
 /** @typedef {import('./reservations/party.js').People} People */
 /** @typedef {{seat_id?: number, start_time: Date, end_time: Date}} Wanted */
+/** @typedef {{start_time: Date, end_time: Date, preferences: object[], together: number}} AnySeats */
 
 /** @param {string} path @param {object} [body] */
 const post = (path, body = {}) => ask(path, { verb: 'POST', body });
@@ -111,33 +110,43 @@ async function makeSeveral(all, people) {
 }
 
 /**
- * Runs an action that reserves, and lets it suggest another time after a refusal.
- * @param {(suggest: (refusal: Problem, wanted: Wanted, retry: (end: Date) => void) => void) => Promise<string>} work
+ * Returns the handler for a refusal of new reservations. A batch can't be validated, so it is offered no earlier end.
+ * @param {Wanted[]} all @param {People | undefined} people @param {(shorter: Wanted) => void} retry
  */
-function reserving(work) {
-  const selection = currentSelection();
-  return act(() => work((refusal, wanted, retry) => {
-    afterAction(() => offerInstead(refusal, { wanted, selection }, retry).catch(() => {})); // the refusal is enough
+const offeringShorter = ([first, ...more], people, retry) => offeringInstead({
+  wanted: { ...first, ...people },
+  ends: more.length ? [] : undefined,
+  until: (end) => ({
+    text: say('out.instead', { when: period(first.start_time, end) }), act: () => retry({ ...first, end_time: end }),
+  }),
+});
+
+/** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
+export function reserveAll(all, people) {
+  const refused = offeringShorter(all, people, (shorter) => reserveAll([shorter], people));
+  return act(() => create(all, people).then(showReserved, (error) => {
+    if (all.length === 1 && isTaken(error)) {
+      page.chosen = all[0].seat_id; // the sheet then offers the nearest free seat
+      throw error;
+    }
+    return refused(error);
   }), true);
 }
 
-/** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
-export const reserveAll = (all, people) => reserving((suggest) => create(all, people).then(showReserved, (error) => {
-  if (all.length === 1 && ['SEAT_TAKEN', 'OFFERED'].includes(error.reason)) {
-    page.chosen = all[0].seat_id; // the sheet then offers the nearest free seat
-  } else if (all.length === 1 && !people) { // an offer would ignore later changes in the form for guests
-    suggest(error, all[0], (end) => reserveAll([{ ...all[0], end_time: end }]));
-  }
-  throw error;
-}));
-
 /**
  * Lets the server choose the seats, or joins the waitlist if nothing fits.
- * @param {{start_time: Date, end_time: Date, preferences: object[], together: number}} wish
+ * @param {AnySeats} wish
  * @param {Wanted[]} instead the seats to reserve while an upgrade is in progress
  * @returns {Promise<void>}
  */
-export const reserveAny = (wish, instead) => reserving(async (suggest) => {
+export function reserveAny(wish, instead) {
+  const retry = (/** @type {Wanted} */ shorter) => reserveAny({ ...wish, end_time: shorter.end_time }, [shorter]);
+  const refused = offeringShorter(instead, undefined, retry);
+  return act(() => createAny(wish, instead).catch(refused), true);
+}
+
+/** @param {AnySeats} wish @param {Wanted[]} instead */
+async function createAny(wish, instead) {
   const { area } = page;
   // The wish itself also changes with the clock and with the free seats.
   const intent = JSON.stringify([page.branch, area, page.start, page.minutes, wish.together, [...page.features]]);
@@ -145,9 +154,6 @@ export const reserveAny = (wish, instead) => reserving(async (suggest) => {
   const { reservations, waitlist_entry: entry } = await postPersistently('/v1/reservations:any',
     { ...wish, join_waitlist: true }, intent).catch(async (error) => {
     if (!error.needsUpgrade) {
-      if (instead.length === 1) {
-        suggest(error, instead[0], (end) => reserveAny({ ...wish, end_time: end }, [{ ...instead[0], end_time: end }]));
-      }
       throw error;
     }
     return { reservations: await create(instead) };
@@ -163,7 +169,7 @@ export const reserveAny = (wish, instead) => reserving(async (suggest) => {
     return `${text} ${said}`;
   }
   return said;
-});
+}
 
 /** @param {{id?: number}} seat @param {Date} from @param {Date} until @param {People} [people] */
 export const reserve = (seat, from, until, people) =>
@@ -189,7 +195,23 @@ export const sitDown = (seat, until) => proven(async (code) => {
  * @param {Reservation} old @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [times]
  * @returns {Promise<void>}
  */
-export const moveTo = (old, seat, times) => proven(async (code) => {
+export function moveTo(old, seat, times) {
+  const refused = times && offeringInstead({
+    wanted: { seat_id: seat.id, ...times },
+    old,
+    until: (end) => ({
+      text: say('change.to', { when: period(times.start_time, end) }),
+      act: () => moveTo(old, seat, { ...times, end_time: end }),
+    }),
+  });
+  return proven((code) => move(old, seat, times, code).catch(refused));
+}
+
+/**
+ * @param {Reservation} old @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [times]
+ * @param {string} [code]
+ */
+async function move(old, seat, times, code) {
   const moved = await post(`/v1/reservations/${old.id}:move`, { seat_id: seat.id, code, ...times });
   const [from, until] = [time(moved.start_time), time(moved.end_time)];
   const before = times && { start_time: time(old.start_time), end_time: time(old.end_time) };
@@ -203,7 +225,7 @@ export const moveTo = (old, seat, times) => proven(async (code) => {
     go('mine');
   }
   return isYours(seat.id, until);
-});
+}
 
 /**
  * Reports that a seat is occupied or broken, which moves the user to an equivalent one if possible.
@@ -306,13 +328,31 @@ const undoOne = (old, code) => post(`/v1/reservations/${old.id}:undo`, { code })
   return post('/v1/reservations', { seat_id: old.seat_id, ...times, people: old.party?.people, guests });
 });
 
-/** @param {Reservation[]} group reservations for the same time @param {Date} end */
-export const changeEnd = (group, end) => act(async () => {
-  for (const { id } of group) {
-    await ask(`/v1/reservations/${id}`, { verb: 'PATCH', body: { end_time: end } });
-  }
-  return isYours(group[0].seat_id, end);
-});
+/** The extension that is offered if the usual one is refused. */
+const shortExtensionMinutes = 15;
+
+/** @param {Reservation[]} group reservations for the same time @param {Date} end @returns {Promise<void>} */
+export function changeEnd(group, end) {
+  const [old] = group;
+  const minutes = minutesMore(rulesAt(old), time(old.end_time), shortExtensionMinutes);
+  const findAnother = () => {
+    go('seats');
+    watchSeat({ ...old, start_time: old.end_time, end_time: end.toISOString() });
+  };
+  const refused = offeringInstead({
+    wanted: { seat_id: old.seat_id, start_time: time(old.start_time), end_time: end },
+    old,
+    ends: group.length > 1 ? [] : [new Date(+time(old.end_time) + minutes * 60_000)],
+    until: (sooner) => ({ text: say('mine.extend', { span: span(minutes) }), act: () => changeEnd(group, sooner) }),
+    otherwise: (refusal) => (isTaken(refusal) ? { text: say('mine.find'), act: findAnother } : undefined),
+  });
+  return act(async () => {
+    for (const { id } of group) {
+      await ask(`/v1/reservations/${id}`, { verb: 'PATCH', body: { end_time: end } }).catch(refused);
+    }
+    return isYours(old.seat_id, end);
+  });
+}
 
 /**
  * Joins the waitlist for one seat, or for any seat of the area.

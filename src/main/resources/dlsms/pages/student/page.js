@@ -106,6 +106,8 @@ export const page = {
   isSlow: false,
   /** The error message to show. */
   notice: '',
+  /** The name of the refusal slot in the card whose button started the last action, or an empty string. */
+  actionCard: '',
   /** The confirmation of the user's last action, for screen readers. */
   said: '',
   /** An announcement of a change made by someone else, for screen readers. */
@@ -260,10 +262,12 @@ let lastAction = Promise.resolve();
  */
 export async function attempt(work) {
   const control = pressed;
+  const card = control?.closest('.card')?.querySelector('.refusal')?.getAttribute('data-name') ?? '';
+  const start = () => run(work, card);
   if (!pending.has(control)) {
     pending.add(control);
     // After a refusal the queued actions are dropped, so that its message stays visible.
-    const action = page.isBusy ? lastAction.then(() => (page.user && !page.notice ? run(work) : undefined)) : run(work);
+    const action = page.isBusy ? lastAction.then(() => (page.user && !page.notice ? start() : undefined)) : start();
     lastAction = action.catch(() => {});
     await action.finally(() => pending.delete(control));
   }
@@ -272,9 +276,10 @@ export async function attempt(work) {
 /** Runs `then` when the current action is over. @param {() => unknown} then */
 export const afterAction = (then) => lastAction.then(then);
 
-/** @param {() => Promise<void>} work */
-async function run(work) {
+/** @param {() => Promise<void>} work @param {string} card */
+async function run(work, card) {
   page.isBusy = true;
+  page.actionCard = card;
   page.notice = '';
   page.said = '';
   page.heard = '';
@@ -336,6 +341,7 @@ function leave() {
   page.visit += 1;
   page.isAsking = false;
   page.wayOut = undefined;
+  page.actionCard = '';
   document.querySelector('.page')?.scrollTo(0, 0); // with large text, the whole page scrolls
   if (page.changing) {
     Object.assign(page, { changing: undefined, start: undefined, minutes: usualMinutes });

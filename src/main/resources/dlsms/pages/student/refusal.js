@@ -1,38 +1,49 @@
-/** Shows the refusal of the user's last action, beside the page's main button or else at the top. */
+/** Shows the refusal of the user's last action beside its button. Views provide the slots in which it can appear. */
 
-import { html, nothing } from '../lib/lit-html.js';
-import { page } from './page.js';
+import { html, nothing, render } from '../lib/lit-html.js';
+import { page, show } from './page.js';
 
-/** Whether the current render has already shown the refusal. */
-let isPlaced = false;
+/** The refusal on the screen, and the selection that it refers to. */
+let shown = { text: '', selection: '' };
 
-/** The refusal beside the button, and the selection that it refers to. */
-let refused = { text: '', selection: '' };
+/** Counts the changes in the form for guests. */
+let edits = 0;
+document.addEventListener('input', ({ target }) => {
+  if (target instanceof Element && target.closest('form.people')) {
+    edits += 1;
+    show();
+  }
+});
 
-const refusal = () => (page.notice ? html`
+/** Returns a text that changes with the seat, time, filters and guests that the user has selected. */
+export const currentSelection = () =>
+  [page.area, page.chosen, page.start, page.minutes, page.together, page.weeks, edits, ...page.features].join();
+
+/**
+ * Renders a place for the refusal.
+ * @param {string} name `main` beside the page's main button, `top` as the last resort, or a unique name for a card
+ */
+export const refusalSlot = (name) => html`<div class="refusal" data-name=${name}></div>`;
+
+const refusal = () => html`
   <div class="alert notice" role="alert"><p>${page.notice}</p>
     ${page.wayOut ? html`<button class="main wide" @click=${page.wayOut.act}>${page.wayOut.text}</button>` : nothing}
-  </div>` : nothing);
+  </div>`;
 
-/** Returns a text that changes with the seat, time and filters that the user has selected. */
-export const currentSelection = () =>
-  [page.area, page.chosen, page.start, page.minutes, page.together, page.weeks, ...page.features].join();
-
-/** Renders the refusal, and discards it once the selection has changed. */
-export function refusalBesideButton() {
+/** Fills the best slot of the rendered page. A refusal beside the main button ends when the selection changes. */
+export function placeRefusal() {
+  const slots = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.refusal'))];
+  const best = ['main', page.actionCard, 'top'].map((name) => slots.find((each) => each.dataset.name === name))
+    .find(Boolean);
+  const isNew = shown.text !== page.notice;
   const selection = currentSelection();
-  if (refused.text === page.notice && refused.selection !== selection) {
+  if (page.notice && !isNew && shown.selection !== selection && best?.dataset.name === 'main') {
     Object.assign(page, { notice: '', wayOut: undefined });
+    show();
   }
-  refused = { text: page.notice, selection };
-  isPlaced = true;
-  return refusal();
-}
-
-/** Renders the refusal unless the page has done so. Call it after rendering the page. */
-export function refusalAtTop() {
-  const shown = isPlaced ? nothing : refusal();
-  refused = isPlaced ? refused : { text: '', selection: '' };
-  isPlaced = false;
-  return shown;
+  shown = { text: page.notice, selection };
+  slots.forEach((slot) => render(slot === best && page.notice ? refusal() : nothing, slot));
+  if (isNew) {
+    best?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  }
 }

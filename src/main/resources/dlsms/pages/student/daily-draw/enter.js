@@ -13,7 +13,7 @@ import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.j
 import { daysAfter } from '../reservations/slots.js';
 import { rulesThen } from '../reservations/wish.js';
 import { whyExcluded } from '../account/barred.js';
-import { refusalBesideButton } from '../refusal.js';
+import { refusalSlot } from '../refusal.js';
 import { timePicker } from '../seats/dock.js';
 import { cardFor } from './entries.js';
 import { editPreference, preferenceList, seatsOf, suggested } from './preferences.js';
@@ -105,6 +105,6 @@ export function drawPage(wish, area, drawTime) {
     : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`}
         <div class="small entries">${page.asOf ? say('offline.waits')
     : loaded(read, ({ entries, seats }) => count('daily.entries', entries, { seats }))}</div>
-      </div>${refusalBesideButton()}</div>
+      </div>${refusalSlot('main')}</div>
     </main>`;
 }

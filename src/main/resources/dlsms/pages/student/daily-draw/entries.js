@@ -7,6 +7,7 @@ import { say } from '../../words.js';
 import { act } from '../act.js';
 import { refreshMine, watchSeat } from '../data.js';
 import { drawEntryOn, go, openingDay, page, show, whereIs } from '../page.js';
+import { refusalSlot } from '../refusal.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */
 
@@ -63,6 +64,7 @@ const card = (entry) => html`
       <button class="edit" ?disabled=${!!page.asOf} @click=${() => edit(entry)}>${say('daily.change')}</button>`
     : nothing}
     <button class="withdraw" ?disabled=${!!page.asOf} @click=${() => withdraw(entry)}>${say('daily.withdraw')}</button>
+    ${refusalSlot(`entry-${entry.id}`)}
   </section>`;
 
 export const entryCards = () => all().map(card);

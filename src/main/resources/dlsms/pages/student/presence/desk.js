@@ -18,6 +18,7 @@ import { reportButton } from './empty.js';
 import { areaName, called, go, learnSeat, page, whereIs } from '../page.js';
 import { ticket } from './proof.js';
 import { reader } from '../reads.js';
+import { refusalSlot } from '../refusal.js';
 import { reportNote, waitFor } from '../reservations/sheet.js';
 import { isSittingOnly } from '../reservations/slots.js';
 import { lengthChips } from '../reservations/when.js';
@@ -68,6 +69,7 @@ export function deskPage() {
       ${page.user && !own && seat.people > 1 ? invitations(isHere) : nothing}
       ${own ? card(own) : html`
         <fieldset ?disabled=${!!page.asOf}>${offer(seat, wish, read.value?.actions ?? [])}${waitsNote()}</fieldset>`}
+      ${refusalSlot('main')}
       <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
     </main>`;
 }

@@ -9,6 +9,7 @@ import { count, say } from '../../words.js';
 import { change, changeEnd, giveBack, reportProblem } from '../act.js';
 import { rulesAt, watchSeat } from '../data.js';
 import { allCalled, called, go, isPending, page, show, whereIs } from '../page.js';
+import { refusalSlot } from '../refusal.js';
 import { partyOf, waitsFor } from './party.js';
 import { minutesMore } from './slots.js';
 
@@ -278,6 +279,7 @@ export function card(reservation, later = []) {
       ${waitsNote()}
       ${hasBegun ? html`<progress class="detail" value=${progress} aria-hidden="true"></progress>` : nothing}
       ${isOpen ? html`<ul class="choices">${others.filter((each) => each !== checkOut).map(choice)}</ul>` : nothing}
+      ${refusalSlot(`reservation-${reservation.id}`)}
       ${laterDates(later.filter((each) => groupOf(each)[0] === each), aboutDate)}
     </section>`;
 }

@@ -2,11 +2,25 @@
 
 import { ask, Problem } from '../../api.js';
 import { sentence } from '../../refusals.js';
-import { period, time } from '../../times.js';
-import { say } from '../../words.js';
-import { page, show } from '../page.js';
+import { overlaps } from '../../standing.js';
+import { time } from '../../times.js';
+import { afterAction, page, show } from '../page.js';
 import { currentSelection } from '../refusal.js';
 import { endsToChoose, laterStart } from './wish.js';
+
+/** @typedef {import('../act.js').Wanted} Wanted */
+/** @typedef {{text: string, act: () => void}} WayOut */
+/**
+ * @typedef {object} Request
+ * @property {Wanted & Partial<import('./party.js').People>} wanted
+ * @property {import('../page.js').Reservation} [old] the reservation that is being changed or extended
+ * @property {Date[]} [ends] the earlier ends to consider, in order; by default those of the time sheet
+ * @property {(end: Date) => WayOut} until returns the offer for an earlier end
+ * @property {(refusal: Problem) => WayOut | undefined} [otherwise] returns the offer if no earlier end works
+ */
+
+const minute = 60_000;
+const dayMillis = 1440 * minute;
 
 /** The refusals that an earlier end may overcome. */
 const dependsOnEnd = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED_THEN|LONGER_THAN_ALLOWED)$/;
@@ -14,49 +28,90 @@ const dependsOnEnd = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED
 /** The refusals by a quota, which name the start of its next period. */
 const usedUp = /^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/;
 
+/** @param {Problem} refusal */
+export const isTaken = ({ reason }) => ['SEAT_TAKEN', 'OFFERED'].includes(reason);
+
 /**
- * Offers the latest end that the server would accept, or else the first start after a quota has been renewed.
- * @param {Problem} refusal
- * @param {{wanted: import('../act.js').Wanted, selection: string}} request what the user had selected when asking
- * @param {(end: Date) => void} reserveUntil
+ * Returns a handler that passes a refusal on, and looks for an alternative once the action is over.
+ * @param {Request} request
+ * @returns {(refusal: Problem) => never}
  */
-export async function offerInstead(refusal, { wanted, selection }, reserveUntil) {
-  const end = dependsOnEnd.test(refusal.reason) ? await latestEnd(wanted) : undefined;
+export function offeringInstead(request) {
+  const selection = currentSelection();
+  return (refusal) => {
+    afterAction(() => offer(refusal, request, selection).catch(() => {})); // the refusal is enough
+    throw refusal;
+  };
+}
+
+/**
+ * Offers the latest end that would be accepted, or else the first start after a quota has been renewed.
+ * @param {Problem} refusal @param {Request} request @param {string} selection the user's selection when asking
+ */
+async function offer(refusal, request, selection) {
+  const end = dependsOnEnd.test(refusal.reason) || (request.old && isTaken(refusal))
+    ? await latestEnd(refusal, request) : undefined;
   if (page.notice !== refusal.message || selection !== currentSelection()) {
     return;
   }
-  const { possible_from_time: renewal, ...details } = refusal.details;
   if (end) {
-    const text = say('out.instead', { when: period(wanted.start_time, end) });
-    page.wayOut = { text, act: () => reserveUntil(end) };
+    const details = { ...refusal.details };
+    delete details.possible_from_time; // the offer is sooner
+    page.wayOut = request.until(end);
     page.notice = usedUp.test(refusal.reason) ? sentence({ reason: refusal.reason, details }) : page.notice;
-  } else if (usedUp.test(refusal.reason) && !page.desk) {
-    page.wayOut = laterStart(time(renewal));
+  } else {
+    page.wayOut ??= (request.otherwise ?? afterRenewal)(refusal);
   }
   show();
   // The offer replaces the button that has the focus.
   requestAnimationFrame(() => /** @type {HTMLElement | null} */ (document.querySelector('.notice button'))?.focus());
 }
 
+/** @param {Problem} refusal */
+const afterRenewal = ({ reason, details }) => (usedUp.test(reason) && page.tab === 'seats' && !page.desk
+  ? laterStart(time(details.possible_from_time)) : undefined);
+
 /**
  * Finds the end by bisection, because only the server knows how much of a quota is left.
- * @param {import('../act.js').Wanted} wanted
+ * @param {Problem} refusal @param {Request} request
  */
-async function latestEnd(wanted) {
+async function latestEnd(refusal, { wanted, old, ends: given }) {
   const { start_time: from, end_time: until } = wanted;
-  const ends = endsToChoose({ from, until, closing: until }).filter((end) => end < until);
+  const ends = (given ?? endsToChoose({ from, until, closing: until })).filter((end) => end < until);
   let [allowed, refused] = [-1, ends.length];
   while (refused - allowed > 1) {
     const middle = Math.floor((allowed + refused) / 2);
-    if (await isAllowed({ ...wanted, end_time: ends[middle] })) {
+    const shorter = { ...wanted, end_time: ends[middle] };
+    if (await (old ? mayChange(old, shorter, refusal) : isAllowed(shorter))) {
       allowed = middle;
     } else {
       refused = middle;
     }
   }
-  return ends[allowed];
+  const isUnchanged = old && old.seat_id === wanted.seat_id && +time(old.start_time) === +from
+    && +time(old.end_time) === +ends[allowed];
+  return isUnchanged ? undefined : ends[allowed];
 }
 
-/** @param {import('../act.js').Wanted} wanted */
+/**
+ * Whether a shorter change avoids the refusal. The API can't validate a change, so for a quota this validates the added
+ * time as a reservation of its own.
+ * @param {import('../page.js').Reservation} old @param {Wanted} wanted @param {Problem} refusal
+ */
+function mayChange(old, wanted, { reason, details }) {
+  const [start, end] = [+wanted.start_time, +wanted.end_time];
+  if (!usedUp.test(reason)) {
+    return end <= (details.start_time ? +time(details.start_time) - Number(details.gap_minutes ?? 0) * minute
+      : start + Number(details.minutes_max ?? 0) * minute);
+  }
+  // Only the end of the quota's period is known. Any period other than a day is taken to be at least a week long.
+  const beforeRenewal = +time(details.possible_from_time) - +time(old.start_time);
+  const isCounted = beforeRenewal > 0 && beforeRenewal <= (reason.startsWith('DAY') ? 1 : 7) * dayMillis;
+  const added = end - start - (isCounted ? +time(old.end_time) - +time(old.start_time) : 0);
+  const from = overlaps(old, new Date(start), new Date(start + added)) ? +time(old.end_time) : start;
+  return added <= 0 || isAllowed({ ...wanted, start_time: new Date(from), end_time: new Date(from + added) });
+}
+
+/** @param {Wanted} wanted */
 const isAllowed = (wanted) => ask('/v1/reservations', { verb: 'POST', body: { ...wanted, validate_only: true } })
   .then(() => true, (error) => (error instanceof Problem && !error.isTemporary ? false : Promise.reject(error)));

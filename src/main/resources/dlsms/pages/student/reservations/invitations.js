@@ -8,6 +8,7 @@ import { act, change } from '../act.js';
 import { getAreas } from '../data.js';
 import { isUnanswered } from '../news.js';
 import { isPending, page, whereIs } from '../page.js';
+import { refusalSlot } from '../refusal.js';
 import { laterDates } from './card.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -76,6 +77,7 @@ function card(/** @type {Reservation[]} */ series) {
       ${given === 'DECLINED' ? nothing : html`
         <button class="decline" @click=${() => answer(invitation, false, isWhole)}>
           ${say(isWhole ? 'invitation.decline-all' : 'invitation.decline')}</button>`}
+      ${refusalSlot(`invitation-${invitation.id}`)}
       ${laterDates(later, status)}
     </section>`;
 }

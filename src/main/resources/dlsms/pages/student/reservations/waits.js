@@ -8,6 +8,7 @@ import { waitsNote } from './card.js';
 import { rulesAt } from '../data.js';
 import { tellMe } from '../messages/phone.js';
 import { called, page, whereIs } from '../page.js';
+import { refusalSlot } from '../refusal.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { fromNow, wanted } from './wish.js';
 
@@ -30,6 +31,7 @@ function inLine(entry) {
       ${tellMe()}
       <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.stop')}</button>
       ${waitsNote()}
+      ${refusalSlot(`wait-${entry.id}`)}
     </section>`;
 }
 
@@ -57,6 +59,7 @@ function offer(entry) {
         ${say('waiting.take', seat)}</button>`}
       <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.refuse')}</button>
       ${waitsNote()}
+      ${refusalSlot(`wait-${entry.id}`)}
     </section>`;
 }
 

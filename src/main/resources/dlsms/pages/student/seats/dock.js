@@ -6,7 +6,7 @@ import { period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { cardFor } from '../daily-draw/entries.js';
 import { called, drawEntryOn, go, openingDay, page, show } from '../page.js';
-import { refusalBesideButton } from '../refusal.js';
+import { refusalSlot } from '../refusal.js';
 import { card, closeOptions, isDue } from '../reservations/card.js';
 import { seatsWanted } from '../reservations/several.js';
 import { waits } from '../reservations/waits.js';
@@ -45,7 +45,7 @@ export function dock(wish, area, reserving) {
       ${page.outcome?.isTrue() && !chosen ? html`<p class="outcome">${page.outcome.text}</p>` : nothing}
       ${own ?? reserving}
       ${held ? card(held) : nothing}
-      ${refusalBesideButton()}
+      ${refusalSlot('main')}
     </div>`;
 }
 
