@@ -56,13 +56,14 @@ export const refreshLoans = () => latest?.start();
 /** Returns the user's loans if a page has loaded them. */
 export const knownLoans = () => (asked.user === page.user?.id ? latest?.value : undefined);
 
-function hasHints() {
-  const all = loansRead().value;
-  return Boolean(all && !page.asOf && (all.allocations.length || all.loans.length));
+/** Counts the offers and overdue keys. */
+export function loanCount() {
+  const all = page.overview?.loans_need_attention && !page.asOf && loansRead().value;
+  return all ? attentionCount(all) : 0;
 }
 
-/** Counts the offers and overdue keys. */
-export const loanCount = () => (page.overview?.loans_need_attention && hasHints() ? attentionCount() : 0);
-
 /** Renders the card under "My seats" that links to the loans page. */
-export const loanEntry = () => (hasHints() ? entry() : undefined);
+export function loanEntry() {
+  const all = loansRead().value;
+  return all && !page.asOf && (all.allocations.length || all.loans.length) ? entry(all) : undefined;
+}

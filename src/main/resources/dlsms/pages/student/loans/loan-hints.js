@@ -3,10 +3,10 @@
 import { html } from '../../lib/lit-html.js';
 import { calendarDay } from '../../times.js';
 import { plain, say } from '../../words.js';
-import { knownLoans } from './loan-data.js';
 import { deadlineName, placeName, tell } from './loan-words.js';
 import { go, page } from '../page.js';
 
+/** @typedef {import('./loan-data.js').Overview} Overview */
 /** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'held'}} Line */
 
 /**
@@ -24,10 +24,10 @@ export const isForMyGroup = ({ groups }) =>
 
 /**
  * Returns the hints, most urgent first.
+ * @param {Overview} overview
  * @returns {Line[]}
  */
-function lines() {
-  const { allocations = [], applications = [], loans = [] } = knownLoans() ?? {};
+function lines({ allocations, applications, loans }) {
   const offers = applications.filter((each) => each.status === 'OFFERED').map((each) => {
     const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
     return tell('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });
@@ -55,11 +55,13 @@ function open(event) {
   go('loans');
 }
 
-export const attentionCount = () => lines().filter(({ kind }) => kind === 'offer' || kind === 'overdue').length;
+/** @param {Overview} overview */
+export const attentionCount = (overview) =>
+  lines(overview).filter(({ kind }) => kind === 'offer' || kind === 'overdue').length;
 
-/** Renders the card under "My seats". */
-export function entry() {
-  const all = lines();
+/** Renders the card under "My seats". @param {Overview} overview */
+export function entry(overview) {
+  const all = lines(overview);
   return html`
     <section class="card loan-entry" aria-label=${say('nav.loans')}>
       <h2>${say('nav.loans')}</h2>

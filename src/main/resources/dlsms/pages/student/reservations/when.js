@@ -5,7 +5,6 @@ import { clock, date, libraryNow, moment, shortDay, span, timeOfDay } from '../.
 import { say } from '../../words.js';
 import { daySlider } from './day.js';
 import { page, show, value } from '../page.js';
-import { closeSheet } from '../seats/dock.js';
 import { weeksChoice } from './several.js';
 import { daysAfter } from './slots.js';
 import {
@@ -26,8 +25,8 @@ function startOn(day, days) {
   startAt((isToday ? undefined : all.find((each) => each >= wish)) ?? all[0]);
 }
 
-/** @param {Wish} wish @param {import('../../room.js').Shown} [chosen] the selected seat */
-export function timeChoice(wish, chosen) {
+/** @param {Wish} wish @param {() => void} close @param {import('../../room.js').Shown} [chosen] the selected seat */
+export function timeChoice(wish, close, chosen) {
   if (!document.querySelector('.asks')) { // focus the sheet after this render has created it
     queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.asks'))?.focus());
   }
@@ -42,7 +41,7 @@ export function timeChoice(wish, chosen) {
   return html`
     <div class="asks" role="dialog" aria-labelledby="when-title" tabindex="-1">
       <div class="row"><h2 class="grow" id="when-title">${say('when.title')}</h2>
-        <button class="quiet finish" @click=${closeSheet}>${say('when.done')}</button></div>
+        <button class="quiet finish" @click=${close}>${say('when.done')}</button></div>
       <div class="days-near">
         <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
           @click=${() => startAt(undefined)}>${say('when.now')}</button>

@@ -17,7 +17,7 @@ import { isPlanningAhead } from '../reservations/wish.js';
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 /** @param {Wish} wish @param {Shown} [chosen] */
-export const timePicker = (wish, chosen) => (page.isAsking ? timeChoice(wish, chosen) : nothing);
+export const timePicker = (wish, chosen) => (page.isAsking ? timeChoice(wish, closeSheet, chosen) : nothing);
 
 /** Closes the topmost sheet, and returns the focus to the control that opens it. */
 export function closeSheet() {
