@@ -11,6 +11,8 @@ import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +50,22 @@ class StudentNewsTest {
     private String reserve(int user, int seat, int hour) {
         String body = "{'user':'%d',%s}".formatted(user, stay(seat, hour));
         return "/v1/reservations/" + library.staff("/v1/reservations", body).get("id");
+    }
+
+    @Test
+    void cancellationSaysWhenTheLibraryIsClosed() {
+        library.staff(reserve(ALICE, 40, 24 + 14) + ":cancel", "{'reason':'Painting'}");
+        reserve(ALICE, ROOM, 48 + 14);
+        String closedDay = "{\"special_days\":[{\"date\":\"%s\"}],\"cancel_reservations\":true,\"reason\":\"Storm\"}";
+        alice.staff("/v1/openingHours:set", closedDay.formatted(LocalDate.ofInstant(at(48), ZoneOffset.UTC)));
+
+        alice.signIn("/#mine");
+
+        browser.await(".told", "The library is closed at that time.");
+        assertThat(browser.texts(".news li"))
+                .hasSize(2)
+                .allMatch(text -> text.contains("Storm") == text.contains("is closed"));
+        alice.check("library-closed");
     }
 
     @Test

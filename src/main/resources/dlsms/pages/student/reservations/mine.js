@@ -6,6 +6,7 @@ import { sentence } from '../../notices.js';
 import { clock, datedPeriod, daysUntil, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { asOf, card, cardsOf } from './card.js';
+import { closedAt } from '../closures.js';
 import { awaitResults, entryCards } from '../daily-draw/entries.js';
 import { getAreas, noticesMax } from '../data.js';
 import { invitations } from './invitations.js';
@@ -70,14 +71,16 @@ function everything() {
   read = read.visit === visit ? read : { visit, until: readUntil() };
   markRead();
   const fresh = unread(read.until);
-  const older = news().filter((each) => !fresh.includes(each));
+  const current = news();
+  const older = current.filter((each) => !fresh.includes(each));
+  const closed = closedAt(current.slice(0, noticesMax));
   const past = (pastRead().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${asOf()}
       ${fresh.length ? html`
-        <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh)}</section>` : nothing}
+        <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh, closed)}</section>` : nothing}
       ${waits(page.waiting.filter((each) => each.held))}
       ${stays(page.mine.filter(isToday))}
       ${invited}
@@ -88,7 +91,7 @@ function everything() {
         <p>${say('mine.none')}</p>
         <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`}
       ${loanEntry()}
-      ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older)}` : nothing}
+      ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older, closed)}` : nothing}
       ${past.length ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${past.map(over)}</ul>` : nothing}
       ${stateOf(pastRead(), loansRead())}
     </main>`;
@@ -101,11 +104,12 @@ const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
 const stays = (all) =>
   all.flatMap((each) => cardsOf([each]).map((shown) => html`${shown}${page.asOf ? code(each) : nothing}`));
 
-/** @param {import('../page.js').Notice[]} notices */
-const noticeList = (notices) => html`
+/** @param {import('../page.js').Notice[]} notices @param {string[]} closed see {@link closedAt} */
+const noticeList = (notices, closed) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map((each) => html`
     <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
-      ${sentence(each, seatAndArea(each.seat_id))}</li>`)}</ul>`;
+      ${sentence(each, seatAndArea(each.seat_id))}
+      ${closed.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`)}</ul>`;
 
 /**
  * Renders the reservation number, which desk staff can use to look it up.

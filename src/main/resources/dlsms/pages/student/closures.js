@@ -1,0 +1,44 @@
+/** Finds the cancellations that fall into a time at which the library is closed. A notice doesn't give the cause. */
+
+import { ask } from '../api.js';
+import { overlaps } from '../standing.js';
+import { date, time } from '../times.js';
+import { pathOf } from './overview.js';
+import { page } from './page.js';
+import { reader } from './reads.js';
+import { daysAfter } from './reservations/slots.js';
+
+/** @typedef {import('./page.js').Notice} Notice */
+
+/** A period can begin on the day before, and the branch's date can differ from the page's by a day. */
+const [daysBefore, dayCount] = [2, 5];
+
+/**
+ * Whether both the seat's branch and its area, which may have hours of its own, are closed for the whole time.
+ * @param {Notice} notice
+ */
+async function isClosed({ seat_id: id, start_time: start, end_time: end }) {
+  const seat = page.live?.seats.get(id) ?? await ask(`/v1/seats/${id}`);
+  const path = `${pathOf(seat.branch)}/openDays?from_date=${daysAfter(date(time(start)), -daysBefore)}`;
+  const isOpen = async (/** @type {string} */ area) => {
+    /** @type {{days: import('dlsms/api').components['schemas']['OpenDay'][]}} */
+    const { days } = await ask(`${path}&day_count=${dayCount}&area=${encodeURIComponent(area)}`);
+    return days.some((day) => day.open_periods?.some((each) => overlaps(each, time(start), time(end))));
+  };
+  return !await isOpen('') && !await isOpen(seat.area);
+}
+
+const readClosed = reader(async (ids) => {
+  const notices = page.told.filter(({ id }) => ids.split(',').includes(id));
+  const closed = await Promise.all(notices.map(isClosed));
+  return notices.filter((_, at) => closed[at]).map(({ id }) => id);
+});
+
+/**
+ * Returns the ids of the cancellations at whose time the library is closed, as far as that is known yet.
+ * @param {Notice[]} notices
+ */
+export function closedAt(notices) {
+  const ids = notices.filter(({ kind }) => kind === 'CANCELLED' || kind === 'MEETING_CANCELLED').map(({ id }) => id);
+  return (ids.length && readClosed({ subject: ids.join(), version: page.visit }).value) || [];
+}
