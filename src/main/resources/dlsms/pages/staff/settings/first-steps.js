@@ -15,6 +15,9 @@ const steps = /** @type {const} */ (['seats', 'hours', 'rules', 'people', 'codes
 
 /** @typedef {typeof steps[number]} Step */
 
+/** Nodes don't serve the manual, so there is no address to link to. */
+const manualFolder = '/usr/share/doc/dlsms';
+
 const everyMillis = 15_000;
 const dayMillis = 24 * 3_600_000;
 
@@ -205,5 +208,6 @@ function explainSignIn() {
   open(() => form(say('steps.sign-in'), html`
     <ul class="ways">${/** @type {const} */ (['university', 'passwords', 'registration']).map((each) => html`
       <li>${say(`steps.way-${each}`)} <b>${say(ways[each] ? 'steps.on' : 'steps.off')}</b></li>`)}</ul>
-    <p>${say('steps.ways-how')}</p>`));
+    <p>${say('steps.ways-how')}</p>
+    <p>${say('steps.ways-manual', { folder: manualFolder })}</p>`));
 }
