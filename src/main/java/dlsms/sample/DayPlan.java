@@ -46,7 +46,7 @@ final class DayPlan {
     private final List<Integer> people;
     private final List<Visit> visits = new ArrayList<>();
 
-    /** The schedule of one seat. Each seat's day starts at a different time of night, so that a room is never empty. */
+    /** The schedule of one seat. Each seat's day starts at a different time of night, so that stays overlap. */
     private final class Use {
 
         private final Place place;
@@ -126,8 +126,7 @@ final class DayPlan {
         int hour = time.getHour();
         double percent = BY_HOUR[hour] + (BY_HOUR[(hour + 1) % 24] - BY_HOUR[hour]) * time.getMinute() / 60.0;
         double ofPeak = percent / 100 * BY_WEEKDAY[time.getDayOfWeek().ordinal()] / 100 * mood;
-        Room.Use use = room.use();
-        return use.least() + (use.peak() - use.least()) * ofPeak;
+        return room.use().peak() * ofPeak;
     }
 
     /** Returns the number of 15-minute steps for which a visitor can stay, up to {@code max}. */

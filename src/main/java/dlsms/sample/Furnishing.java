@@ -54,7 +54,7 @@ final class Furnishing {
                 .setArea(Rooms.COMMONS.area())
                 .setSeatsAtATimeMax(4);
         calls.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), forGroups.build());
-        check(calls.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hours(Rooms.LAW)));
+        check(calls.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hours(Rooms.CITY)));
         calls.call(
                 LibraryServiceGrpc.getUpdateLibraryMethod(),
                 UpdateLibraryRequest.newBuilder()

@@ -41,9 +41,8 @@ record Room(Building building, Name name, String floor, String prefix, Use use, 
      * The occupancy of a room.
      *
      * @param peak the share of seats taken at noon on a typical weekday
-     * @param least the share of seats taken even at night
      */
-    record Use(double peak, double least, boolean isQuiet) {}
+    record Use(double peak, boolean isQuiet) {}
 
     String branch() {
         return building.name().english();

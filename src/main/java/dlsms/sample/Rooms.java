@@ -9,15 +9,13 @@ import java.util.Map;
 /** The buildings and rooms of the sample library. {@link FloorPlan} explains the drawings. */
 final class Rooms {
 
-    /**
-     * The branch that the pages show first, because it is first in alphabetical order. It never closes, so it shows
-     * activity at any hour.
-     */
+    /** The branch that the pages show first, because it is first in alphabetical order. */
     static final Building CITY =
-            new Building(new Name("City Campus", Map.of("de", "Campus Innenstadt", "zh", "市中心校区")), 0, 24);
+            new Building(new Name("City Campus", Map.of("de", "Campus Innenstadt", "zh", "市中心校区")), 8, 24);
 
+    /** This branch never closes, so that the sample can be tried at night. */
     static final Building LAW =
-            new Building(new Name("Law Library", Map.of("de", "Rechtsbibliothek", "zh", "法学图书馆")), 8, 22);
+            new Building(new Name("Law Library", Map.of("de", "Rechtsbibliothek", "zh", "法学图书馆")), 0, 24);
 
     static final List<Building> BUILDINGS = List.of(CITY, LAW);
 
@@ -30,7 +28,7 @@ final class Rooms {
             new Name("Great Reading Room", Map.of("de", "Großer Lesesaal", "zh", "大阅览室")),
             "1",
             "R",
-            new Use(.92, .47, false),
+            new Use(.92, false),
             """
             [ ~~~~~~~   ~~~~~~~
               p p p p   p p p p
@@ -56,7 +54,7 @@ final class Rooms {
             new Name("Silent Study", Map.of("de", "Stiller Bereich", "zh", "静音自习区")),
             "2",
             "S",
-            new Use(.97, .12, true),
+            new Use(.97, true),
             """
             [ ~~~~~~~~~~  ~~~~~~~~~~
               = = = = = = = = = = = =
@@ -79,7 +77,7 @@ final class Rooms {
             new Name("Learning Commons", Map.of("de", "Lernlandschaft", "zh", "学习共享空间")),
             "0",
             "L",
-            new Use(.8, .08, false),
+            new Use(.8, false),
             """
             [ ~~~~~~~~~~~~~~~~~~~~~~~~~
                 p p      p p      p p
@@ -96,12 +94,7 @@ final class Rooms {
             """);
 
     private static final Room COMPUTERS = new Room(
-            CITY,
-            new Name("Media Lab", Map.of("de", "Medienlabor", "zh", "多媒体室")),
-            "2",
-            "M",
-            new Use(.7, .06, false),
-            """
+            CITY, new Name("Media Lab", Map.of("de", "Medienlabor", "zh", "多媒体室")), "2", "M", new Use(.7, false), """
             [
             ! =======   =======
             ! m m m m   m m m m
@@ -123,7 +116,7 @@ final class Rooms {
             new Name("Group Rooms", Map.of("de", "Gruppenräume", "zh", "研讨室")),
             "3",
             "G",
-            new Use(.95, .05, false),
+            new Use(.95, false),
             """
             [ ~~~ [ ~~~ [ ~~~ [ ~~~
               ===   ===   ===   ===
@@ -145,7 +138,7 @@ final class Rooms {
             new Name("Law Reading Room", Map.of("de", "Juristischer Lesesaal", "zh", "法学阅览室")),
             "1",
             "J",
-            new Use(.92, 0, true),
+            new Use(.92, true),
             """
             [ ~~~~~~~~~     ~~~~~~~~~
               p p p p p     p p p p p
@@ -161,8 +154,8 @@ final class Rooms {
                                       ]
             """);
 
-    private static final Room GALLERY = new Room(
-            LAW, new Name("Gallery", Map.of("de", "Galerie", "zh", "楼廊")), "2", "E", new Use(.55, 0, true), """
+    private static final Room GALLERY =
+            new Room(LAW, new Name("Gallery", Map.of("de", "Galerie", "zh", "楼廊")), "2", "E", new Use(.55, true), """
             [ ~~~~~~~~~~~~~~~~~
               = = = = = = = = =
               p p p p p p p p p

@@ -84,7 +84,7 @@ public final class StudentAtPage implements AutoCloseable {
         advanceBrowserClock(ahead);
     }
 
-    void advanceBrowserClock(Duration ahead) {
+    public void advanceBrowserClock(Duration ahead) {
         String script = """
                 Date = class extends Date {
                   constructor(...given) { super(...(given.length ? given : [Date.now()])); }

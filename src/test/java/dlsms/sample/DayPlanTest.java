@@ -34,16 +34,31 @@ class DayPlanTest {
     }
 
     @Test
-    void firstRoomAlwaysHasBothOccupiedAndFreeSeats() {
+    void firstRoomHasBothOccupiedAndFreeSeatsDuringTheDay() {
         List<Visit> first = VISITS.stream()
                 .filter(visit -> visit.place().room() == Rooms.FIRST)
                 .toList();
-        Stream<Instant> moments =
-                Stream.iterate(at(MONDAY, 12), at(LAST, 12)::isAfter, time -> time.plus(Duration.ofMinutes(15)));
+        Stream<Instant> moments = Stream.iterate(
+                        at(MONDAY, 12), at(LAST, 12)::isAfter, time -> time.plus(Duration.ofMinutes(15)))
+                .filter(time -> time.atZone(DayPlan.ZONE).getHour() >= 11
+                        && time.atZone(DayPlan.ZONE).getHour() < 17);
 
         assertThat(moments)
                 .allSatisfy(moment ->
                         assertThat(seated(first, moment)).as("%s", moment).isBetween(10L, 50L));
+    }
+
+    @Test
+    void atNightOnlyTheLawLibraryHasAFewVisitors() {
+        List<Visit> law = VISITS.stream()
+                .filter(visit -> visit.place().room().building() == Rooms.LAW)
+                .toList();
+
+        assertThat(MONDAY.plusDays(1).datesUntil(LAST).map(day -> at(day, 3)))
+                .allSatisfy(night -> assertThat(seated(VISITS, night))
+                        .isEqualTo(seated(law, night))
+                        .isLessThan(10))
+                .anyMatch(night -> seated(law, night) > 0);
     }
 
     @Test

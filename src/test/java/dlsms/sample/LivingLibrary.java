@@ -12,6 +12,8 @@ import dlsms.http.WebNode;
 import dlsms.service.grpc.Loopback;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +34,14 @@ public final class LivingLibrary implements AutoCloseable {
         await().until(() -> node.send(node.byStaff("/v1/openingHours")).body().contains("Berlin"));
         node.one.clock.forward(ahead);
         start();
+    }
+
+    /** Returns the time from the node's clock to the next time of day in the sample's time zone. */
+    public static Duration untilNext(WebNode node, LocalTime time) {
+        ZonedDateTime now = node.one.clock.now().atZone(DayPlan.ZONE);
+        return Duration.between(
+                now,
+                now.with(time).isAfter(now) ? now.with(time) : now.plusDays(1).with(time));
     }
 
     private void start() {

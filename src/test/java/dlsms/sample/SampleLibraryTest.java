@@ -10,12 +10,13 @@ import dlsms.tier.NeedsBrowser;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the sample library shows activity at any time of day. */
+/** Checks that the sample library shows activity by day, and can be tried at night. */
 @NeedsBrowser
 class SampleLibraryTest {
 
@@ -29,7 +30,7 @@ class SampleLibraryTest {
     @Test
     void sampleLibraryIsActiveKeepsTheOriginalDataAndRestartsWithoutDuplicates(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 1_200);
-                var library = new LivingLibrary(alice.node, 2, Duration.ZERO)) {
+                var library = startAt(alice, LocalTime.NOON, 2)) {
             node = alice.node;
             Instant began = library.now();
             alice.signIn("/");
@@ -60,6 +61,27 @@ class SampleLibraryTest {
             theOriginalIsUntouched(began);
             lockersAreLentAndAnnounced();
         }
+    }
+
+    @Test
+    void atNightCityCampusIsClosedAndTheLawLibraryIsOpen(@TempDir Path folder) throws Exception {
+        try (var alice = new StudentAtPage(folder, 390);
+                var _ = startAt(alice, LocalTime.of(3, 0), 1)) {
+            alice.signIn("/");
+            alice.browser.await(".legend", "Closed");
+            alice.check("sample-at-night");
+
+            alice.browser.press("select.branch option[value='Law Library']");
+            alice.browser.press(".any .main");
+
+            alice.browser.await(".mine", "Check in");
+        }
+    }
+
+    private static LivingLibrary startAt(StudentAtPage alice, LocalTime time, int historyDays) {
+        Duration ahead = LivingLibrary.untilNext(alice.node, time);
+        alice.advanceBrowserClock(ahead);
+        return new LivingLibrary(alice.node, historyDays, ahead);
     }
 
     private void lockersAreLentAndAnnounced() {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ class RoundTripTest {
     @Tier.All
     void sampleLibraryIsTheSameInAnEmptyCluster() throws IOException {
         try (var source = WebNode.withSampleData(folder.resolve("source"))) {
-            new LivingLibrary(source, 2, Duration.ofHours(1)).close();
+            new LivingLibrary(source, 2, LivingLibrary.untilNext(source, LocalTime.NOON)).close();
             Instant now = source.one.clock.now().plusSeconds(1);
             source.one.clock.stopAt(now);
             var from = new TableCalls(JsonCalls.staff(source));
