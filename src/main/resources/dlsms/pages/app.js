@@ -3,10 +3,10 @@
 import { Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { loadLibrary } from './library.js';
-import { comeBack, mayHaveSession } from './session.js';
+import { comeBack } from './session.js';
 import { meTab } from './student/account/me.js';
 import { signIn } from './student/account/sign-in.js';
-import { enter, refreshMine } from './student/data.js';
+import { enter, enterWithRetries, refreshMine } from './student/data.js';
 import { leaveSheet, recordView, restoreTime } from './student/history.js';
 import { keepPages, showKept } from './student/kept.js';
 import { loanCount } from './student/loans/loan-data.js';
@@ -178,24 +178,16 @@ function wait() {
 async function begin() {
   const { visit, tab, desk } = page;
   const slow = setTimeout(wait, patienceMillis);
-  while (mayHaveSession()) {
-    try {
-      await enter();
-      if (page.visit === visit && (desk || tab !== 'seats' || !page.mine.length) && page.tab === 'mine') {
-        Object.assign(page, { tab, desk }); // return from the saved data to the requested page
-      }
-      break;
-    } catch (error) {
-      if (!(error instanceof Problem) || !error.isPassing) {
-        page.notice ||= error instanceof Problem && error.isSignedOut ? '' : /** @type {Error} */ (error).message;
-        break;
-      }
-      wait();
-      await new Promise((resolve) => setTimeout(resolve, patienceMillis));
+  try {
+    await enterWithRetries(wait);
+    if (page.visit === visit && (desk || tab !== 'seats' || !page.mine.length) && page.tab === 'mine') {
+      Object.assign(page, { tab, desk }); // return from the saved data to the requested page
     }
+  } catch (error) {
+    page.notice ||= error instanceof Problem && error.isSignedOut ? '' : /** @type {Error} */ (error).message;
   }
   clearTimeout(slow);
-  Object.assign(page, { isKnown: true, isSlow: false });
+  page.isKnown = true;
   show();
   if (!page.user) {
     loadLibrary(show);

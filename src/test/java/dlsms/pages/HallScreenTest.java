@@ -164,7 +164,7 @@ class HallScreenTest {
     }
 
     @Test
-    void cardsShowTheirWholeTextAndCallRoomsRooms() {
+    void areaCardsAreNotTruncatedAndCountRooms() {
         JsonCalls staff = JsonCalls.staff(node);
         String room = "{'area':'Group Study Rooms %d','people':4}";
         browser.resize(1920, 1080);

@@ -46,7 +46,7 @@ class StaffPagesTest {
 
     /** Axe doesn't run this rule by default. */
     @Test
-    void namesOfTheCalendarsDaysContainTheirVisibleText() {
+    void dayButtonLabelsContainTheirVisibleText() {
         browser.open(node.uri("/staff#hours"));
         browser.find(".calendar .day");
         assertThat(browser.barriers("label-content-name-mismatch", ".calendar")).isEmpty();

@@ -366,7 +366,7 @@ export const wait = (from, until, seat) => act(async () => {
 }, true);
 
 /**
- * Shows a new waitlist entry, and the message for as long as the user waits.
+ * Adds a new waitlist entry to the page. The message stays below the plan until the wait ends or a seat is offered.
  * @param {WaitlistEntry} entry @param {string} text
  */
 async function showWaiting(entry, text) {

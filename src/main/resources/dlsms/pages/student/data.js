@@ -1,9 +1,10 @@
 /** Loads data for the student pages. */
 
-import { ask } from '../api.js';
+import { ask, Problem } from '../api.js';
 import { useLibraryExceptLogo } from '../library.js';
 import { LiveSeats } from '../live.js';
 import { sentence } from '../notices.js';
+import { mayHaveSession } from '../session.js';
 import { isRoom, nameOf, offersOf, stillWaits } from '../standing.js';
 import { date, dueAt, libraryNow, time, useZone } from '../times.js';
 import { say } from '../words.js';
@@ -75,6 +76,29 @@ export async function enter() {
     entering -= 1;
   }
   changed();
+}
+
+const retryMillis = 1_500;
+
+/** Loads the first view of a signed-in user, and retries until the server answers. */
+export async function enterWithRetries(afterFailure = () => {}) {
+  try {
+    while (mayHaveSession()) {
+      try {
+        return await enter();
+      } catch (error) {
+        if (!(error instanceof Problem && error.isTemporary)) {
+          throw error;
+        }
+        page.isSlow = true;
+        afterFailure();
+        show();
+        await new Promise((resolve) => setTimeout(resolve, retryMillis));
+      }
+    }
+  } finally {
+    page.isSlow = false;
+  }
 }
 
 /**

@@ -9,6 +9,9 @@ const timeKey = 'dlsms.chosen-time';
 /** Whether the current history entry was added for a sheet. It remains after the sheet is closed by other means. */
 let isAtSheet = Boolean(history.state?.isSheet);
 
+/** The value that this page has stored last. */
+let storedTime = '';
+
 const isSheetOpen = () => Boolean(page.user && page.tab === 'seats' && !page.desk && (page.isAsking || page.chosen));
 
 /** Records the open sheet and the chosen time. Call it after each render. */
@@ -17,11 +20,11 @@ export function recordView() {
     history.pushState({ isSheet: true }, '');
   }
   isAtSheet = Boolean(history.state?.isSheet);
-  if (isPlanningAhead() && !page.changing) {
-    const { start, minutes, weeks, together } = page;
-    sessionStorage.setItem(timeKey, JSON.stringify({ start, minutes, weeks, together }));
-  } else {
-    sessionStorage.removeItem(timeKey);
+  const { start, minutes, weeks, together } = page;
+  const chosen = JSON.stringify(isPlanningAhead() && !page.changing ? { start, minutes, weeks, together } : null);
+  if (chosen !== storedTime) {
+    storedTime = chosen;
+    sessionStorage.setItem(timeKey, chosen);
   }
 }
 

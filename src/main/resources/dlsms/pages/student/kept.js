@@ -2,9 +2,7 @@
 
 import { textsAddress } from '../language.js';
 import { staysSignedIn } from '../session.js';
-import { areasOf, learnSeat, names, page, seatName } from './page.js';
-
-const key = 'dlsms.kept';
+import { areasOf, keptKey, learnSeat, names, page, seatName } from './page.js';
 
 /** A cookie that ends with the browser, as a session does unless it stays signed in. */
 const browserOpen = 'dlsms_kept=yes';
@@ -14,7 +12,7 @@ export function keep() {
   const called = page.mine.map((each) => [each.seat_id, seatName(each.seat_id)]);
   const areas = [...areasOf].map(([branch, all]) => [branch, all.map(({ id, name, floor }) => ({ id, name, floor }))]);
   const { user, mine, branches } = page;
-  localStorage.setItem(key, JSON.stringify({ user, mine, called, branches, areas, asOf: Date.now() }));
+  localStorage.setItem(keptKey, JSON.stringify({ user, mine, called, branches, areas, asOf: Date.now() }));
 }
 
 /**
@@ -22,7 +20,7 @@ export function keep() {
  * @returns {boolean} whether anything was saved
  */
 export function showKept() {
-  const text = localStorage.getItem(key);
+  const text = localStorage.getItem(keptKey);
   if (!text || !(staysSignedIn() || document.cookie.includes(browserOpen))) {
     return false;
   }

@@ -325,6 +325,11 @@ export function signedInAs(user) {
   sessionBegins();
 }
 
+/** The storage key of the data that is saved for offline use. */
+export const keptKey = 'dlsms.kept';
+
+export const forgetKept = () => localStorage.removeItem(keptKey);
+
 export function signedOut() {
   page.live?.close();
   Object.assign(page, {
@@ -333,7 +338,7 @@ export function signedOut() {
     start: undefined, minutes: usualMinutes, together: 1, weeks: 1, features: new Set(), people: 0, isAsking: false,
   });
   sessionEnds();
-  localStorage.removeItem('dlsms.kept');
+  forgetKept();
   rememberSeat(undefined);
 }
 

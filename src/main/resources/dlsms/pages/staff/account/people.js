@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { libraryNow, time } from '../../times.js';
+import { currentSuspensions } from '../../suspensions.js';
 import { say } from '../../words.js';
 import { importOf } from '../imports/csv.js';
 import { close, desk, glance, may, open } from '../desk.js';
@@ -125,8 +125,7 @@ const results = () => html`
 const standing = (each) => [
   jobOf(each),
   each.blocked ? say('staff.blocked') : '',
-  [each.paused_until_time, ...(each.local_suspensions ?? []).map((local) => local.end_time)]
-    .some((end) => end && time(end) > libraryNow()) ? say('staff.paused') : '',
+  currentSuspensions(each).length ? say('staff.paused') : '',
   each.end_time ? say('ends.soon') : '',
 ].filter(Boolean).join(', ');
 

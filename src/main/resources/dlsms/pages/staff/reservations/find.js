@@ -57,10 +57,6 @@ function clear() {
   show();
 }
 
-/** @param {User} user @param {string} number of the reservation */
-const byNumber = (user, number) =>
-  ({ go: () => { clear(); openPerson(user, say('staff.reservation-number', { number })); } });
-
 /** @returns {Found[]} */
 const found = () => [
   ...state.people.map((each) => ({
@@ -89,8 +85,11 @@ const take = () => attempt(async () => {
   const all = found();
   const match = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat];
   const holder = match ? undefined : await holderOf(text);
-  const one = match ?? (holder ? byNumber(holder, text) : all.length === 1 ? all[0] : undefined);
-  if (one) {
+  const one = match ?? (all.length === 1 ? all[0] : undefined);
+  if (holder) {
+    clear();
+    openPerson(holder, say('staff.reservation-number', { number: text }));
+  } else if (one) {
     one.go();
   } else if (text && !all.length) {
     desk.problem = say(may('manage') ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text });

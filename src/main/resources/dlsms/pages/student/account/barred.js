@@ -1,5 +1,6 @@
 /** Says why the user can't reserve, where the page knows it without asking. */
 
+import { currentSuspensions } from '../../suspensions.js';
 import { clock, day, libraryNow, time } from '../../times.js';
 import { plain, say } from '../../words.js';
 import { page } from '../page.js';
@@ -10,14 +11,11 @@ import { items } from '../reservations/slots.js';
  * @param {(place: {branch?: string, area?: string}) => boolean} isOfInterest selects the local suspensions
  */
 export function suspensions(isOfInterest = () => true) {
-  const { blocked, paused_until_time: until, local_suspensions: local = [] } = page.user ?? {};
-  const end = time(until);
-  return [
-    ...(blocked ? [say('me.blocked')] : []),
-    ...(until && end > libraryNow() ? [say('me.paused', { day: day(end), time: clock(end) })] : []),
-    ...local.filter((each) => time(each.end_time) > libraryNow() && isOfInterest(each))
-      .map((each) => say('me.paused-here', { place: each.area || (each.branch ?? ''), day: day(time(each.end_time)) })),
-  ];
+  const sentences = currentSuspensions(page.user ?? {}).filter((each) => !each.branch || isOfInterest(each))
+    .map(({ branch, area, end_time: end }) => (branch
+      ? say('me.paused-here', { place: area || branch, day: day(time(end)) })
+      : say('me.paused', { day: day(time(end)), time: clock(time(end)) })));
+  return page.user?.blocked ? [say('me.blocked'), ...sentences] : sentences;
 }
 
 /**
@@ -36,7 +34,7 @@ export function whyExcluded({ groups_only: only, groups_excluded: excluded }) {
  * Returns why a student can't make another reservation in the area on the page now, or undefined.
  * @param {import('../page.js').BookingRules} rules
  */
-export function whyBarred(rules) {
+export function reasonCannotReserve(rules) {
   const isHere = (/** @type {{branch?: string, area?: string}} */ { branch, area }) =>
     branch === page.branch && (!area || area === page.area);
   const most = rules.open_reservations_max;

@@ -1,15 +1,14 @@
 /** The sign-in page. Users sign in with a password or a library-issued code, or register. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { Problem } from '../../api.js';
 import { brand, languageButtons, links } from '../../library.js';
 import { passwordReset } from '../../password-reset.js';
 import {
   comeBackTo, linkForm, needsLink, newPassword, sessionBegins, signInWays, signInWith, universityLinks,
 } from '../../session.js';
 import { say } from '../../words.js';
-import { enter } from '../data.js';
-import { attempt, page, show } from '../page.js';
+import { enterWithRetries } from '../data.js';
+import { attempt, forgetKept, page, show } from '../page.js';
 import { freeByArea, freeInAll, title } from './welcome.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
@@ -39,32 +38,14 @@ function submit(event) {
   return signInWith(ways[way].path, { ...body, stay_signed_in: stays || undefined }, attempt, () => {
     way = 'password';
     stays = false;
-    return enterPatiently();
+    return enterAfterSignIn();
   });
 }
 
-const retryMillis = 1_500;
-
-/** Loads the first view, and retries until the server answers, because the user is already signed in. */
-async function enterPatiently() {
-  localStorage.removeItem('dlsms.kept'); // it may be another user's
+function enterAfterSignIn() {
+  forgetKept(); // it may be another user's
   sessionBegins();
-  try {
-    for (;;) {
-      try {
-        return await enter();
-      } catch (error) {
-        if (!(error instanceof Problem && error.isTemporary)) {
-          throw error;
-        }
-        page.isSlow = true;
-        show();
-        await new Promise((resolve) => setTimeout(resolve, retryMillis));
-      }
-    }
-  } finally {
-    page.isSlow = false;
-  }
+  return enterWithRetries();
 }
 
 /** @param {Way} other @param {string} text */
@@ -74,7 +55,7 @@ const change = (other, text) => html`
 /** @param {import('../../session.js').SignInWays} here */
 const forgot = (here) => attempt(async () => {
   reset = await passwordReset({
-    ways: here, idLabel: say('me.student-id'), attempt, enter: enterPatiently, leave: () => { reset = undefined; },
+    ways: here, idLabel: say('me.student-id'), attempt, enter: enterAfterSignIn, leave: () => { reset = undefined; },
   });
 });
 

@@ -8,10 +8,10 @@ import { ending, libraryNow } from '../../times.js';
 import { loaded } from '../../view-state.js';
 import { say } from '../../words.js';
 import { reserve, sitDown } from '../act.js';
-import { whyBarred } from '../account/barred.js';
+import { reasonCannotReserve } from '../account/barred.js';
 import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
 import { invitations } from '../reservations/invitations.js';
-import { besideOwn, canMove, moveOffer } from '../reservations/own-seat.js';
+import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { nearestTo } from '../seats/choice.js';
 import { rulesAt, watch } from '../data.js';
 import { reportButton } from './empty.js';
@@ -77,14 +77,15 @@ export function deskPage() {
 /** @param {Seat} seat @param {Wish} wish @param {SeatAction[]} actions */
 function offer(seat, wish, actions) {
   const now = standing(seat, wish, page.mine);
-  const barred = besideOwn(seat, wish.from, wish.until).old ? undefined : whyBarred(rulesAt(seat));
+  const isFree = canHave({ now }, wish);
+  const { until: end, old: other } = resolveOverlap(seat, wish.from, isFree ? endAt(wish, now) : wish.until);
+  const barred = other ? undefined : reasonCannotReserve(rulesAt(seat));
   if (barred) {
     return html`<p class="state">${words(now)}</p><p class="barred">${barred}</p>`;
   }
-  if (!canHave({ now }, wish)) {
-    return taken(seat, now, wish);
+  if (!isFree) {
+    return taken(seat, now, wish, other);
   }
-  const { until: end, old: other } = besideOwn(seat, wish.from, endAt(wish, now));
   const sitting = actions.find((each) => each.kind === 'SIT_DOWN');
   if (!other && sitting?.reason === 'RESERVATION_NEEDED') {
     return reserveFirst(seat, now, whyNot(sitting));
@@ -96,7 +97,7 @@ function offer(seat, wish, actions) {
     <p class="state free">${words(now)}</p>
     ${reportNote(seat, wish.from)}
     ${other ? moveOffer(other, seat) : html`
-      ${lengthChips(wish, { ...now, until: besideOwn(seat, wish.from, latest(wish, now)).until })}
+      ${lengthChips(wish, { ...now, until: resolveOverlap(seat, wish.from, latest(wish, now)).until })}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: ending(end) })}</button>
       <p class="small">${why ?? say('desk.at-once')}</p>`}`;
 }
@@ -123,9 +124,9 @@ function reserveFirst(seat, now, why) {
  * @param {Seat} seat
  * @param {import('../../standing.js').Standing} now
  * @param {Wish} wish
+ * @param {import('../page.js').Reservation} [old] the user's reservation that would have to move
  */
-function taken(seat, now, wish) {
-  const { old } = besideOwn(seat, wish.from, wish.until);
+function taken(seat, now, wish, old) {
   const free = [...(page.live?.seats.values() ?? [])]
     .map((each) => ({ seat: each, now: standing(each, wish, page.mine), fits: true }))
     .filter((each) => each.now.kind === 'free' && !isReported(each.seat, wish.from)
@@ -148,7 +149,7 @@ function taken(seat, now, wish) {
  * @param {Seat} seat @param {Date} from @param {Date} wanted the end
  */
 function takeNext(seat, from, wanted) {
-  const { until, old } = besideOwn(seat, from, wanted);
+  const { until, old } = resolveOverlap(seat, from, wanted);
   if (old) {
     return moveOffer(old, seat, say('out.move', called(seat.id)));
   }

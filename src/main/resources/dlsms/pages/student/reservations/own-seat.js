@@ -22,7 +22,7 @@ const suits = (own, seat) => Boolean(own.party) || !asksForPeople(seat, rulesThe
  * @param {Seat} seat @param {Date} from @param {Date} until
  * @returns {{until: Date, old?: Reservation}}
  */
-export function besideOwn(seat, from, until) {
+export function resolveOverlap(seat, from, until) {
   const own = page.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
   const current = own.find((each) => suits(each, seat) && (time(each.start_time) <= libraryNow() || isDue(each)));
   if (current && !page.start) {

@@ -6,12 +6,11 @@ import { isReported, isRoom, nameOf, overlaps } from '../../standing.js';
 import { clock, deadline, ending, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, wait } from '../act.js';
-import { whyBarred } from '../account/barred.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
 import { featureName, toggleTimePicker } from '../seats/header.js';
 import { called, page, show } from '../page.js';
 import { dayAxis, dayBar } from './day.js';
-import { besideOwn, moveOffer } from './own-seat.js';
+import { resolveOverlap, moveOffer } from './own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
 import { weekly, weeksWanted } from './several.js';
@@ -34,8 +33,9 @@ const freeUntil = ({ now }) => now.until?.getTime() ?? Infinity;
  * @param {Shown[]} group the chosen seat, and those that are reserved with it
  * @param {Wish} wish
  * @param {Shown[]} area all seats of the area
+ * @param {string} [restriction] why the user can't make another reservation
  */
-export function sheet(group, wish, area) {
+export function sheet(group, wish, area, restriction) {
   const [shown] = group;
   const { seat } = shown;
   const isOpen = seat.id === page.chosen; // an open sheet shows all details
@@ -48,8 +48,9 @@ export function sheet(group, wish, area) {
   if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesThen()) === 1) {
     return roomBar(seat, wish.from, endAt(wish, now));
   }
-  const isBarred = now.kind !== 'yours' && !page.changing && Boolean(whyBarred(rulesThen()))
-    && !besideOwn(seat, wish.from, wish.until).old;
+  const until = isFree ? endAt(wish, now) : wish.until;
+  const fitted = seats.length > 1 || weeksWanted() > 1 ? { until } : resolveOverlap(seat, wish.from, until);
+  const isBarred = now.kind !== 'yours' && Boolean(restriction) && !fitted.old;
   const isLost = !isFree ? now.kind !== 'yours' : now.kind === 'short' && page.notice;
   return html`
     <section class="sheet" aria-label=${title}>
@@ -62,11 +63,12 @@ export function sheet(group, wish, area) {
     : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`}
       </div>
       ${isOpen ? html`<div class="row bar"><div class="grow">
-        ${dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.from)}${dayAxis(wish.from)}</div>
+        ${dayBar(seat, wish.from, isFree ? until : wish.from)}${dayAxis(wish.from)}</div>
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}
       ${isLost && !isBarred ? neighbour(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
-      ${isFree || isBarred ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
+      ${isBarred ? html`<p class="barred">${restriction}</p>`
+    : isFree ? reserveButton(seats, wish.from, fitted, isOpen)
     : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? waitFor(seat, wish) : nothing}
     </section>`;
 }
@@ -169,24 +171,18 @@ function changeButton(old, seat, from, until) {
  * Renders the reserve button. If the user already has a seat at that time, the button moves that reservation here.
  * @param {Seat[]} seats
  * @param {Date} from
- * @param {Date} wanted the end
+ * @param {ReturnType<typeof resolveOverlap>} fitted
  * @param {boolean} isOpen whether there is room for the form for guests
  */
-function reserveButton(seats, from, wanted, isOpen) {
+function reserveButton(seats, from, { until, old }, isOpen) {
   const [seat] = seats;
   if (page.changing) {
-    return changeButton(page.changing, seat, from, wanted);
+    return changeButton(page.changing, seat, from, until);
   }
   const rules = rulesThen();
   const isShared = asksForPeople(seat, rules);
-  const { until, old } = seats.length > 1 || weeksWanted() > 1 ? { until: wanted, old: undefined }
-    : besideOwn(seat, from, wanted);
   if (old) {
     return moveOffer(old, seat);
-  }
-  const barred = whyBarred(rules);
-  if (barred) {
-    return html`<p class="barred">${barred}</p>`;
   }
   if (isSittingOnly(rules)) {
     return html`

@@ -8,7 +8,7 @@ import { reserve, wait } from '../act.js';
 import { nearestTo, neighbours } from '../seats/choice.js';
 import { watchArea } from '../data.js';
 import { areaName, called, page, show } from '../page.js';
-import { besideOwn, canMove, moveOffer } from './own-seat.js';
+import { resolveOverlap, canMove, moveOffer } from './own-seat.js';
 import { asksForPeople } from './party.js';
 import { isSittingOnly } from './slots.js';
 import { canHave, endAt, laterStart, rulesThen } from './wish.js';
@@ -32,7 +32,7 @@ function choose({ seat }) {
  * @param {Shown[]} area
  */
 export function neighbour({ seat }, wish, area) {
-  const { old } = besideOwn(seat, wish.from, wish.until);
+  const { old } = resolveOverlap(seat, wish.from, wish.until);
   const next = nearestTo(seat, area.filter((each) => each.fits && each.now.kind === 'free'
     && !isReported(each.seat, wish.from) && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)
     && (!old || canMove(old, each.seat))));
@@ -43,7 +43,7 @@ export function neighbour({ seat }, wish, area) {
     return moveOffer(old, next.seat, say('out.move', called(next.seat.id)));
   }
   const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', called(next.seat.id));
-  const { until } = besideOwn(next.seat, wish.from, endAt(wish, next.now));
+  const { until } = resolveOverlap(next.seat, wish.from, endAt(wish, next.now));
   const take = () => (asksForPeople(next.seat, rulesThen()) || page.changing || page.together > 1 || page.weeks > 1
     || isSittingOnly(rulesThen()) ? choose(next) : reserve(next.seat, wish.from, until));
   return html`<button class="main wide beside" @click=${take}>${text}</button>`;

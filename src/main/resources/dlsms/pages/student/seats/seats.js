@@ -6,7 +6,7 @@ import { isReported, isRoom, nameOf, opensNext, overlaps, standing } from '../..
 import { clock, day } from '../../times.js';
 import { loading } from '../../view-state.js';
 import { count, say } from '../../words.js';
-import { whyBarred } from '../account/barred.js';
+import { reasonCannotReserve } from '../account/barred.js';
 import { drawPage, isOver } from '../daily-draw/enter.js';
 import { awaitResults } from '../daily-draw/entries.js';
 import { asOf } from '../reservations/card.js';
@@ -169,14 +169,15 @@ function seatsPage(wish, seats, isOld) {
   const any = isSitting ? [] : anySeats(wish, seats, found ?? []);
   const group = any.length ? [] : found ?? [];
   leading = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  const barred = hasOne(wish) || page.changing || page.chosen ? undefined : whyBarred(rulesThen());
+  const restriction = page.changing ? undefined : reasonCannotReserve(rulesThen());
+  const barred = hasOne(wish) || page.chosen ? undefined : restriction;
   const alternatives = isOld || barred || group.length ? nothing : isSitting ? sittingSheet()
     : !found ? noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
     : seats.length && !free.length && !isTaking(wish) ? noneFree(wish, seats, !any.length) : nothing;
   const isList = page.isList[kindOf(seats)];
   // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
   lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet() : barred ? barredSheet(barred)
-    : any.length ? anySheet(any, wish, free) : group.length ? sheet(group, wish, seats) : nothing;
+    : any.length ? anySheet(any, wish, free) : group.length ? sheet(group, wish, seats, restriction) : nothing;
   return html`
     <main class=${isOld ? 'find old' : 'find'}>
       ${isList ? list(seats, group, wish) : html`
