@@ -1,20 +1,23 @@
 /** Decides what taking a seat means for a user who already has a reservation at that time. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { overlaps, standing } from '../../standing.js';
+import { isRoom, overlaps, standing } from '../../standing.js';
 import { ending, libraryNow, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo } from '../act.js';
 import { called, page } from '../page.js';
 import { isDue } from './card.js';
-import { approvalWarning, asksForPeople } from './party.js';
+import { approvalWarning, peopleMin } from './party.js';
 import { endsToChoose, fromNow, rulesThen } from './wish.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('../page.js').Seat} Seat */
 
-/** A reservation without a party doesn't move to a room. @param {Reservation} own @param {Seat} seat */
-const suits = (own, seat) => Boolean(own.party) || !asksForPeople(seat, rulesThen());
+/**
+ * Without a party, a desk's reservation doesn't move to a room, and no reservation moves to where guests are required.
+ * @param {Reservation} own @param {Seat} seat
+ */
+const suits = (own, seat) => Boolean(own.party) || (peopleMin(rulesThen()) === 1 && (own.group_room || !isRoom(seat)));
 
 /**
  * Returns the end of a further reservation that is possible, or else the reservation that would have to move. A current
