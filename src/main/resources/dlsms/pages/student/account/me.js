@@ -3,15 +3,19 @@
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { copyable } from '../../copy.js';
+import { addSecondFactor } from '../../credentials.js';
 import { brand, links, loadLibrary } from '../../library.js';
 import { isFromUniversity, leaveUniversity, newPassword, signInWays, staysSignedIn } from '../../session.js';
+import { loaded } from '../../view-state.js';
 import { count, language, languages, say, speak } from '../../words.js';
-import { messages, writeIn } from '../messages/messages.js';
-import { attempt, page, show, showProblem, signedOut } from '../page.js';
+import { messages, settingsRead, writeIn } from '../messages/messages.js';
+import { attempt, page, show, signedOut } from '../page.js';
 import { leavePhone, phoneCard } from '../messages/phone.js';
+import { myData } from '../privacy/my-data.js';
+import { reader, stateOf } from '../reads.js';
 import { suspensions } from './barred.js';
-import { currentRules, laterRules } from './later-rules.js';
-import { termsCard } from './terms-card.js';
+import { currentRules, laterRules, periodsRead } from './later-rules.js';
+import { termsCard, termsRead } from './terms-card.js';
 
 const signOut = () => attempt(async () => {
   await leavePhone().catch(() => {}); // sign out even if this fails
@@ -53,9 +57,8 @@ function setPassword(event) {
   });
 }
 
-const addSecondFactor = () => attempt(async () => {
-  const dialogs = await import('../../credentials.js').catch(() => { throw new Problem(0, {}); });
-  if (await dialogs.addSecondFactor(page.user?.student_id ?? '')) {
+const setUpSecondFactor = () => attempt(async () => {
+  if (await addSecondFactor(page.user?.student_id ?? '')) {
     page.user = (await ask('/v1/sessions/current')).user;
     page.said = say('me.factor-on');
   }
@@ -76,42 +79,36 @@ async function choose(event) {
   speak(next);
 }
 
-/** @param {Event} event */
-async function showCalendar(event) {
-  const details = /** @type {HTMLDetailsElement} */ (event.target);
-  if (details.open) {
-    showAddress(await ask('/v1/users/me/calendarAddress'));
-  }
-}
+/** How often each section with a read of its own has been closed. Opening it again loads it anew. */
+const closings = { subscription: 0, 'my-data': 0 };
 
-const renewCalendar = () => attempt(async () => {
-  showAddress(await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} }));
-  page.said = say('me.calendar-renewed');
-});
-
-/** @type {{user?: number, address: string} | undefined} */
-let calendar;
-
-/** @param {{path: string}} address */
-function showAddress({ path }) {
-  calendar = { user: page.user?.id, address: `${location.origin}${path}?language=${language}` };
-  show();
-}
-
-/** @type {typeof import('../privacy/my-data.js') | undefined} */
-let stored;
-
-/** @param {Event} event */
-async function showData(event) {
-  if (/** @type {HTMLDetailsElement} */ (event.target).open) {
-    stored = await import('../privacy/my-data.js').catch(() => undefined);
-    page.notice = '';
-    if (!stored) {
-      showProblem(new Problem(0, {}));
-    }
-    stored?.look();
+/**
+ * Renders a section whose content is loaded when the user opens it.
+ * @param {keyof closings} name @param {string} title @param {(subject: string) => unknown} content
+ */
+function section(name, title, content) {
+  const toggle = (/** @type {Event} */ event) => {
+    closings[name] += Number(!(/** @type {HTMLDetailsElement} */ (event.target).open));
     show();
-  }
+  };
+  return html`
+    <details class="card ${name}" @toggle=${toggle}><summary>${title}</summary>
+      ${document.querySelector(`.${name}[open]`) ? content([page.visit, closings[name]].join()) : nothing}</details>`;
+}
+
+const readCalendar = reader(() => /** @type {Promise<{path: string}>} */ (ask('/v1/users/me/calendarAddress')));
+
+/** @param {string} subject */
+function calendar(subject) {
+  const read = readCalendar({ subject });
+  const renew = () => attempt(async () => {
+    read.value = await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} });
+    page.said = say('me.calendar-renewed');
+  });
+  return loaded(read, ({ path }) => html`
+    <p>${say('me.calendar-how')}</p>
+    ${copyable(`${location.origin}${path}?language=${language}`)}
+    <p><button @click=${renew}>${say('me.calendar-renew')}</button></p>`);
 }
 
 let isLogoRequested = false;
@@ -149,6 +146,7 @@ export function meTab() {
         ${laterRules(user.group ?? '')}
         ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}
       </section>
+      ${stateOf(periodsRead(), settingsRead(), termsRead())}
       ${messages()}
       ${phoneCard()}
       <section class="card">
@@ -173,20 +171,12 @@ export function meTab() {
         <details class="card second-factor">
           <summary>${say('me.factor')}</summary>
           <p>${say(user.second_factor ? 'me.factor-on' : 'me.factor-off')} ${say('me.signs-out')}</p>
-          <p><button @click=${user.second_factor ? removeSecondFactor : addSecondFactor}>
+          <p><button @click=${user.second_factor ? removeSecondFactor : setUpSecondFactor}>
             ${say(user.second_factor ? 'me.factor-remove' : 'me.factor-add')}</button></p>
         </details>`}
-      <details class="card subscription" @toggle=${showCalendar}>
-        <summary>${say('me.calendar')}</summary>
-        <p>${say('me.calendar-how')}</p>
-        ${calendar && calendar.user === user.id ? copyable(calendar.address) : nothing}
-        <p><button @click=${renewCalendar}>${say('me.calendar-renew')}</button></p>
-      </details>
+      ${section('subscription', say('me.calendar'), calendar)}
       ${termsCard()}
-      <details class="card my-data" @toggle=${showData}>
-        <summary>${say('me.data')}</summary>
-        ${stored?.myData()}
-      </details>
+      ${section('my-data', say('me.data'), myData)}
       ${page.said ? html`<p class="done">${page.said}</p>` : nothing}
       <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>
       <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>

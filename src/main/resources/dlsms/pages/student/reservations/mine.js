@@ -1,16 +1,19 @@
 /** The page with the user's current, future and past reservations, and their notices. */
 
+import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
 import { clock, datedPeriod, daysUntil, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { asOf, card, cardsOf } from './card.js';
-import { noticesMax, refreshPast } from '../data.js';
+import { closedAt } from '../closures.js';
+import { awaitResults, entryCards } from '../daily-draw/entries.js';
+import { getAreas, noticesMax } from '../data.js';
 import { invitations } from './invitations.js';
-import { loanEntry } from '../loans/loan-data.js';
+import { loanEntry, loansRead } from '../loans/loan-data.js';
 import { markRead, news, readUntil, unread } from '../news.js';
-import { called, go, linkedStay, page, seatAndArea, whereIs } from '../page.js';
-import { drawEntries } from '../seats/dock.js';
+import { called, go, learnSeat, linkedStay, page, seatAndArea, whereIs } from '../page.js';
+import { reader, stateOf } from '../reads.js';
 import { waits } from './waits.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -32,22 +35,23 @@ const causes = {
 /** What the user had read on opening the page. Later notices stay at the top until they leave it. */
 let read = { visit: '', until: 0 };
 
-/** The open reservation ids as of the last history load. A change triggers a reload of the history. */
-let known = '';
+const readPast = reader(async () => {
+  const over = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
+  /** @type {{reservations: Reservation[]}} */
+  const { reservations } = await ask(`/v1/users/me/reservations?page_size=20&${over}`);
+  reservations.forEach(learnSeat);
+  getAreas(reservations);
+  return reservations;
+});
 
-function askForPast() {
-  const now = page.mine.map((each) => each.id).join() + page.user?.id;
-  if (known !== now && !page.asOf) {
-    known = now;
-    refreshPast().catch(() => { known = ''; });
-  }
-}
+/** The past reservations are reloaded when the open ones change. */
+const pastRead = () => readPast({ version: page.mine.map((each) => each.id).join() });
 
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linked() {
   const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStay();
   const cards = [...page.mine.filter(isLinked).map((each) => card(each)), ...invitations(isLinked)];
-  const past = page.past.filter(isLinked);
+  const past = (pastRead().value ?? []).filter(isLinked);
   return cards.length || past.length ? html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
@@ -57,38 +61,39 @@ function linked() {
     </main>` : undefined;
 }
 
-export function mineTab() {
-  askForPast();
-  return linked() ?? everything();
-}
+export const mineTab = () => linked() ?? everything();
 
 function everything() {
-  drawEntries()?.awaitResults();
+  awaitResults();
+  const entered = entryCards();
   const invited = invitations();
   const visit = [page.user?.id, page.visit].join();
   read = read.visit === visit ? read : { visit, until: readUntil() };
   markRead();
   const fresh = unread(read.until);
-  const older = news().filter((each) => !fresh.includes(each));
-  const past = page.past.filter((each) => !each.continued || each.status === 'COMPLETED');
+  const current = news();
+  const older = current.filter((each) => !fresh.includes(each));
+  const closed = closedAt(current.slice(0, noticesMax));
+  const past = (pastRead().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${asOf()}
       ${fresh.length ? html`
-        <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh)}</section>` : nothing}
+        <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh, closed)}</section>` : nothing}
       ${waits(page.waiting.filter((each) => each.held))}
       ${stays(page.mine.filter(isToday))}
       ${invited}
       ${stays(page.mine.filter((each) => !isToday(each)))}
       ${waits(page.waiting.filter((each) => !each.held))}
-      ${drawEntries()?.cards()}
-      ${page.mine.length || page.waiting.length || invited.length || drawEntries() ? nothing : html`
+      ${entered}
+      ${page.mine.length || page.waiting.length || invited.length || entered.length ? nothing : html`
         <p>${say('mine.none')}</p>
         <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`}
       ${loanEntry()}
-      ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older)}` : nothing}
+      ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older, closed)}` : nothing}
       ${past.length ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${past.map(over)}</ul>` : nothing}
+      ${stateOf(pastRead(), loansRead())}
     </main>`;
 }
 
@@ -99,11 +104,12 @@ const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
 const stays = (all) =>
   all.flatMap((each) => cardsOf([each]).map((shown) => html`${shown}${page.asOf ? code(each) : nothing}`));
 
-/** @param {import('../page.js').Notice[]} notices */
-const noticeList = (notices) => html`
+/** @param {import('../page.js').Notice[]} notices @param {string[]} closed see {@link closedAt} */
+const noticeList = (notices, closed) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map((each) => html`
     <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
-      ${sentence(each, seatAndArea(each.seat_id))}</li>`)}</ul>`;
+      ${sentence(each, seatAndArea(each.seat_id))}
+      ${closed.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`)}</ul>`;
 
 /**
  * Renders the reservation number, which desk staff can use to look it up.
