@@ -38,13 +38,15 @@ class StaffPagesTest {
         browser.press(".to-steps");
         browser.pressText("View options");
         browser.await("dialog", "Ask your server operator");
+        browser.await("dialog", "in the manual, under “Single sign-on”");
+        browser.picture(Librarian.PICTURES.resolve("staff-sign-in-options.png"));
         assertThat(browser.text()).contains("Email is not set up").doesNotContain(".md");
         browser.press("dialog .close");
     }
 
     /** Axe doesn't run this rule by default. */
     @Test
-    void namesOfTheCalendarsDaysContainTheirVisibleText() {
+    void dayButtonLabelsContainTheirVisibleText() {
         browser.open(node.uri("/staff#hours"));
         browser.find(".calendar .day");
         assertThat(browser.barriers("label-content-name-mismatch", ".calendar")).isEmpty();

@@ -85,15 +85,8 @@ export const page = {
    * @type {Reservation[]}
    */
   mine: [],
-  /**
-   * The user's past reservations.
-   * @type {Reservation[]}
-   */
-  past: [],
   /** @type {Reservation[]} the reservations to which the user is invited */
   invitations: [],
-  /** @type {import('./loans/loan-data.js').Overview | undefined} undefined until a page needs it */
-  loans: undefined,
   /** @type {WaitlistEntry[]} */
   waiting: [],
   /** @type {Notice[]} */
@@ -113,6 +106,8 @@ export const page = {
   isSlow: false,
   /** The error message to show. */
   notice: '',
+  /** The name of the refusal slot in the card whose button started the last action, or an empty string. */
+  actionCard: '',
   /** The confirmation of the user's last action, for screen readers. */
   said: '',
   /** An announcement of a change made by someone else, for screen readers. */
@@ -250,38 +245,6 @@ export function show() {
   }
 }
 
-/**
- * The loaders for deferred modules. Each extra file would delay the initial view on a slow phone.
- * @type {(() => Promise<void>)[]}
- */
-const parts = [];
-
-/**
- * Returns a getter for a lazily loaded module. The getter returns undefined until the module has loaded; the page then
- * renders again.
- * @template T
- * @param {() => Promise<T>} load
- * @param {boolean} isPreloaded false for modules that most libraries never need
- * @returns {() => T | undefined}
- */
-export function lazily(load, isPreloaded = true) {
-  /** @type {T | undefined} */
-  let module;
-  const fetch = () => load().then((loaded) => { module = loaded; show(); }, () => {}); // the page works without it
-  if (isPreloaded) {
-    parts.push(fetch);
-  }
-  return () => {
-    if (!module) {
-      fetch();
-    }
-    return module;
-  };
-}
-
-/** Preloads the lazily loaded modules. */
-export const loadParts = () => Promise.all(parts.map((each) => each()));
-
 /** @type {Element | null} the control that was pressed last */
 let pressed = null;
 document.addEventListener('click', ({ target }) => {
@@ -299,10 +262,12 @@ let lastAction = Promise.resolve();
  */
 export async function attempt(work) {
   const control = pressed;
+  const card = control?.closest('.card')?.querySelector('.refusal')?.getAttribute('data-name') ?? '';
+  const start = () => run(work, card);
   if (!pending.has(control)) {
     pending.add(control);
     // After a refusal the queued actions are dropped, so that its message stays visible.
-    const action = page.isBusy ? lastAction.then(() => (page.user && !page.notice ? run(work) : undefined)) : run(work);
+    const action = page.isBusy ? lastAction.then(() => (page.user && !page.notice ? start() : undefined)) : start();
     lastAction = action.catch(() => {});
     await action.finally(() => pending.delete(control));
   }
@@ -311,9 +276,10 @@ export async function attempt(work) {
 /** Runs `then` when the current action is over. @param {() => unknown} then */
 export const afterAction = (then) => lastAction.then(then);
 
-/** @param {() => Promise<void>} work */
-async function run(work) {
+/** @param {() => Promise<void>} work @param {string} card */
+async function run(work, card) {
   page.isBusy = true;
+  page.actionCard = card;
   page.notice = '';
   page.said = '';
   page.heard = '';
@@ -359,16 +325,20 @@ export function signedInAs(user) {
   sessionBegins();
 }
 
+/** The storage key of the data that is saved for offline use. */
+export const keptKey = 'dlsms.kept';
+
+export const forgetKept = () => localStorage.removeItem(keptKey);
+
 export function signedOut() {
   page.live?.close();
   Object.assign(page, {
-    user: undefined, live: undefined, mine: [], past: [], waiting: [], told: [], chosen: undefined, asOf: undefined,
+    user: undefined, live: undefined, mine: [], waiting: [], told: [], chosen: undefined, asOf: undefined,
     changing: undefined, undo: undefined, wayOut: undefined, heard: '', overview: undefined, invitations: [],
-    loans: undefined,
     start: undefined, minutes: usualMinutes, together: 1, weeks: 1, features: new Set(), people: 0, isAsking: false,
   });
   sessionEnds();
-  localStorage.removeItem('dlsms.kept');
+  forgetKept();
   rememberSeat(undefined);
 }
 
@@ -376,6 +346,7 @@ function leave() {
   page.visit += 1;
   page.isAsking = false;
   page.wayOut = undefined;
+  page.actionCard = '';
   document.querySelector('.page')?.scrollTo(0, 0); // with large text, the whole page scrolls
   if (page.changing) {
     Object.assign(page, { changing: undefined, start: undefined, minutes: usualMinutes });

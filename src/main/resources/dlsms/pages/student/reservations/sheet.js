@@ -6,15 +6,18 @@ import { isReported, isRoom, nameOf, overlaps } from '../../standing.js';
 import { clock, deadline, ending, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, wait } from '../act.js';
-import { whyBarred } from '../account/barred.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
 import { featureName, toggleTimePicker } from '../seats/header.js';
-import { called, lazily, page, show } from '../page.js';
-import { besideOwn, moveOffer } from './own-seat.js';
+import { called, page, show } from '../page.js';
+import { dayAxis, dayBar } from './day.js';
+import { resolveOverlap, moveOffer } from './own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
+import { aboutRoom } from '../seats/pictures.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
 import { weekly, weeksWanted } from './several.js';
 import { isSittingOnly } from './slots.js';
+import { waits } from './waits.js';
+import { neighbour } from './ways-out.js';
 import { canHave, endAt, rulesThen } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
@@ -24,12 +27,6 @@ import { canHave, endAt, rulesThen } from './wish.js';
 /** The default check-in deadline in minutes after the start, used if no rule sets one. */
 const graceMinutes = 15;
 
-const bar = lazily(() => import('./day.js'));
-
-export const waiting = lazily(() => import('./waits.js'));
-
-export const waysOut = lazily(() => import('./ways-out.js'));
-
 /** @param {Shown} shown */
 const freeUntil = ({ now }) => now.until?.getTime() ?? Infinity;
 
@@ -37,8 +34,9 @@ const freeUntil = ({ now }) => now.until?.getTime() ?? Infinity;
  * @param {Shown[]} group the chosen seat, and those that are reserved with it
  * @param {Wish} wish
  * @param {Shown[]} area all seats of the area
+ * @param {string} [restriction] why the user can't make another reservation
  */
-export function sheet(group, wish, area) {
+export function sheet(group, wish, area, restriction) {
   const [shown] = group;
   const { seat } = shown;
   const isOpen = seat.id === page.chosen; // an open sheet shows all details
@@ -51,8 +49,9 @@ export function sheet(group, wish, area) {
   if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesThen()) === 1) {
     return roomBar(seat, wish.from, endAt(wish, now));
   }
-  const isBarred = now.kind !== 'yours' && !page.changing && Boolean(whyBarred(rulesThen()))
-    && !besideOwn(seat, wish.from, wish.until).old;
+  const until = isFree ? endAt(wish, now) : wish.until;
+  const fitted = seats.length > 1 || weeksWanted() > 1 ? { until } : resolveOverlap(seat, wish.from, until);
+  const isBarred = now.kind !== 'yours' && Boolean(restriction) && !fitted.old;
   const isLost = !isFree ? now.kind !== 'yours' : now.kind === 'short' && page.notice;
   return html`
     <section class="sheet" aria-label=${title}>
@@ -64,12 +63,14 @@ export function sheet(group, wish, area) {
             @click=${() => { page.chosen = undefined; show(); }}>✕</button>`
     : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`}
       </div>
+      ${isOpen ? aboutRoom(seat) : nothing}
       ${isOpen ? html`<div class="row bar"><div class="grow">
-        ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.from)}${bar()?.dayAxis(wish.from)}</div>
+        ${dayBar(seat, wish.from, isFree ? until : wish.from)}${dayAxis(wish.from)}</div>
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>` : nothing}
-      ${isLost && !isBarred ? waysOut()?.neighbour(shown, wish, area) : nothing}
+      ${isLost && !isBarred ? neighbour(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
-      ${isFree || isBarred ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
+      ${isBarred ? html`<p class="barred">${restriction}</p>`
+    : isFree ? reserveButton(seats, wish.from, fitted, isOpen)
     : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen()) ? waitFor(seat, wish) : nothing}
     </section>`;
 }
@@ -81,7 +82,7 @@ export function sheet(group, wish, area) {
 export function waitFor({ id }, { from, until }) {
   const entry = page.waiting.find((each) => each.seat_id === id
     && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, from, until));
-  return entry ? waiting()?.waits([entry]) : html`
+  return entry ? waits([entry]) : html`
     <button class="wide wait" @click=${() => wait(from, until, id)}>${say('seats.wait-this', called(id))}</button>`;
 }
 
@@ -172,24 +173,18 @@ function changeButton(old, seat, from, until) {
  * Renders the reserve button. If the user already has a seat at that time, the button moves that reservation here.
  * @param {Seat[]} seats
  * @param {Date} from
- * @param {Date} wanted the end
+ * @param {ReturnType<typeof resolveOverlap>} fitted
  * @param {boolean} isOpen whether there is room for the form for guests
  */
-function reserveButton(seats, from, wanted, isOpen) {
+function reserveButton(seats, from, { until, old }, isOpen) {
   const [seat] = seats;
   if (page.changing) {
-    return changeButton(page.changing, seat, from, wanted);
+    return changeButton(page.changing, seat, from, until);
   }
   const rules = rulesThen();
   const isShared = asksForPeople(seat, rules);
-  const { until, old } = seats.length > 1 || weeksWanted() > 1 ? { until: wanted, old: undefined }
-    : besideOwn(seat, from, wanted);
   if (old) {
     return moveOffer(old, seat);
-  }
-  const barred = whyBarred(rules);
-  if (barred) {
-    return html`<p class="barred">${barred}</p>`;
   }
   if (isSittingOnly(rules)) {
     return html`
