@@ -1,5 +1,6 @@
 /** Selects the seats that the page suggests, and stores the user's favourites on this device. */
 
+import { extentOf, stretched } from '../../plan-picture.js';
 import { place } from '../../room.js';
 import { isRoom } from '../../standing.js';
 import { lastSeat, page } from '../page.js';
@@ -57,7 +58,8 @@ function ordinary(free) {
 
 /** @param {Seat} one @param {Seat} other */
 function distance(one, other) {
-  const [from, to] = [place(one), place(other)];
+  const extent = extentOf(page.areas.find((each) => each.id === one.area)?.picture);
+  const [from, to] = [stretched(place(one), extent), stretched(place(other), extent)];
   return (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y)
     + Math.abs(other.id - one.id) / 1e6;
 }
