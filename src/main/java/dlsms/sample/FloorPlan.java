@@ -1,10 +1,16 @@
 package dlsms.sample;
 
+import com.google.protobuf.ByteString;
 import dlsms.wire.v1.AreaPlan;
 import dlsms.wire.v1.PlanShape;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -14,6 +20,8 @@ import java.util.stream.IntStream;
  * are windows, {@code =} is a table, and words in capitals are labels. Seats are {@code o} (plain), {@code p} (power),
  * {@code m} (monitor), {@code a} (accessible) and {@code s} (standing). A digit is a group room for that many people,
  * and {@code x} is a closed group room.
+ *
+ * <p>If a room has a picture, that shows everything but the seats and the tables.
  */
 final class FloorPlan {
 
@@ -23,15 +31,33 @@ final class FloorPlan {
     private static final int TABLE_DEPTH = 220;
     private static final int WINDOW_DEPTH = 70;
 
+    /** The part of the plan that a picture covers, which is its view box. */
+    private static final int PICTURE_WIDTH = 4_800;
+
+    private static final int PICTURE_HEIGHT = 6_400;
+
     private static final Pattern SEAT = Pattern.compile("[opmasx2-9]");
     private static final Pattern SHAPE = Pattern.compile("=+|~+|!|\\[|\\p{Lu}+");
 
     private final Room room;
     private final List<String> lines;
+    private final Optional<URL> picture;
 
     FloorPlan(Room room) {
         this.room = room;
         this.lines = room.plan().lines().toList();
+        String file = room.area().toLowerCase(Locale.ROOT).replace(' ', '-') + ".svg";
+        this.picture = Optional.ofNullable(FloorPlan.class.getResource(file));
+    }
+
+    Optional<ByteString> picture() {
+        return picture.map(file -> {
+            try (InputStream content = file.openStream()) {
+                return ByteString.readFrom(content);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     /**
@@ -56,7 +82,8 @@ final class FloorPlan {
             for (MatchResult seat : SEAT.matcher(lines.get(line)).results().toList()) {
                 String label = room.prefix() + (desks.size() + 1);
                 int column = seat.start();
-                desks.add(new Desk(label, seat.group().charAt(0), x(column), y(line), isAtWindow(column, line)));
+                desks.add(new Desk(
+                        label, seat.group().charAt(0), across(x(column)), down(y(line)), isAtWindow(column, line)));
             }
         }
         return desks;
@@ -75,7 +102,7 @@ final class FloorPlan {
         for (int line = 0; line < lines.size(); line++) {
             for (MatchResult found : SHAPE.matcher(lines.get(line)).results().toList()) {
                 boolean isContinuation = found.group().equals("!") && at(found.start(), line - 1) == '!';
-                if (!isContinuation) {
+                if (picture.isPresent() ? found.group().startsWith("=") : !isContinuation) {
                     shapes.add(shape(found.group(), found.start(), line).build());
                 }
             }
@@ -120,13 +147,21 @@ final class FloorPlan {
         return box(PlanShape.Kind.WALL, x(column), y(line), x(right) - x(column), y(bottom) - y(line));
     }
 
-    private static PlanShape.Builder box(PlanShape.Kind kind, int x, int y, int width, int height) {
+    private PlanShape.Builder box(PlanShape.Kind kind, int x, int y, int width, int height) {
         return PlanShape.newBuilder()
                 .setKind(kind)
-                .setX(x)
-                .setY(y)
-                .setWidth(width)
-                .setHeight(height);
+                .setX(across(x))
+                .setY(down(y))
+                .setWidth(across(width))
+                .setHeight(down(height));
+    }
+
+    private int across(int length) {
+        return picture.isPresent() ? length * 10_000 / PICTURE_WIDTH : length;
+    }
+
+    private int down(int length) {
+        return picture.isPresent() ? length * 10_000 / PICTURE_HEIGHT : length;
     }
 
     private char at(int column, int line) {

@@ -10,7 +10,9 @@ import dlsms.wire.v1.GetUserRequest;
 import dlsms.wire.v1.ImportReport;
 import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.LibraryServiceGrpc;
+import dlsms.wire.v1.PictureServiceGrpc;
 import dlsms.wire.v1.SeatServiceGrpc;
+import dlsms.wire.v1.SetAreaPictureRequest;
 import dlsms.wire.v1.UpdateAreaRequest;
 import dlsms.wire.v1.UpdateBranchRequest;
 import dlsms.wire.v1.UpdateLibraryRequest;
@@ -128,12 +130,21 @@ final class Furnishing {
     }
 
     private void describe(Room room) {
+        var plan = new FloorPlan(room);
         var request = UpdateAreaRequest.newBuilder()
                 .setBranch(room.branch())
                 .setArea(room.area())
                 .putAllNames(room.name().translations())
                 .setFloor(room.floor())
-                .setPlan(new FloorPlan(room).shapes());
+                .setPlan(plan.shapes());
         calls.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());
+        plan.picture()
+                .ifPresent(file -> calls.call(
+                        PictureServiceGrpc.getSetAreaPictureMethod(),
+                        SetAreaPictureRequest.newBuilder()
+                                .setBranch(room.branch())
+                                .setArea(room.area())
+                                .setContent(file)
+                                .build()));
     }
 }

@@ -36,6 +36,7 @@ class SampleLibraryTest {
             alice.signIn("/");
             alice.browser.awaitThat(TAKEN);
             assertThat(alice.browser.text()).contains("Great Reading Room");
+            alice.browser.find(".on-picture .backdrop");
             alice.check("sample-library");
             alice.showArea("Group Rooms");
             alice.browser.await(".group-room:has(.closed)", "G3");
