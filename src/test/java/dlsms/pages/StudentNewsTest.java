@@ -69,6 +69,21 @@ class StudentNewsTest {
     }
 
     @Test
+    void seatedStudentIsToldWhenTheLibraryEndsTheStay() {
+        library.staff(reserve(ALICE, 40, 1) + ":checkIn", "{}");
+        alice.signIn("/");
+        browser.await(".dock .mine", "Check out");
+
+        String closedDay = "{\"special_days\":[{\"date\":\"%s\"}],\"cancel_reservations\":true,\"reason\":\"Storm\"}";
+        alice.staff("/v1/openingHours:set", closedDay.formatted(LocalDate.ofInstant(at(1), ZoneOffset.UTC)));
+
+        browser.await(".badge", "1");
+        browser.press(".to-mine");
+        browser.await(".told", "Storm");
+        alice.check("stay-ended");
+    }
+
+    @Test
     void newsFollowsWhatHappensToARoomInAnotherBranch() {
         alice.signIn("/");
         browser.find(".seat");

@@ -8,8 +8,10 @@ import { page } from './page.js';
 /** @typedef {import('./page.js').Notice} Notice */
 /** @typedef {(notice: Notice, later: Notice[]) => unknown} Check */
 
+const dayMillis = 24 * 3_600_000;
+
 /** How long a notice about a past event is listed. */
-const recentMillis = 14 * 24 * 3_600_000;
+const recentMillis = 14 * dayMillis;
 
 /** @param {string | undefined} end */
 const isAhead = (end) => time(end) > libraryNow();
@@ -39,6 +41,18 @@ const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.lo
 const isEntered = ({ start_time: start, end_time: end }) =>
   page.overview?.draw_entries?.some((each) => each.start_time === start && each.end_time === end);
 
+/**
+ * Whether the lost time is still ahead, and the user has not reserved anything else for it. A stay that was cut short
+ * ends at the time of its notice, so the following day counts as lost.
+ * @param {Notice} notice
+ */
+function isStillLost(notice) {
+  const [told, end] = [time(notice.create_time), time(notice.end_time)];
+  const until = end > told ? end : new Date(+told + dayMillis);
+  return until > libraryNow()
+    && !page.mine.some((each) => time(each.create_time) > told && overlaps(each, time(notice.start_time), until));
+}
+
 const user = () => page.overview?.user;
 
 /**
@@ -53,9 +67,7 @@ const checks = [
   [['APPROVED'], (notice) => stayOf(notice)?.party?.approved],
   [['GUESTS_CONFIRMED', 'MEETING_CONFIRMED'], (notice) => stayOf(notice) && !stayOf(notice)?.party?.confirm_deadline],
   [['GUEST_DECLINED'], (notice) => stayOf(notice)?.party?.guests.some((each) => each.answer === 'DECLINED')],
-  [['CANCELLED', 'NOT_CONFIRMED', 'APPROVAL_REFUSED', 'NOT_APPROVED', 'DRAW_REFUSED'], (notice) =>
-    isAhead(notice.end_time) && !page.mine.some((each) => time(each.create_time) > time(notice.create_time)
-      && overlaps(each, time(notice.start_time), time(notice.end_time)))],
+  [['CANCELLED', 'NOT_CONFIRMED', 'APPROVAL_REFUSED', 'NOT_APPROVED', 'DRAW_REFUSED'], isStillLost],
   [['MEETING_CANCELLED'], (notice) => isAhead(notice.end_time)
     && !page.invitations.some((each) => each.seat_id === notice.seat_id && each.end_time === notice.end_time)],
   [['NO_SHOW', 'STAYED_AWAY'], (notice, later) => isRecent(notice) && !later.some((each) =>
