@@ -84,6 +84,26 @@ class StudentNewsTest {
     }
 
     @Test
+    void extendingIsTheMainActionOnlyWhileTheSeatIsFreeAfterwards() {
+        Instant end = at(1).plus(Duration.ofMinutes(18));
+        String stay = "{'seat_id':40,'start_time':'%s','end_time':'%s'}".formatted(at(1), end);
+        library.by(
+                ALICE,
+                "/v1/reservations/"
+                        + library.by(ALICE, "/v1/reservations", stay).get("id") + ":checkIn",
+                "{}");
+        alice.signIn("/");
+        browser.await(".dock .next", "Extend by 30 min");
+        alice.check("ends-soon");
+        browser.awaitThat("const box = (css) => document.querySelector(css).getBoundingClientRect();"
+                + " return box('.dock .options').top < box('.dock .next').bottom");
+
+        alice.othersTake(40, end, Duration.ofHours(1));
+
+        browser.await(".dock .next", "Check out");
+    }
+
+    @Test
     void newsFollowsWhatHappensToARoomInAnotherBranch() {
         alice.signIn("/");
         browser.find(".seat");

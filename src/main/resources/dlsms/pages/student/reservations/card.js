@@ -2,6 +2,7 @@
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { overlaps } from '../../standing.js';
 import {
   clock, daysUntil, deadline, ending, left, libraryNow, period, shortDay, span, time, when,
 } from '../../times.js';
@@ -26,7 +27,7 @@ import { minutesMore } from './slots.js';
 
 const minute = 60_000;
 
-/** If less than this time remains, extending the reservation becomes the main action. */
+/** If less than this time remains, extending the reservation becomes the main action, unless the seat is taken. */
 const endsSoon = 20 * minute;
 const longer = 30;
 
@@ -122,9 +123,9 @@ function choices(group) {
     isPlain: true,
   };
   const more = minutesMore(rules, end, longer);
+  const later = new Date(end.getTime() + more * minute);
   const extend = {
-    text: say('mine.extend', { span: span(more) }), why: why('EXTEND'),
-    act: () => changeEnd(group, new Date(end.getTime() + more * minute)),
+    text: say('mine.extend', { span: span(more) }), why: why('EXTEND'), act: () => changeEnd(group, later),
   };
   const finish = { text: say('mine.end'), isPlain: true, isCheckOut: true, act: () => giveBack(group) };
   const single = group.length === 1 ? [] : group.map((each) =>
@@ -146,7 +147,8 @@ function choices(group) {
   if (reservation.away) {
     return [back, finish];
   }
-  const stay = end.getTime() - libraryNow().getTime() < endsSoon;
+  const stay = end.getTime() - libraryNow().getTime() < endsSoon
+    && !group.some((each) => page.live?.seats.get(each.seat_id)?.taken?.some((slot) => overlaps(slot, end, later)));
   return [...(stay ? [extend] : []), ...(away ? [leave] : []), finish, ...(stay ? [] : [extend]), ...single];
 }
 
