@@ -174,6 +174,12 @@ class PicturePagesTest {
                 .isEqualTo("Photo of room G7");
         alice.browser.awaitThat("return document.querySelector('.photo').naturalWidth > 0");
         check(alice.browser, "rooms");
+        alice.browser.awaitThat("""
+                const text = document.querySelector('.photo + .grow');
+                return ['290px', '330px', ''].every((width) => {
+                  text.parentElement.style.width = width;
+                  return text.offsetWidth >= 160;
+                });""");
         alice.browser.press(seatCss(room));
         alice.browser.find(".sheet .photo");
         alice.browser.await(".sheet .description", "Second floor, beside the lift");
