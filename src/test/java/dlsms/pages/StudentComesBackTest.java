@@ -51,7 +51,7 @@ class StudentComesBackTest {
             browser.awaitThat("return navigator.serviceWorker.controller !== null");
 
             cable.pull();
-            browser.await(".legend [role=status]", "You are offline. Last updated");
+            browser.await(".legend [role=status]", "No connection. Last updated");
             browser.find(".sheet .main:disabled");
             alice.check("seats-old");
             cable.plug();
@@ -71,7 +71,7 @@ class StudentComesBackTest {
             cable.pull();
             browser.ask("dispatchEvent(new Event('offline'))");
             browser.find(".desk .main:disabled");
-            browser.await(".desk [role=status]", "You are offline.");
+            browser.await(".desk [role=status]", "No connection.");
             alice.check("desk-waits");
         }
     }
@@ -107,7 +107,7 @@ class StudentComesBackTest {
 
             cable.deafen();
             browser.open(cable.uri("/"));
-            browser.await(".reads [role=status]", "You are offline.");
+            browser.await(".reads [role=status]", "No connection.");
             browser.press(".to-seats");
             browser.await(".reads [role=status]", "Free seats will appear once the connection is back");
             assertThat(browser.text()).doesNotContain("0 free");

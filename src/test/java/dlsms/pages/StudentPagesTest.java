@@ -428,7 +428,7 @@ class StudentPagesTest {
         browser.awaitThat("return window.kept");
         alice.closeLibrary();
         browser.open(alice.node.uri("/"));
-        browser.await("[role=status]", "You are offline.");
+        browser.await("[role=status]", "No connection.");
         browser.await(".mine", "Seat 38");
         browser.await(".code", "Show this number at the desk");
         alice.check("offline");
