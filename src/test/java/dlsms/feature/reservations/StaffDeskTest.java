@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
@@ -182,6 +183,14 @@ class StaffDeskTest {
         browser.awaitNo("dialog");
         assertThat(node.send(node.byStaff("/v1/users/6")).body())
                 .contains("\"email\":\"frank@uni.example\"", "\"language\":\"de\"");
+    }
+
+    @Test
+    void searchingForATakenSeatShowsWhoHasIt() {
+        int id = reserve(JsonCalls.account(node, "Tara", "{}").id(), 18);
+        browser.press("#find");
+        browser.keys("18", Keys.ENTER);
+        browser.await("dialog h2", reservation(id).get("user_name").getAsString());
     }
 
     @Test

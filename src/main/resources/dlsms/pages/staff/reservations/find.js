@@ -4,8 +4,8 @@ import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { libraryNow, time } from '../../times.js';
 import { count, plain, say } from '../../words.js';
-import { bookFor } from './booking.js';
 import { areaName, attempt, desk, look, may, sayOfSeat, seatName, seats, show } from '../desk.js';
+import { openSeat } from './live-plan.js';
 import { findPeople, value } from '../parts.js';
 import { openPerson } from '../account/person.js';
 
@@ -25,6 +25,8 @@ const state = {
   people: [],
   /** @type {Seat[]} */
   seats: [],
+  /** @type {import('../desk.js').Reservation[]} */
+  current: [],
   at: -1,
   /** The query that produced the current results. */
   searched: '',
@@ -64,7 +66,7 @@ const found = () => [
     go: () => { clear(); openPerson(each); } })),
   ...state.seats.map((each) => ({
     key: `s${each.id}`, name: sayOfSeat('staff.seat-named', each.id), more: areaName(each.area),
-    go: () => { clear(); bookFor({ seat: each.id }); } })),
+    go: () => { clear(); openSeat(each.id ?? 0, state.current); } })),
 ];
 
 /** Finds the user by the reservation number that an offline phone shows. @param {string} text */
@@ -128,7 +130,9 @@ function typed(event) {
   state.next = setTimeout(() => look(search), debounceMillis);
 }
 
-export function finder() {
+/** @param {import('../desk.js').Reservation[]} current the current reservations */
+export function finder(current) {
+  state.current = current;
   const all = found();
   const hint = say(may('manage') ? 'staff.find' : 'staff.find-desk');
   return html`

@@ -36,18 +36,26 @@ export function areaChoice(reservations) {
     <small>${say('staff.in-use', { used, all: seats(area).length })}</small>`;
 }
 
+/** @param {Reservation[]} reservations */
+const holdersBySeat = (reservations) => new Map(reservations
+  .filter((each) => isOpen(each) && (each.status === 'CHECKED_IN' || time(each.start_time) <= libraryNow()))
+  .map((each) => [each.seat_id, each]));
+
+/** @param {number} seat @param {Reservation[]} reservations */
+export function openSeat(seat, reservations) {
+  const holder = holdersBySeat(reservations).get(seat);
+  return holder ? openReservation(holder) : bookFor({ seat });
+}
+
 /** @param {import('../desk.js').Schemas['OpenDay']} today @param {Reservation[]} reservations */
 export function livePlan(today, reservations) {
   const area = shownArea();
   const now = libraryNow();
   const isAreaOpen = openOn(today, area?.id).some(({ start, end }) => start <= +now && +now < end);
-  const holders = new Map(reservations
-    .filter((each) => isOpen(each) && (each.status === 'CHECKED_IN' || time(each.start_time) <= now))
-    .map((each) => [each.seat_id, each]));
+  const holders = holdersBySeat(reservations);
   const pressed = (/** @type {Event} */ event) => {
     const seat = Number(itemAt(event)?.dataset.seat);
-    const holder = holders.get(seat);
-    return holder ? openReservation(holder) : seat && bookFor({ seat });
+    return seat && openSeat(seat, reservations);
   };
   return html`
     <div class="live-plan" @click=${pressed} @keydown=${moveFocus}>

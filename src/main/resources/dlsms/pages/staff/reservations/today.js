@@ -118,7 +118,7 @@ export const today = {
   view: () => html`
     <h1 class="unseen">${say('staff.today')}</h1>
     <div class="top">
-      ${finder()}
+      ${finder(state.current)}
       <p class="small grow">${summary()}</p>
       ${dayChoice()}
       <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
