@@ -194,6 +194,13 @@ class StaffDeskTest {
     }
 
     @Test
+    void aCardIsFoundWhileTheFocusIsOutsideTheSearchBox() {
+        browser.press("nav a[href='#today']");
+        browser.keys("S2021002", Keys.ENTER);
+        browser.await("dialog", "Bob Smith");
+    }
+
+    @Test
     void staffReserveForAUserWithTheKeyboardOnly() {
         browser.press("#find");
         browser.keys("20", Keys.ENTER);

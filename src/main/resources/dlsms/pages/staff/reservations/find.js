@@ -130,6 +130,14 @@ function typed(event) {
   state.next = setTimeout(() => look(search), debounceMillis);
 }
 
+// A scanner types wherever the focus is. Its number would be lost, and its Enter would press the focused button.
+addEventListener('keydown', (event) => {
+  if (/^\S$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey && !desk.dialog
+    && !document.activeElement?.matches('input, select, textarea')) {
+    document.getElementById('find')?.focus();
+  }
+});
+
 /** @param {import('../desk.js').Reservation[]} current the current reservations */
 export function finder(current) {
   state.current = current;
