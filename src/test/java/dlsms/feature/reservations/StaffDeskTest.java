@@ -201,6 +201,27 @@ class StaffDeskTest {
     }
 
     @Test
+    void todayOffersDesksBeforeGroupRooms() {
+        String seat = "{'area':'%s','label':'%s','features':[%s]}";
+        JsonCalls.staff(node).ok("POST /v1/branches/Annex/seats", seat.formatted("Group rooms", "G1", "'group_room'"));
+        JsonCalls.staff(node).ok("POST /v1/branches/Annex/seats", seat.formatted("Reading room", "R1", ""));
+        try {
+            browser.open(node.uri("/staff"));
+            browser.set(".menu select.branch", "Annex");
+            browser.await(".grid", "R1");
+            browser.press(".views .chip");
+            browser.await(".live-plan", "R1");
+            browser.press(".top button.main");
+            browser.await("dialog [name=seat] :checked", "R1");
+        } finally {
+            Librarian.unfoldToday(browser);
+            browser.open(node.uri("/staff"));
+            browser.set(".menu select.branch", "Main Library");
+            browser.find("[data-seat='1']");
+        }
+    }
+
+    @Test
     void staffReserveForAUserWithTheKeyboardOnly() {
         browser.press("#find");
         browser.keys("20", Keys.ENTER);

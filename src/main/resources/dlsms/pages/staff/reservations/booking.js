@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { isClosed, isReported, overlaps } from '../../standing.js';
+import { isClosed, isReported, isRoom, overlaps } from '../../standing.js';
 import { date, ending, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, close, desk, open, sayOfSeat, seatKind, seatName, seats, show } from '../desk.js';
@@ -41,7 +41,8 @@ export function bookFor(wish) {
     seat: wish.seat ?? 0, date: isToday ? date(from) : wish.date,
     from: timeOfDay(from), until: timeOfDay(until), isNow: isToday && !wish.from,
   });
-  state.seat ||= free().find((seat) => !isReported(seat, start()))?.id ?? 0;
+  const usable = free().filter((seat) => !isReported(seat, start()));
+  state.seat ||= (usable.find((seat) => !isRoom(seat)) ?? usable[0])?.id ?? 0;
   choosePerson(wish.user);
   open(view);
 }

@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { arrange, centreSeats, room, words } from '../../room.js';
-import { isReported, standing } from '../../standing.js';
+import { isReported, isRoom, standing } from '../../standing.js';
 import { clock, deadline, libraryNow, time } from '../../times.js';
 import { say } from '../../words.js';
 import { bookFor } from './booking.js';
@@ -22,7 +22,8 @@ const scaleMax = 1.2;
 
 const areaKey = () => `dlsms.area.${desk.branch}`;
 
-const shownArea = () => desk.areas.find(({ id }) => id === localStorage.getItem(areaKey())) ?? desk.areas[0];
+const shownArea = () => desk.areas.find(({ id }) => id === localStorage.getItem(areaKey()))
+  ?? desk.areas.find(({ id }) => !seats(id).every(isRoom)) ?? desk.areas[0];
 
 /** @param {Reservation[]} reservations */
 export function areaChoice(reservations) {
