@@ -4,6 +4,8 @@ import { csv, importOf } from '/staff/imports/csv.js';
 import * as figures from '/staff/reports/report-figures.js';
 import { checkDays } from '/staff/settings/rule-changes.js';
 import { changedFields, draft, edit, edited, layersOn, unsaved } from '/staff/settings/rule-draft.js';
+import { clockName } from '/staff/weekdays.js';
+import { clock, moment } from '/times.js';
 
 test('CSV cells are quoted, and none is a formula', () => {
   assert.equal(csv([['=1+1', "'-2", 'Ada']]), '"\'=1+1","\'\'-2","Ada"\n');
@@ -69,4 +71,8 @@ test('a period of rules needs both days, in order', () => {
   assert.throws(() => checkDays({ first_day: '2026-07-01' }), { status: 400 });
   assert.throws(() => checkDays({ first_day: '2026-07-02', last_day: '2026-07-01' }), { status: 400 });
   assert.doesNotThrow(() => checkDays({ first_day: '2026-07-01', last_day: '2026-07-01' }));
+});
+
+test('regular hours are written like the times in the calendar', () => {
+  assert.equal(clockName('08:00').replace(/\s/g, ' '), clock(moment('2026-12-21', '08:00')).replace(/\s/g, ' '));
 });
