@@ -181,7 +181,7 @@ function summary() {
     say('staff.in-use', { used, all: usable }),
     lent ? say('staff.lent-count', { count: lent }) : '',
     next ? count('staff.due-count', next) : '',
-    missed ? count('staff.missed', missed) : '',
+    missed ? count('today.missed', missed) : '',
   ].filter(Boolean).join(' · ');
 }
 
