@@ -94,6 +94,17 @@ class StaffViewStatesTest {
     }
 
     @Test
+    void aFailedSearchDoesNotRepeatTheFailureOfItsPage() {
+        open(READS, "#import");
+        browser.run("reads.matches = () => true; reads.fails = true; location.hash = '#today'");
+        browser.await("#content .not-loaded", "right now");
+        browser.fill("#find", "Bob");
+        browser.awaitThat("return reads.paths.has('/v1/users')");
+        browser.run("await new Promise(resolve => setTimeout(resolve, 700))"); // the search's retries end
+        assertThat(content()).containsOnlyOnce("right now");
+    }
+
+    @Test
     void pagesWaitForTheStreamOfSeats() {
         open("window.EventSource = class { close() {} };", "#import");
         for (String page : List.of("#today", "#seats", "#start")) {

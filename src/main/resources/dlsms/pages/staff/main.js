@@ -18,6 +18,7 @@ import { problem, tabs, value } from './parts.js';
 import { needCount } from './reservations/needs.js';
 import { today } from './reservations/today.js';
 import { zoneNotice } from './settings/time-zone.js';
+import { hasFailedWith } from './view-state.js';
 
 /** @typedef {import('./desk.js').Page} Page */
 
@@ -225,7 +226,8 @@ const work = () => html`
   </aside>
   <main id="content" tabindex="-1" class=${shown === 'today' && desk.branch ? 'at-today' : nothing}>
     ${desk.dialog ? nothing : desk.live?.isOld() ? html`<p class="alert" role="status">
-      ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>` : problem()}
+      ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>`
+    : hasFailedWith(desk.problem) ? nothing : problem()}
     ${capacityNotice()}
     ${['start', 'today', 'seats', 'hours'].includes(shown) ? zoneNotice() : nothing}
     ${entryTabs()}

@@ -53,6 +53,9 @@ export function update(work) {
   return read?.problem ? load(read.work) : look(work);
 }
 
+/** Whether the page already shows this message in place of its content. @param {string} message */
+export const hasFailedWith = (message) => !isLoaded() && current()?.problem === message;
+
 export const isLoaded = () => Boolean(current()?.isLoaded);
 
 /**
