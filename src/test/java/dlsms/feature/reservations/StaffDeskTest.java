@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
@@ -182,6 +183,42 @@ class StaffDeskTest {
         browser.awaitNo("dialog");
         assertThat(node.send(node.byStaff("/v1/users/6")).body())
                 .contains("\"email\":\"frank@uni.example\"", "\"language\":\"de\"");
+    }
+
+    @Test
+    void searchingForATakenSeatShowsWhoHasIt() {
+        int id = reserve(JsonCalls.account(node, "Tara", "{}").id(), 18);
+        browser.press("#find");
+        browser.keys("18", Keys.ENTER);
+        browser.await("dialog h2", reservation(id).get("user_name").getAsString());
+    }
+
+    @Test
+    void aCardIsFoundWhileTheFocusIsOutsideTheSearchBox() {
+        browser.press("nav a[href='#today']");
+        browser.keys("S2021002", Keys.ENTER);
+        browser.await("dialog", "Bob Smith");
+    }
+
+    @Test
+    void todayOffersDesksBeforeGroupRooms() {
+        String seat = "{'area':'%s','label':'%s','features':[%s]}";
+        JsonCalls.staff(node).ok("POST /v1/branches/Annex/seats", seat.formatted("Group rooms", "G1", "'group_room'"));
+        JsonCalls.staff(node).ok("POST /v1/branches/Annex/seats", seat.formatted("Reading room", "R1", ""));
+        try {
+            browser.open(node.uri("/staff"));
+            browser.set(".menu select.branch", "Annex");
+            browser.await(".grid", "R1");
+            browser.press(".views .chip");
+            browser.await(".live-plan", "R1");
+            browser.press(".top button.main");
+            browser.await("dialog [name=seat] :checked", "R1");
+        } finally {
+            Librarian.unfoldToday(browser);
+            browser.open(node.uri("/staff"));
+            browser.set(".menu select.branch", "Main Library");
+            browser.find("[data-seat='1']");
+        }
     }
 
     @Test

@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { arrange, centreSeats, room, words } from '../../room.js';
-import { isReported, standing } from '../../standing.js';
+import { isReported, isRoom, standing } from '../../standing.js';
 import { clock, deadline, libraryNow, time } from '../../times.js';
 import { say } from '../../words.js';
 import { bookFor } from './booking.js';
@@ -22,7 +22,8 @@ const scaleMax = 1.2;
 
 const areaKey = () => `dlsms.area.${desk.branch}`;
 
-const shownArea = () => desk.areas.find(({ id }) => id === localStorage.getItem(areaKey())) ?? desk.areas[0];
+const shownArea = () => desk.areas.find(({ id }) => id === localStorage.getItem(areaKey()))
+  ?? desk.areas.find(({ id }) => !seats(id).every(isRoom)) ?? desk.areas[0];
 
 /** @param {Reservation[]} reservations */
 export function areaChoice(reservations) {
@@ -36,18 +37,26 @@ export function areaChoice(reservations) {
     <small>${say('staff.in-use', { used, all: seats(area).length })}</small>`;
 }
 
+/** @param {Reservation[]} reservations */
+const holdersBySeat = (reservations) => new Map(reservations
+  .filter((each) => isOpen(each) && (each.status === 'CHECKED_IN' || time(each.start_time) <= libraryNow()))
+  .map((each) => [each.seat_id, each]));
+
+/** @param {number} seat @param {Reservation[]} reservations */
+export function openSeat(seat, reservations) {
+  const holder = holdersBySeat(reservations).get(seat);
+  return holder ? openReservation(holder) : bookFor({ seat });
+}
+
 /** @param {import('../desk.js').Schemas['OpenDay']} today @param {Reservation[]} reservations */
 export function livePlan(today, reservations) {
   const area = shownArea();
   const now = libraryNow();
   const isAreaOpen = openOn(today, area?.id).some(({ start, end }) => start <= +now && +now < end);
-  const holders = new Map(reservations
-    .filter((each) => isOpen(each) && (each.status === 'CHECKED_IN' || time(each.start_time) <= now))
-    .map((each) => [each.seat_id, each]));
+  const holders = holdersBySeat(reservations);
   const pressed = (/** @type {Event} */ event) => {
     const seat = Number(itemAt(event)?.dataset.seat);
-    const holder = holders.get(seat);
-    return holder ? openReservation(holder) : seat && bookFor({ seat });
+    return seat && openSeat(seat, reservations);
   };
   return html`
     <div class="live-plan" @click=${pressed} @keydown=${moveFocus}>

@@ -118,7 +118,7 @@ export const today = {
   view: () => html`
     <h1 class="unseen">${say('staff.today')}</h1>
     <div class="top">
-      ${finder()}
+      ${finder(state.current)}
       <p class="small grow">${summary()}</p>
       ${dayChoice()}
       <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
@@ -181,7 +181,7 @@ function summary() {
     say('staff.in-use', { used, all: usable }),
     lent ? say('staff.lent-count', { count: lent }) : '',
     next ? count('staff.due-count', next) : '',
-    missed ? count('staff.missed', missed) : '',
+    missed ? count('today.missed', missed) : '',
   ].filter(Boolean).join(' · ');
 }
 
