@@ -93,3 +93,19 @@ test('places get their names in the language of the page', async () => {
   const { branches: [branch] } = await ask('/v1/branches');
   assert.deepEqual([branch.name, branch.usual_name, branch.areas[0].name], ['Lane', 'Gasse', 'Saal']);
 });
+
+test('a read that timed out gets more time when it is tried again', async (context) => {
+  context.mock.timers.enable({ apis: ['setTimeout', 'Date'], now: Date.now() });
+  context.mock.method(globalThis, 'fetch', (path, { signal }) => new Promise((resolve, reject) => {
+    setTimeout(() => resolve(Response.json({ id: 7 })), 8_000);
+    signal.addEventListener('abort', reject);
+  }));
+
+  const first = ask('/v1/seats/7');
+  context.mock.timers.tick(6_000);
+  await assert.rejects(first);
+  const second = ask('/v1/seats/7');
+  context.mock.timers.tick(8_000);
+
+  assert.deepEqual(await second, { id: 7 });
+});

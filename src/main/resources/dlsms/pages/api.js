@@ -109,6 +109,11 @@ export const forgetIndex = () => setIndex(0);
 /** The timeout for a read's response headers. Users won't wait any longer for a page. */
 const readMillisMax = 6_000;
 
+/** After a read has taken that long, reads get more time for a while, so that a retry can succeed. */
+const slowReadMillisMax = 20_000;
+const slowMillis = 60_000;
+let slowUntil = 0;
+
 /** The timeout for the response body. Long lists take time on a slow network. */
 const restMillisMax = 60_000;
 
@@ -134,7 +139,7 @@ const bytesOfMilli = 10;
  * @returns {Promise<any>}
  */
 export function ask(path, what = {}) {
-  const { verb = 'GET', body, token, millisMax = readMillisMax, isLocal, isPersistent, intent } = what;
+  const { verb = 'GET', body, token, millisMax, isLocal, isPersistent, intent } = what;
   /** @type {Record<string, string>} */
   const headers = verb === 'GET' ? {} : { 'Content-Type': 'application/json', 'Idempotency-Key': key() };
   if (token) {
@@ -152,7 +157,12 @@ export function ask(path, what = {}) {
     request.credentials = 'omit';
   }
   if (verb === 'GET') {
-    return repeat(path, request, millisMax);
+    const began = Date.now();
+    return repeat(path, request, millisMax ?? (began < slowUntil ? slowReadMillisMax : readMillisMax)).finally(() => {
+      if (!millisMax && Date.now() - began > 0.9 * readMillisMax) {
+        slowUntil = Date.now() + slowMillis;
+      }
+    });
   }
   const action = path + (intent ?? text);
   const sent = unanswered?.action === action && Date.now() < unanswered.until ? unanswered.request : request;
