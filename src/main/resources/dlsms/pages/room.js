@@ -43,15 +43,15 @@ export const cellOnPictureMax = 800;
 /** A plan with few seats is at most this many seats wide, however close together they are. */
 const columnsMax = 80;
 
-/** Times more than one day ahead are shown with their date. */
-const dayMillis = 86_400_000;
+/** Times further ahead are shown with their date. Tomorrow's would otherwise look as if they had just passed. */
+const farMillis = 20 * 3_600_000;
 
 /**
  * Describes the state of a seat in words.
  * @param {import('./standing.js').Standing} now
  */
 export function words({ kind, until }) {
-  const isFar = until && until.getTime() - libraryNow().getTime() > dayMillis;
+  const isFar = until && until.getTime() - libraryNow().getTime() > farMillis;
   const time = !until ? '' : isFar ? `${shortDay(until)}, ${clock(until)}` : clock(until);
   switch (kind) {
     case 'free': return until ? say('seats.free-until', { time }) : say('seats.free');
