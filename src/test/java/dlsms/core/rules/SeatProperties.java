@@ -150,7 +150,7 @@ class SeatProperties {
         var causes = EnumSet.copyOf(LendingProperties.CAUSES);
         causes.addAll(DailyDrawProperties.CAUSES);
         causes.addAll(ReimportProperties.CAUSES);
-        causes.addAll(EnumSet.range(Cause.SEAT_REPORTED, Cause.SECOND_FACTOR_REMOVED)); // TermTest covers these
+        causes.addAll(EnumSet.range(Cause.SEAT_REPORTED, Cause.PICTURE_SET)); // TermTest covers these
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
                 .limit(RARE_SAMPLES_MAX)
