@@ -119,7 +119,7 @@ class OneTapTest {
         browser.find(".none");
         alice.check("any-area-full");
         browser.press(".any .main");
-        browser.await(".outcome", "Nothing suitable was free in Computer Lab. Your reservation is in");
+        browser.await(".outcome", "We couldn’t reserve in Computer Lab. Your reservation is in");
         assertThat(calls("path")).containsExactly(OVERVIEW, ANY);
         alice.check("any-elsewhere");
     }
