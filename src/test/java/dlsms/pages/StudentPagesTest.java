@@ -430,7 +430,7 @@ class StudentPagesTest {
         browser.open(alice.node.uri("/"));
         browser.await("[role=status]", "No connection.");
         browser.await(".mine", "Seat 38");
-        browser.await(".code", "Show this number at the desk");
+        browser.await(".mine .code", "Show this number at the desk");
         alice.check("offline");
     }
 }

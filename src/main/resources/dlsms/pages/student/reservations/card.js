@@ -268,6 +268,7 @@ export function card(reservation, later = []) {
         ${waitsFor(reservation).map((each) => html`<small>${each}</small>`)}
         <small class=${isPending(reservation) ? 'detail' : ''}>${status(reservation)}</small>
         ${isDue(reservation) ? html`<small class="detail">${say('mine.released', { context })}</small>` : nothing}
+        ${page.asOf ? html`<p class="code detail">${say('mine.code')} <b>${reservation.id}</b></p>` : nothing}
       </div>
       ${partyOf(reservation)}
       <button class=${next.isPlain ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>

@@ -82,9 +82,9 @@ function everything() {
       ${fresh.length ? html`
         <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh, closed)}</section>` : nothing}
       ${waits(page.waiting.filter((each) => each.held))}
-      ${stays(page.mine.filter(isToday))}
+      ${cardsOf(page.mine.filter(isToday))}
       ${invited}
-      ${stays(page.mine.filter((each) => !isToday(each)))}
+      ${cardsOf(page.mine.filter((each) => !isToday(each)))}
       ${waits(page.waiting.filter((each) => !each.held))}
       ${entered}
       ${page.mine.length || page.waiting.length || invited.length || entered.length ? nothing : html`
@@ -100,22 +100,12 @@ function everything() {
 /** @param {Reservation} reservation */
 const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
 
-/** @param {Reservation[]} all */
-const stays = (all) =>
-  all.flatMap((each) => cardsOf([each]).map((shown) => html`${shown}${page.asOf ? code(each) : nothing}`));
-
 /** @param {import('../page.js').Notice[]} notices @param {string[]} closed see {@link closedAt} */
 const noticeList = (notices, closed) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map((each) => html`
     <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
       ${sentence(each, seatAndArea(each.seat_id))}
       ${closed.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`)}</ul>`;
-
-/**
- * Renders the reservation number, which desk staff can use to look it up.
- * @param {Reservation} reservation
- */
-const code = ({ id }) => html`<p class="code">${say('mine.code')} <b>${id}</b></p>`;
 
 /** @param {Reservation} reservation */
 function over({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {
