@@ -241,6 +241,24 @@ class TruePagesTest {
     }
 
     @Test
+    void reloadKeepsTheAreaOfAChosenDay() {
+        alice.signIn("/");
+        browser.press(".any .main");
+        browser.find(".dock .mine");
+        browser.press("select.area option[value='Study Desks']");
+        browser.press(".when");
+        browser.press("[name=day] option:nth-child(3)");
+        browser.find("[name=day].chosen");
+
+        browser.ask("window.isOld = true; location.reload()");
+
+        browser.awaitThat("return !window.isOld");
+        browser.find(".any .main");
+        assertThat(browser.ask("return document.querySelector('select.area').value"))
+                .isEqualTo("Study Desks");
+    }
+
+    @Test
     void studentOfAnotherGroupGetsTheReasonInsteadOfAButton() {
         alice.staff("/v1/bookingRules:set", "{\"groups_only\":\"doctoral\"}");
 

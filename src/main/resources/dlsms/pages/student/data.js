@@ -54,13 +54,14 @@ let entering = 0;
 export async function enter() {
   const last = localStorage.getItem(lastBranch) ?? '';
   const isShown = Boolean(page.live && page.open);
+  const planned = page.start ? page.area : ''; // restored after a reload
   entering += 1;
   try {
     if (last && !page.desk && !page.live) {
-      watch(last);
+      watch(last, planned);
     }
     const { user, place } = await load(isShown ? { branch: page.branch, area: page.area }
-      : { branch: last, area: localStorage.getItem(lastArea) ?? '', prefer_reserved: true }, isShown);
+      : { branch: last, area: planned || (localStorage.getItem(lastArea) ?? ''), prefer_reserved: !planned }, isShown);
     page.refreshes += 1;
     page.branches = place?.branches ?? [];
     useLibraryExceptLogo(place?.library ?? {});

@@ -20,8 +20,8 @@ export function recordView() {
     history.pushState({ isSheet: true }, '');
   }
   isAtSheet = Boolean(history.state?.isSheet);
-  const { start, minutes, weeks, together } = page;
-  const chosen = JSON.stringify(isPlanningAhead() && !page.changing ? { start, minutes, weeks, together } : null);
+  const { start, minutes, weeks, together, area } = page;
+  const chosen = JSON.stringify(isPlanningAhead() && !page.changing ? { start, minutes, weeks, together, area } : null);
   if (chosen !== storedTime) {
     storedTime = chosen;
     sessionStorage.setItem(timeKey, chosen);
