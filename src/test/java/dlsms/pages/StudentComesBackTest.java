@@ -25,6 +25,8 @@ class StudentComesBackTest {
             alice.signIn("S2021001", "password123");
             browser.press(".sheet .main");
             browser.await(".mine", "Check in by");
+            browser.press("[data-seat='40'] button");
+            browser.find(".sheet .close");
 
             cable.pull();
             // browsers fire this event for any network, even a useless one
@@ -33,6 +35,7 @@ class StudentComesBackTest {
             browser.await(".mine", "Available when you are back online.");
             alice.check("buttons-wait");
             cable.plug();
+            browser.press(".sheet .close");
             browser.find(".mine .next:enabled");
             browser.press(".mine .next");
             browser.await(".mine", "Checked in");

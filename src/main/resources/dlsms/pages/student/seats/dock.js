@@ -34,7 +34,8 @@ export function closeSheet() {
  * @param {unknown} reserving the controls for reserving, which are shown unless something else comes first
  */
 export function dock(wish, area, reserving) {
-  const chosen = area.find(({ seat }) => seat.id === page.chosen);
+  const isOffline = page.asOf || page.live?.isOld(); // a seat has no sheet then
+  const chosen = isOffline ? undefined : area.find(({ seat }) => seat.id === page.chosen);
   const own = page.changing || chosen ? undefined : ownCard(wish, area);
   const held = chosen?.now.kind === 'yours' && !page.changing
     && page.mine.find((each) => each.seat_id === page.chosen && overlaps(each, wish.from, wish.until));
