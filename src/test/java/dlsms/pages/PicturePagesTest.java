@@ -3,11 +3,13 @@ package dlsms.pages;
 import static dlsms.pages.SamplePictures.DESKS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
@@ -265,6 +267,31 @@ class PicturePagesTest {
         alice.browser.press(seatCss(desks.get(2)));
         alice.browser.await(".sheet h2", "Seat A3");
         check(alice.browser, "failed");
+    }
+
+    @Test
+    @Order(6)
+    void slowSaveStaysInItsAreaWhileAnotherPlanIsOpened() {
+        addSeat("{'area':'East','label':'E1'}");
+        addSeat("{'area':'West','label':'W1'}");
+        openStaff("seats/East");
+        browser.pressText("Table");
+        browser.ask("""
+                const send = fetch;
+                const held = new Promise((resolve) => { window.release = resolve; });
+                window.fetch = async (path, how) => how.method === 'PATCH' && await held || send(path, how);""");
+
+        browser.pressText("Save");
+        browser.ask("location.hash = 'seats/West'");
+        browser.await("h1", "West");
+        browser.ask("release()");
+
+        await().untilAsserted(() -> assertThat(
+                        JsonCalls.staff(node).get(BRANCH + "/areas").getAsJsonArray("areas"))
+                .filteredOn(area -> area.toString().matches(".*(East|West).*TABLE.*"))
+                .singleElement()
+                .asString()
+                .contains("East"));
     }
 
     private static int addSeat(String seat) {

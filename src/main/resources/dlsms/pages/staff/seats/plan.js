@@ -119,6 +119,7 @@ function shapeOf(item, plan) {
 /** Saves the plan. Only changes are sent. */
 const save = () => attempt(async () => {
   const plan = draft;
+  const place = { branch: desk.branch, area }; // staff may open another plan before the requests are answered
   const { items } = plan;
   const before = new Map(plan.saved.map((each) => [each.key, each]));
   const seats = items.filter((each) => each.kind === 'SEAT');
@@ -129,22 +130,22 @@ const save = () => attempt(async () => {
   }));
   const added = seats.filter((each) => !each.id);
   const labels = added.map((each) => each.text);
-  const made = added.length ? await createSeats({ branch: desk.branch, area }, labels, (at) => ({
+  const made = added.length ? await createSeats(place, labels, (at) => ({
     ...Object.fromEntries((added[at].features ?? []).map((each) => [each, true])),
     people: added[at].people, position: positionOf(added[at], plan),
   })) : [];
-  await saveShapes(items, plan);
+  await saveShapes(items, plan, place);
   plan.isSaved(items, new Map(added.map((each, at) => [each.key, made[at].id ?? 0])));
   await refreshAreas();
 }, say('staff.said-plan'));
 
-/** @param {Item[]} items @param {Draft} plan */
-async function saveShapes(items, plan) {
+/** @param {Item[]} items @param {Draft} plan @param {{branch: string, area: string}} place */
+async function saveShapes(items, plan, place) {
   const shapes = (/** @type {Item[]} */ from) => from.filter((each) => each.kind !== 'SEAT')
     .map((each) => shapeOf(each, plan));
   if (JSON.stringify(shapes(items)) !== JSON.stringify(shapes(plan.saved))) {
     const body = { plan: { shapes: shapes(items) } };
-    await ask(`${path(desk.branch)}/areas/${encodeURIComponent(area)}`, { verb: 'PATCH', body });
+    await ask(`${path(place.branch)}/areas/${encodeURIComponent(place.area)}`, { verb: 'PATCH', body });
   }
 }
 
@@ -179,8 +180,8 @@ export function planEditor() {
       <button @click=${number}>${say('staff.number')}</button>
       <button ?disabled=${!one} @click=${write}>${say('staff.edit-text')}</button>
       ${tool('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}
-      ${draft.picture ? html`<i></i>${tool('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep))}
-        ${tool('picture.larger-seats', () => draft.scaleSeats(sizeStep))}` : nothing}</div>
+      ${draft.picture ? html`<i></i>${tool('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep), desk.isBusy)}
+        ${tool('picture.larger-seats', () => draft.scaleSeats(sizeStep), desk.isBusy)}` : nothing}</div>
     <div class="canvas">${drawing(new Set(overlapping))}</div>
     <div class="overlaps" role="status">${overlapping.length ? overlapWarning(overlapping) : nothing}</div>
     <p class="small">${say('staff.plan-keys')}</p>`;
