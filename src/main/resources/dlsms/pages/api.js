@@ -66,7 +66,7 @@ const probeMillis = 5_000;
 async function awaitServer() {
   do {
     await new Promise((resolve) => setTimeout(resolve, probeMillis));
-  } while (document.hidden || !(await send('/v1/library', { credentials: 'omit' }, readMillisMax)).status);
+  } while (document.hidden || !(await send('/v1/library', { credentials: 'omit' }, slowReadMillisMax)).status);
 }
 
 const incomplete = ['SECOND_FACTOR_NEEDED', 'SECOND_FACTOR_MISSING', 'SIGN_IN_AGAIN'];

@@ -73,7 +73,35 @@ class TruePagesTest {
         checkStates("messages", "/?#me", "/messageSettings", () -> {});
         checkStates("calendar", "/#me", "/calendarAddress", () -> browser.press(".subscription summary"));
         checkStates("past", "/?#mine", "/me/reservations", () -> {});
+        checkStates("terms", "/?#me", "/v1/terms", () -> {});
+        checkStates("later-rules", "/#me", "/v1/bookingRules", () -> {});
         checkStates("my-data", "/#me", "/me.*[dD]ata", () -> browser.press(".my-data summary"));
+    }
+
+    @Test
+    void drawSaysThatItIsLoadingOrHasFailed() {
+        alice.signIn("/");
+        alice.staff("/v1/bookingRules:set", "{\"daily_draw\":true,\"ahead_days_max\":1,\"ahead_from\":\"18:00\"}");
+
+        checkStates("draw", "/?", "/draws/", () -> {
+            browser.press(".when");
+            browser.press(".asks .tomorrow");
+        });
+    }
+
+    @Test
+    void stayThatEndedMeanwhileIsAmongThePastOnes() {
+        alice.signIn("/#mine");
+        browser.await("main", "You have no reservations.");
+        browser.press(".to-seats");
+        browser.press(".any .main");
+        browser.pressText("Check in");
+        browser.pressText("Check out");
+        browser.await(".undo", "released");
+
+        browser.press(".to-mine");
+
+        browser.await("main", "Past reservations");
     }
 
     @Test
@@ -145,6 +173,9 @@ class TruePagesTest {
         browser.press(".when");
         browser.press(".asks .tomorrow");
         alice.check("when");
+        assertThat(browser.texts(".asks [name=day] option")).contains("Later").doesNotContain("Today", "Tomorrow");
+        assertThat(browser.ask("return !!document.querySelector('.asks [name=day]:not(.days-near *)')"))
+                .isEqualTo(false);
         browser.press(".asks .finish");
 
         browser.press(".any .main");

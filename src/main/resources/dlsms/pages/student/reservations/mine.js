@@ -44,8 +44,8 @@ const readPast = reader(async () => {
   return reservations;
 });
 
-/** The past reservations are reloaded when the open ones change. */
-const pastRead = () => readPast({ version: page.mine.map((each) => each.id).join() });
+/** The past reservations are reloaded with each visit, and when the open ones change. */
+const pastRead = () => readPast({ version: [page.visit, ...page.mine.map((each) => each.id)].join() });
 
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linked() {
