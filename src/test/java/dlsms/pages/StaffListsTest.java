@@ -111,6 +111,7 @@ class StaffListsTest {
                 node, post(node.byStaff("/v1/waitlist"), wish.formatted(start, start.plusSeconds(3_600))));
         browser.open(node.uri("/staff#reports/figures"));
         browser.await(".chart p", "1 person waited for 1 min.");
+        assertThat(browser.texts("#content thead th")).contains("No-shows");
         node.send(node.byStaff("/v1/waitlist/" + WebNode.json(told).get("id")).DELETE());
     }
 

@@ -179,12 +179,13 @@ const summary = (areas) => html`
     <thead><tr><th scope="col">${say('staff.area')}</th><th scope="col" class="number">${say('staff.seats-open')}</th>
       <th scope="col">${say('staff.reserved')}</th><th scope="col">${say('staff.used')}</th>
       <th scope="col" class="number">${say('staff.reservations')}</th>
-      <th scope="col" class="number">${say('staff.did-not-come')}</th>
+      <th scope="col" class="number">${say('report.missed')}</th>
       <th scope="col" class="number">${say('staff.given-back')}</th></tr></thead>
     <tbody>${areas.map((each) => html`<tr><th scope="row">${areaName(each.area)}</th>
       <td class="number">${each.seats}</td><td>${bar(share(each.reserved_minutes, each.open_minutes))}</td>
-      <td>${bar(use(each))}</td><td class="number">${each.reservations}</td>
-      <td class="number">${each.no_shows}</td><td class="number">${each.cancelled}</td></tr>`)}</tbody></table></div>`;
+      <td>${bar(use(each))}</td><td class="number">${number(each.reservations)}</td>
+      <td class="number">${number(each.no_shows)}</td>
+      <td class="number">${number(each.cancelled)}</td></tr>`)}</tbody></table></div>`;
 
 /** @param {Schemas['AreaReport']} each */
 const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one) => sum + one, 0);
