@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addressField, printedAddress } from '/hall/address.js';
 import { Hours, periods } from '/hall/hours.js';
+import { Visit } from '/hall/visit.js';
 import { say } from '/words.js';
 import { markupOf } from './environment.js';
 
@@ -39,4 +40,23 @@ for (const [warning, addresses] of [
 test('printed codes use only the origin of the address', () => {
   localStorage.setItem('dlsms.codes-address', 'https://seats.example.org:8443/staff#today');
   assert.equal(printedAddress().href, 'https://seats.example.org:8443/');
+});
+
+test('the kiosk first offers an area with seats, although a group room is first by name', async () => {
+  const seats = [{ label: 'G1', area: 'Rooms', features: ['group_room'] }, { label: 'R1', area: 'Hall' }];
+  const visit = Object.assign(new Visit(undefined, 'Main'), {
+    ask: async () => ({ branches: [], time_zone: 'UTC', days: [], areas: [], reservations: [], seats }),
+  });
+  assert.equal((await visit.look()).area, 'Hall');
+});
+
+test('the kiosk offers a check-in only to somebody who is not at their seat', () => {
+  const card = (more) => markupOf(new Visit(undefined, 'Main').card({
+    reservation: { id: 1, status: 'CHECKED_IN', start_time: at('04T08:00'), end_time: at('04T09:00'), ...more },
+    label: 'R1',
+    actions: { reservation_id: 1, actions: [{ kind: 'CHECK_IN', allowed: true }, { kind: 'END', allowed: true }] },
+  }, false, () => {}));
+  assert.doesNotMatch(card({}), /CHECK_IN/);
+  assert.match(card({ away: true }), /CHECK_IN/);
+  assert.match(card({ check_in_deadline: at('04T08:30') }), /CHECK_IN/);
 });

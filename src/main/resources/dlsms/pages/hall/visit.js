@@ -98,7 +98,8 @@ export class Visit {
     this.names = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
     this.open = periods(hours.days);
     this.free = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) => byName(nameOf(one), nameOf(other)));
-    this.area = this.free.some((seat) => seat.area === this.area) ? this.area : this.free[0]?.area ?? '';
+    const first = this.free.find((seat) => !isRoom(seat)) ?? this.free[0];
+    this.area = this.free.some((seat) => seat.area === this.area) ? this.area : first?.area ?? '';
     this.mine = mine;
     this.done = done;
     return this;
@@ -119,8 +120,9 @@ export class Visit {
 
   /** @param {Visit['mine'][number]} mine @param {boolean} isBusy @param {Attempt} attempt */
   card({ reservation, label, actions }, isBusy, attempt) {
+    const isThere = reservation.status === 'CHECKED_IN' && !reservation.check_in_deadline && !reservation.away;
     const offered = (actions.actions ?? []).flatMap((each) =>
-      (each.kind === 'CHECK_IN' || each.kind === 'END' ? [{ ...each, kind: each.kind }] : []));
+      ((each.kind === 'CHECK_IN' && !isThere) || each.kind === 'END' ? [{ ...each, kind: each.kind }] : []));
     const areAboutThis = actions.reservation_id === reservation.id;
     const possible = offered.filter((each) => areAboutThis && (each.allowed || each.reason === 'CODE_NEEDED'));
     const refused = offered.find((each) => areAboutThis && !possible.length && each.kind === 'CHECK_IN');
