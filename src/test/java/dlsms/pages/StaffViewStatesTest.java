@@ -105,6 +105,24 @@ class StaffViewStatesTest {
     }
 
     @Test
+    void aFailedSearchIsRepeatedByTheRefreshThatClearsItsMessage() {
+        open(READS, "#today");
+        awaitLoaded();
+        browser.run("""
+                const send = window.fetch;
+                window.fetch = async (address, how) => {
+                  if (!String(address).includes('query=Lena')) {
+                    return send(address, how);
+                  }
+                  window.fetch = send;
+                  return new Response('{}', { status: 500 });
+                };""");
+        browser.fill("#find", "Lena");
+        browser.await("#found", "Lena Librarian");
+        browser.awaitNo(".alert");
+    }
+
+    @Test
     void pagesWaitForTheStreamOfSeats() {
         open("window.EventSource = class { close() {} };", "#import");
         for (String page : List.of("#today", "#seats", "#start")) {

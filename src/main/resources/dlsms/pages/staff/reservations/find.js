@@ -50,6 +50,9 @@ async function search() {
   }
 }
 
+/** Repeats a search that has no answer yet. */
+export const searchAgain = () => (state.text === state.searched ? undefined : search());
+
 function clear() {
   state.text = '';
   state.searched = '';

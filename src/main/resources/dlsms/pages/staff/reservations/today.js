@@ -9,7 +9,7 @@ import { attention, loadAttention, loadLending } from '../attention.js';
 import { bookFor } from './booking.js';
 import { dayGrid, keepNearNow, returnToNow } from './day.js';
 import { all, desk, look, path, seatKind, seatNameOf, seats, show } from '../desk.js';
-import { finder } from './find.js';
+import { finder, searchAgain } from './find.js';
 import { keep, kept } from '../kept.js';
 import { areaChoice, fitPlan, livePlan } from './live-plan.js';
 import { needs } from './needs.js';
@@ -93,7 +93,8 @@ async function read() {
   state.tookMillis = performance.now() - began;
 }
 
-const refresh = () => look(read);
+// A refresh that succeeds clears the message of a failed search, so it must include that search.
+const refresh = () => look(async () => { await Promise.all([read(), searchAgain()]); });
 
 function refreshSoon() {
   state.next ??= setTimeout(refresh, Math.max(restMillis, restTimes * state.tookMillis));
