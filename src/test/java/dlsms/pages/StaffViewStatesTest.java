@@ -123,6 +123,18 @@ class StaffViewStatesTest {
     }
 
     @Test
+    void unsavedBrandingAndTermsSurviveAChangeOfTab() {
+        open(READS, "#library");
+        browser.fill("[name=contact]", "Ask at the desk");
+        browser.press("#content a[href='#terms']");
+        browser.fill("[name=text]", "Be quiet");
+        browser.press("#content a[href='#library']");
+        browser.awaitThat("return document.querySelector('[name=contact]')?.value === 'Ask at the desk'");
+        browser.press("#content a[href='#terms']");
+        browser.awaitThat("return document.querySelector('[name=text]')?.value === 'Be quiet'");
+    }
+
+    @Test
     void pagesWaitForTheStreamOfSeats() {
         open("window.EventSource = class { close() {} };", "#import");
         for (String page : List.of("#today", "#seats", "#start")) {

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { brand, links, useLibrary } from '../../library.js';
 import { say } from '../../words.js';
-import { attempt, show } from '../desk.js';
+import { attempt, desk, show } from '../desk.js';
 import { field, inBase64, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
 
@@ -25,11 +25,23 @@ const state = {
    * @type {import('../../library.js').Library}
    */
   draft: {},
+  /** @type {import('../../library.js').Library} */
+  saved: {},
+  /** The id of the user whose draft it is. */
+  editor: /** @type {number | undefined} */ (undefined),
 };
+
+/** Takes the saved branding, and keeps the edits that were made before a visit to another page. */
+async function read() {
+  const saved = await ask('/v1/library');
+  const edits = Object.entries(state.editor === desk.user?.id ? state.draft : {})
+    .filter(([name, text]) => text !== state.saved[/** @type {keyof typeof state.saved} */ (name)]);
+  Object.assign(state, { saved, draft: { ...saved, ...Object.fromEntries(edits) }, editor: desk.user?.id });
+}
 
 /** @type {import('../desk.js').Page} */
 export const library = {
-  enter: () => load(async () => { state.draft = await ask('/v1/library'); }),
+  enter: () => load(read),
   view: () => html`
     <p class="lead">${say('staff.library-how')}</p>
     ${loaded(settings)}`,
@@ -95,7 +107,8 @@ function save(event) {
   return attempt(async () => {
     const body = Object.fromEntries(Object.entries(state.draft).map(([name, text]) => [name, text.trim()]));
     try {
-      state.draft = await ask('/v1/library', { verb: 'PATCH', body });
+      state.saved = await ask('/v1/library', { verb: 'PATCH', body });
+      state.draft = { ...state.saved };
     } catch (error) {
       throw error instanceof Problem && error.field in body ? refusal(error.field, sentence(error)) : error;
     }

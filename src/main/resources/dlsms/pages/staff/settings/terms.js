@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
-import { attempt, close, open, show } from '../desk.js';
+import { attempt, close, desk, open, show } from '../desk.js';
 import { field, form, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
 
@@ -13,6 +13,8 @@ const state = {
   /** @type {import('../../terms.js').Terms | undefined} */
   saved: undefined,
   draft: { text: '', url: '' },
+  /** The id of the user whose draft it is. */
+  editor: /** @type {number | undefined} */ (undefined),
 };
 
 /** @param {import('../../terms.js').Terms} saved */
@@ -20,9 +22,18 @@ function use(saved) {
   Object.assign(state, { saved, draft: { text: saved.text, url: saved.url } });
 }
 
+/** Takes the saved terms, and keeps the edits that were made before a visit to another page. */
+async function read() {
+  const saved = await ask('/v1/terms');
+  const { text, url } = state.draft;
+  const isEdited = state.editor === desk.user?.id && (text !== state.saved?.text || url !== state.saved.url);
+  use(saved);
+  Object.assign(state, { editor: desk.user?.id }, isEdited && { draft: { text, url } });
+}
+
 /** @type {import('../desk.js').Page} */
 export const terms = {
-  enter: () => load(async () => use(await ask('/v1/terms'))),
+  enter: () => load(read),
   view: () => html`
     <p class="lead">${say('staff.terms-how')}</p>
     ${loaded(() => (state.saved ? editor(state.saved) : nothing))}`,
