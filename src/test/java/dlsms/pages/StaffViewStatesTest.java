@@ -105,6 +105,36 @@ class StaffViewStatesTest {
     }
 
     @Test
+    void aFailedSearchIsRepeatedByTheRefreshThatClearsItsMessage() {
+        open(READS, "#today");
+        awaitLoaded();
+        browser.run("""
+                const send = window.fetch;
+                window.fetch = async (address, how) => {
+                  if (!String(address).includes('query=Lena')) {
+                    return send(address, how);
+                  }
+                  window.fetch = send;
+                  return new Response('{}', { status: 500 });
+                };""");
+        browser.fill("#find", "Lena");
+        browser.await("#found", "Lena Librarian");
+        browser.awaitNo(".alert");
+    }
+
+    @Test
+    void unsavedBrandingAndTermsSurviveAChangeOfTab() {
+        open(READS, "#library");
+        browser.fill("[name=contact]", "Ask at the desk");
+        browser.press("#content a[href='#terms']");
+        browser.fill("[name=text]", "Be quiet");
+        browser.press("#content a[href='#library']");
+        browser.awaitThat("return document.querySelector('[name=contact]')?.value === 'Ask at the desk'");
+        browser.press("#content a[href='#terms']");
+        browser.awaitThat("return document.querySelector('[name=text]')?.value === 'Be quiet'");
+    }
+
+    @Test
     void pagesWaitForTheStreamOfSeats() {
         open("window.EventSource = class { close() {} };", "#import");
         for (String page : List.of("#today", "#seats", "#start")) {
