@@ -17,9 +17,11 @@ import dlsms.core.seat.value.UserId;
 import dlsms.core.storage.Outbox;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Derives users' notices from this node's outbox. Reads the disk, so it must not run on the main loop's thread. */
@@ -75,10 +77,11 @@ public final class PersonalNotices {
     public static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> forMessages) {
         List<PersonalNotice> notices = new ArrayList<>();
         Map<Integer, PersonalNotice> ofLoans = LoanNotices.of(entry);
+        Set<WaitlistEntry> withdrawnAtOnce = offersWithdrawnAtOnce(entry);
         for (int i = 0; i < entry.events().size(); i++) {
             var id = new NoticeId(entry.position().index(), i + 1);
             SeatEvent event = entry.events().get(i);
-            notice(entry, event, id)
+            notice(entry, event, id, withdrawnAtOnce)
                     .or(() -> forMessages.flatMap(hearOfOwn -> event.changed()
                             .flatMap(changed ->
                                     offerOver(entry, changed, id).or(() -> own(entry, changed, id, hearOfOwn)))))
@@ -95,10 +98,11 @@ public final class PersonalNotices {
         return notices;
     }
 
-    private static Optional<PersonalNotice> notice(OutboxEntry entry, SeatEvent event, NoticeId id) {
+    private static Optional<PersonalNotice> notice(
+            OutboxEntry entry, SeatEvent event, NoticeId id, Set<WaitlistEntry> withdrawnAtOnce) {
         return switch (event) {
             case SeatEvent.WaiterNotified told ->
-                Optional.of(seatFree(entry, told, id)).filter(any -> !isWithdrawnAtOnce(entry, told.entry()));
+                withdrawnAtOnce.contains(told.entry()) ? Optional.empty() : Optional.of(seatFree(entry, told, id));
             case SeatEvent.Changed changed
             when changed.record() instanceof Reservation reservation ->
                 kind(changed, reservation, !entry.actor().user().equals(reservation.user()))
@@ -111,7 +115,9 @@ public final class PersonalNotices {
             when changed.cause() == Cause.LENT_SEAT_CLOSED -> lentSeatClosed(entry, (Loan) changed.record(), id);
             case SeatEvent.Changed changed
             when changed.cause() == Cause.OFFER_OVER || changed.cause() == Cause.OFFER_WITHDRAWN ->
-                waitsOn(entry, changed, id);
+                withdrawnAtOnce.contains(changed.before().orElseThrow())
+                        ? Optional.empty()
+                        : waitsOn(entry, changed, id);
             case SeatEvent.Changed changed
             when changed.cause() == Cause.WAIT_CHANGED ->
                 Optional.of(ofWait(entry, changed, id, PersonalNotice.Kind.WAIT_CHANGED));
@@ -366,8 +372,7 @@ public final class PersonalNotices {
         var after = (WaitlistEntry) changed.record();
         return before.offer()
                 .filter(offer -> (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN)
-                        && !endsWait(entry, after)
-                        && !isWithdrawnAtOnce(entry, before))
+                        && !endsWait(entry, after))
                 .map(offer -> new PersonalNotice(
                         id,
                         after.user(),
@@ -392,19 +397,21 @@ public final class PersonalNotices {
                         && changed.record().number() == waiting.number());
     }
 
-    /** Returns whether one log entry both makes and withdraws the offer, so that its user need not hear of it. */
-    private static boolean isWithdrawnAtOnce(OutboxEntry entry, WaitlistEntry offered) {
-        boolean isMade = false;
+    /** Returns the offers that one log entry both makes and withdraws. Their users need not hear of them. */
+    private static Set<WaitlistEntry> offersWithdrawnAtOnce(OutboxEntry entry) {
+        Set<WaitlistEntry> made = new LinkedHashSet<>();
+        Set<WaitlistEntry> withdrawn = new LinkedHashSet<>();
         for (SeatEvent event : entry.events()) {
-            if (event instanceof SeatEvent.WaiterNotified told && told.entry().equals(offered)) {
-                isMade = true;
+            if (event instanceof SeatEvent.WaiterNotified told) {
+                made.add(told.entry());
             } else if (event instanceof SeatEvent.Changed changed
                     && changed.cause() == Cause.OFFER_WITHDRAWN
-                    && changed.before().equals(Optional.of(offered))) {
-                return isMade;
+                    && changed.before().orElseThrow() instanceof WaitlistEntry offered
+                    && made.contains(offered)) {
+                withdrawn.add(offered);
             }
         }
-        return false;
+        return withdrawn;
     }
 
     private static boolean isTakenOff(OutboxEntry entry, WaitlistEntry waited) {
