@@ -259,8 +259,9 @@ final class DailyDraw {
     }
 
     /**
-     * Returns whether the winner has too little time to come, because the draw is delayed, or because the period
-     * begins before its draw or on an earlier day, as after a change of the time zone.
+     * Returns whether the period starts within {@link #NOTICE_MIN} for a reason that the entrant couldn't foresee.
+     * Either an outage has delayed the draw, or a change such as a new time zone has moved the start to before the draw
+     * or to an earlier day.
      */
     private boolean isSurprise(DrawEntry served) {
         Slot slot = served.wish().slot();
