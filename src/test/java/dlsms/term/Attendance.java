@@ -77,6 +77,7 @@ final class Attendance {
         agenda.stream()
                 .filter(each -> isKnown(each) && hasStarted(each) && !attended.equals(Optional.of(each)))
                 .forEach(this::neglect);
+        agenda.stream().filter(this::isLastAtOwnRoom).forEach(this::checkOut);
         if (attended.isEmpty()) {
             beIdle(agenda, dice);
         } else if (!isOut(attended.get())) {
@@ -136,6 +137,22 @@ final class Attendance {
     private void neglect(Reservation reservation) {
         if (isHost(reservation)) {
             term.neglected.add(reservation.stayId());
+        }
+    }
+
+    /** Returns whether a host who left a room to the guests is back in the building, and they have gone. */
+    private boolean isLastAtOwnRoom(Reservation room) {
+        return person.kind() == Person.Kind.HOST
+                && Instant.MAX.equals(notBefore.get(room.stayId()))
+                && isHost(room)
+                && !room.party().confirmedGuests().isEmpty()
+                && building.isInside(person.id(), pages.seat(room.seat()).branch())
+                && !building.isInUse(room.id());
+    }
+
+    private void checkOut(Reservation room) {
+        if (send(new SeatCommand.End(room.id())) instanceof Outcome.Rejected && service.isDown()) {
+            neglect(room);
         }
     }
 
