@@ -183,9 +183,7 @@ final class ArrivalRules {
                     }
                 }
                 case COMPLETED -> {
-                    if (isReturn(context, arrival, each)
-                            || isEarlyReturn(context, arrival, each)
-                                    && !left.isBefore(each.slot().end())) {
+                    if (isReturn(context, arrival, each)) {
                         NoShowRules.forgiven(context, each, done).ifPresent(events::add);
                     }
                 }
@@ -283,7 +281,7 @@ final class ArrivalRules {
                     }
                 }
                 case COMPLETED -> {
-                    if (isReturn(context, arrival, each) || isEarlyReturn(context, arrival, each)) {
+                    if (isReturn(context, arrival, each)) {
                         NoShowRules.forgiven(context, each, done).ifPresent(events::add);
                         RestoreRules.afterBreak(context, arrival, each, givenAgain)
                                 .ifPresent(events::add);
@@ -302,15 +300,6 @@ final class ArrivalRules {
                         || over.details().stay().lastArrival().or(() -> checkInOfStay(context, over)).stream()
                                 .allMatch(arrival.time()::isAfter))
                 && arrival.time().isBefore(over.slot().end());
-    }
-
-    /** Returns whether a user whom a delayed entry has checked in had left and entered again before the start. */
-    private static boolean isEarlyReturn(RuleContext context, Arrival arrival, Reservation over) {
-        return context.has(Behaviour.UNORDERED_PASSAGES)
-                && arrival.proof() == Proof.GATE
-                && over.details().proof().equals(Optional.of(Proof.GATE))
-                && over.details().stay().lastArrival().isEmpty()
-                && !arrival.time().isAfter(over.staySlot().start());
     }
 
     /** Returns the time of the check-in, or the start of the stay after a move, because a break continues across it. */

@@ -107,9 +107,14 @@ final class DepartureRules {
             RuleContext context, Reservation before, Reservation after, Instant left, Instant back) {
         Instant earliest =
                 left.plus(LATE).isBefore(context.now()) ? context.now().plus(CATCHING_UP) : left;
+        // A delayed entry can check in a user who has already left. Any entry after that exit is then a return.
+        Reservation away =
+                left.isBefore(ArrivalRules.checkInOfStay(context, before).orElseThrow())
+                        ? Stays.arrivedAt(context, after, left)
+                        : after;
         return SeatEvent.Changed.updated(
                 Cause.WENT_AWAY,
                 before,
-                after.withCheckInDeadline(Optional.of(back.isBefore(earliest) ? earliest : back)));
+                away.withCheckInDeadline(Optional.of(back.isBefore(earliest) ? earliest : back)));
     }
 }

@@ -27,13 +27,14 @@ final class Stays {
         boolean staysExempt = old.details().source().isPresent()
                 && old.details().noCheckIn()
                 && !context.actor().user().equals(old.user());
+        Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
         return with(
                 context,
                 next.with(ReservationDetails.movedFrom(old)
                         .withSource(Optional.of(ImportSource.MOVED).filter(any -> staysExempt))
                         .withNoCheckIn(staysExempt || next.details().noCheckIn())
                         .withInterrupted(staysInterrupted(context, old, next.slot()))),
-                new Stay(start, Optional.empty(), Optional.empty(), false));
+                new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty()));
     }
 
     /**

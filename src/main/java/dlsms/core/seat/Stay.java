@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param givenBack when the reservation was cancelled or its user checked out
  * @param resumableUntil the planned end, if the user cancelled or checked out and may undo that
  * @param continued true if a later reservation continues the stay
- * @param lastArrival the latest return from a break, or the first real check-in after an automatic one; needs level 4
+ * @param lastArrival the latest return from a break, the first real check-in after an automatic one, or an exit that
+ *     precedes a check-in by a delayed gate report; needs level 4
  * @param releasedUntil the planned end, if the seat was released because its user was away; needs level 4
  */
 public record Stay(

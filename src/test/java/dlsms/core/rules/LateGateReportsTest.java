@@ -60,6 +60,17 @@ class LateGateReportsTest {
     }
 
     @Test
+    void entryBeforeTheStartLiftsNoPenaltyForLeavingLater() {
+        passes(false, "10:00");
+        passes(true, "11:00");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+
+        campus.passes(ann, true, "08:30");
+
+        assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
+    @Test
     void returnRestoresTheSeat() {
         passes(false, "10:00");
         campus.waitsUntil("10:40");
