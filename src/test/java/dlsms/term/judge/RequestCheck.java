@@ -11,7 +11,6 @@ import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.UserId;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,9 +69,9 @@ final class RequestCheck {
     private void checkDrawEntry(Step step, Step.Change<DrawEntry> change) {
         DrawEntry entry = change.record();
         Calendar calendar = seen.state.calendars().at(entry.area());
-        LocalDateTime start = calendar.local(entry.wish().slot().start());
-        if (step.command() instanceof DrawCommand.EnterDraw) {
-            startTimes.put(entry.number(), start.toLocalTime());
+        if (step.command() instanceof DrawCommand.EnterDraw asked) {
+            startTimes.put(
+                    entry.number(), calendar.local(asked.wish().slot().start()).toLocalTime());
             if (change.before()
                     .filter(old -> !dayOf(old).equals(dayOf(entry))
                             && !old.wish().slot().overlaps(entry.wish().slot()))
