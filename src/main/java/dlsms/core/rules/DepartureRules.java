@@ -103,10 +103,13 @@ final class DepartureRules {
                 && !context.now().isBefore(there.slot().start());
     }
 
+    static boolean isReportedLate(RuleContext context, Instant passage) {
+        return passage.plus(LATE).isBefore(context.now());
+    }
+
     private static SeatEvent away(
             RuleContext context, Reservation before, Reservation after, Instant left, Instant back) {
-        Instant earliest =
-                left.plus(LATE).isBefore(context.now()) ? context.now().plus(CATCHING_UP) : left;
+        Instant earliest = isReportedLate(context, left) ? context.now().plus(CATCHING_UP) : left;
         // A delayed entry can check in a user who has already left. Any entry after that exit is then a return.
         Reservation away =
                 left.isBefore(ArrivalRules.checkInOfStay(context, before).orElseThrow())

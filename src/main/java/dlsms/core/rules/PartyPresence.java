@@ -75,17 +75,32 @@ final class PartyPresence {
                             .anyMatch(member -> !earlier.contains(member) && isThere(context, room, member));
             return hasJoined
                     ? Optional.of(SeatEvent.Changed.updated(Cause.CAME_BACK, room, room.cameBack()))
-                    : Optional.empty();
+                    : guestRemoved(context, before, room);
         }
         if (!hasLeft(context, room, room.user())) {
             return isTracked(context, before) || isUnattended(room)
-                    ? Optional.empty()
+                    ? guestRemoved(context, before, room)
                     : change(context, room, room.user(), true);
         }
         return room.members().containsAll(earlier)
                         || room.members().stream().anyMatch(member -> isThere(context, room, member))
                 ? Optional.empty()
                 : DepartureRules.lastGuestRemoved(context, room);
+    }
+
+    /**
+     * Excuses a host who may have left the room to a guest who is no longer a member. An offline gate may have yet to
+     * report the guest's entry or the host's exit, and by then the guest counts for nothing.
+     */
+    private static Optional<SeatEvent> guestRemoved(RuleContext context, Reservation before, Reservation room) {
+        boolean mayHaveLeftItToGuest = isTracked(context, before)
+                && !room.members().containsAll(before.members())
+                && !context.actor().user().equals(room.user())
+                && passage(context, room.user())
+                        .filter(passage ->
+                                passage.branch().equals(context.seatOf(room).branch()))
+                        .isPresent();
+        return mayHaveLeftItToGuest ? changed(room, room.withGuestLeftLast(true)) : Optional.empty();
     }
 
     /** Returns the event for a room that is reported empty after its host has left it to the guests. */
@@ -131,13 +146,14 @@ final class PartyPresence {
 
     /** Returns the reservation after the exit that begins a break. Only the host can check out, so it matters whose. */
     static Reservation afterLastExit(RuleContext context, Reservation room, UserId member, Instant exit) {
+        boolean mayPrecedeRemoval = room.party().guestLeftLast() && DepartureRules.isReportedLate(context, exit);
         if (!isTracked(context, room)) {
-            return room;
+            return room.withGuestLeftLast(mayPrecedeRemoval);
         }
         Instant last = emptySince(context, room, exit);
         boolean isHosts = member.equals(room.user()) && last.equals(exit)
                 || lastExit(context, room, List.of(room.user())).equals(Optional.of(last));
-        return with(context, room, member, false).withGuestLeftLast(!isHosts);
+        return with(context, room, member, false).withGuestLeftLast(!isHosts || mayPrecedeRemoval);
     }
 
     private static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {

@@ -62,6 +62,7 @@ final class StayRules {
         return LocalDayRules.awayTime(context, reservation, context.now())
                 .map(time -> {
                     Reservation away = PartyPresence.with(context, reservation, reservation.user(), false)
+                            .withGuestLeftLast(false)
                             .withCheckInDeadline(Optional.of(context.now().plus(time)));
                     return Decision.of(
                             new Outcome.Changed(away), SeatEvent.Changed.updated(Cause.WENT_AWAY, reservation, away));

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
  * @param present the members who have checked in and have not been seen to leave. Kept only while a room with confirmed
  *     guests is in use, from level 4 on
- * @param guestLeftLast whether the current break began with a guest's exit. From level 4 on
+ * @param guestLeftLast whether the current break began with a guest's exit, or may have because a guest has left the
+ *     party. From level 4 on
  */
 public record Party(
         int people,

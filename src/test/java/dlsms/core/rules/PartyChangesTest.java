@@ -72,6 +72,42 @@ class PartyChangesTest {
         assertReleasedWithoutPenalty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hostIsNotPenalisedIfAGateIsOfflineUntilTheGuestHasDeclined(boolean missesHostsExit) {
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        if (missesHostsExit) {
+            passes(ben, true, "08:01");
+        } else {
+            passes(ann, false, "10:00");
+        }
+        campus.waitsUntil("10:10");
+        accepted(ben.declines(room));
+
+        campus.waitsUntil("10:45");
+        campus.passes(missesHostsExit ? ann : ben, !missesHostsExit, missesHostsExit ? "10:00" : "08:01");
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hostWhoLeavesAfterTheGuestHasDeclinedIsPenalised(boolean announcesBreak) {
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        accepted(ben.declines(room));
+        campus.waitsUntil("10:00");
+        if (announcesBreak) {
+            accepted(ann.stepsAway(room));
+        }
+
+        passes(ann, false, "10:00");
+
+        campus.waitsUntil("11:00");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
     @Test
     void hostWhoLeftTheRoomToGuestsIsNotPenalisedIfItIsReportedEmpty() {
         accepted(ben.confirms(room));
