@@ -127,15 +127,20 @@ final class SeatChooser {
         if (!context.has(Behaviour.ONE_SEAT_CHOOSER)) {
             return true;
         }
-        BookingRules rules = context.by(entry.user()).about(slot).binding(seat, entry.user());
-        int peopleMin = Math.max(
-                rules.value(BookingRule.PEOPLE_MIN).orElse(1),
-                rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0) + 1);
         boolean isNamed = entry.seat().isPresent() || !entry.area().isEmpty();
         int people = entry.needs()
                 .map(SeatNeeds::people)
                 .orElse(isNamed ? seat.details().people() : 1);
-        return people >= peopleMin && !seat.isReported(slot);
+        var request = new SeatRequest(BookingPath.OFFER, entry.user(), slot);
+        return !seat.isReported(slot)
+                && RuledRequest.of(context.by(entry.user()), seat, request).days().stream()
+                        .allMatch(day -> people >= peopleMin(day.rules()));
+    }
+
+    private static int peopleMin(BookingRules rules) {
+        return Math.max(
+                rules.value(BookingRule.PEOPLE_MIN).orElse(1),
+                rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0) + 1);
     }
 
     static boolean asksForAccessible(SeatPreference preference) {

@@ -12,6 +12,7 @@ import dlsms.core.seat.Reservation;
 import dlsms.core.seat.Scope;
 import dlsms.core.seat.command.DrawCommand;
 import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Slot;
 import dlsms.feature.settings.TimeZones;
@@ -47,6 +48,22 @@ class DaysOfAPeriodTest {
         assertThat(accepted(ann.reservesFor(4, Campus.ROOM, campus.from("23:59", "04:00")))
                         .isPending())
                 .isTrue();
+    }
+
+    @Test
+    void roomIsNotOfferedToTooFewPeopleForTheNextDay() {
+        campus.changes(Campus.OTHER_ROOM, SeatChange.builder().area("Large").build());
+        campus.sets("[{hold_minutes: 10}, {weekdays: ['TUESDAY'], branch: 'Main', area: 'Large', people_min: 3}]");
+        Slot night = campus.from("23:00", "04:00");
+        accepted(campus.ben.reservesFor(3, Campus.ROOM, night));
+        Reservation other = accepted(campus.cem.reservesFor(3, Campus.OTHER_ROOM, night));
+        ann.does(new SeatCommand.ReserveAny(ann.wish(night, anyIn("")).with(new PartyWish(2, List.of())), 1, true));
+
+        accepted(campus.cem.cancels(other));
+
+        assertThat(library.waitlist())
+                .singleElement()
+                .matches(entry -> entry.notified().isEmpty());
     }
 
     @Test
