@@ -110,12 +110,13 @@ final class Attendance {
         return notBefore.getOrDefault(stay.stayId(), Instant.EPOCH).isBefore(service.now()) && !letsGuestsBegin(stay);
     }
 
-    /** Hosts come late to every third meeting, if a guest has passed the gate in time. */
+    /** Hosts come late to every third meeting, if a guest has passed the gate in time and nobody reports the room. */
     private boolean letsGuestsBegin(Reservation room) {
         Instant start = room.slot().start();
         if (person.kind() != Person.Kind.HOST
                 || room.stayId().value() % 3 != 0
                 || attended.isPresent()
+                || room.isReportedEmpty()
                 || service.now().isAfter(start.plus(WORTH_STAYING))) {
             return false;
         }
