@@ -5,6 +5,7 @@ import dlsms.core.seat.Cause;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.ReservationDetails;
 import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.SeatProblem;
 import dlsms.core.seat.Stay;
 import dlsms.core.seat.value.Behaviour;
 import dlsms.core.seat.value.Slot;
@@ -78,12 +79,18 @@ final class RestoreRules {
                         && !hasAnother(context, arrival, missed, rest)
                         && Eligibility.refused(asker, context.seatOf(missed), request)
                                 .isEmpty();
-        return isPossible
-                ? Optional.of(arrival.withMember(
-                        context,
-                        Stays.continuing(context, missed, ReservationRules.reservation(context, missed.seat(), request))
-                                .checkedInAt(context.now(), Optional.of(arrival.proof()))))
-                : Optional.empty();
+        if (!isPossible) {
+            return Optional.empty();
+        }
+        Reservation again = Stays.continuing(
+                        context, missed, ReservationRules.reservation(context, missed.seat(), request))
+                .checkedInAt(context.now(), Optional.of(arrival.proof()));
+        // It is the same seat, so the user's report of a problem still excuses leaving it.
+        Optional<SeatProblem> problem = missed.details().problem();
+        if (problem.isPresent() && context.has(Behaviour.SEAT_REPORTS)) {
+            again = again.with(again.details().with(problem.get()));
+        }
+        return Optional.of(arrival.withMember(context, again));
     }
 
     /** Returns whether the seat was already restored, or the user has since reserved another seat for that time. */

@@ -85,6 +85,21 @@ class LateGateReportsTest {
     }
 
     @Test
+    void leavingARestoredSeatThatTheUserReportedHasNoPenalty() {
+        accepted(campus.ben.sitsDown(Campus.OTHER_DESK, campus.at("17:00")));
+        assertThat(accepted(ann.reports(desk)).seat()).isEqualTo(DESK);
+        passes(false, "09:05");
+        campus.waitsUntil("11:00");
+
+        campus.passes(ann, true, "09:10");
+        campus.passes(ann, false, "09:15");
+
+        campus.waitsUntil("11:30");
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
     void returnRefundsTheReservationIfTheSeatIsGone() {
         passes(false, "10:00");
         campus.waitsUntil("10:40");
