@@ -202,7 +202,10 @@ final class DailyDraw {
             return served;
         }
         ZoneOffsets zone = open.calendar(entry.area()).zone();
+        Slot slot = served.wish().slot();
+        // The rest of an entry that was cut before can be too short to count as an open part.
         return open.longestPart(served.wish(), entry.requestedSlot(zone))
+                .or(() -> slot.contains(context.now()) ? Optional.of(context.rest(slot)) : Optional.empty())
                 .map(part -> served.during(part, entry.requestedTimes(zone), zone))
                 .orElse(served);
     }

@@ -111,6 +111,18 @@ class DisplacedRequestsTest {
     }
 
     @Test
+    void drawJustBeforeAnEarlyClosingGivesNoPastTime() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        ann.enters(tuesday, anyIn(""));
+        opens("2026-03-03", OpenSpan.of(480, 720));
+
+        library.waitUntil(campus.at("2026-03-03 11:50"));
+        campus.draws();
+
+        assertThat(campus.open(ann).getFirst().slot()).isEqualTo(campus.from("11:50", "12:00"));
+    }
+
+    @Test
     void winThatTheLibraryCancelsReturnsItsPriority() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
         User user = library.state.user(ann.id()).orElseThrow();
