@@ -202,7 +202,10 @@ final class DailyDraw {
             return served;
         }
         ZoneOffsets zone = open.calendar(entry.area()).zone();
+        Slot slot = served.wish().slot();
+        // The rest of an entry that was cut before can be too short to count as an open part.
         return open.longestPart(served.wish(), entry.requestedSlot(zone))
+                .or(() -> slot.contains(context.now()) ? Optional.of(context.rest(slot)) : Optional.empty())
                 .map(part -> served.during(part, entry.requestedTimes(zone), zone))
                 .orElse(served);
     }
@@ -259,8 +262,9 @@ final class DailyDraw {
     }
 
     /**
-     * Returns whether the winner has too little time to come, because the draw is delayed, or because the period
-     * begins before its draw or on an earlier day, as after a change of the time zone.
+     * Returns whether the period starts within {@link #NOTICE_MIN} for a reason that the entrant couldn't foresee.
+     * Either an outage has delayed the draw, or a change such as a new time zone has moved the start to before the draw
+     * or to an earlier day.
      */
     private boolean isSurprise(DrawEntry served) {
         Slot slot = served.wish().slot();

@@ -60,6 +60,17 @@ class LateGateReportsTest {
     }
 
     @Test
+    void entryBeforeTheStartLiftsNoPenaltyForLeavingLater() {
+        passes(false, "10:00");
+        passes(true, "11:00");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+
+        campus.passes(ann, true, "08:30");
+
+        assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
+    @Test
     void returnRestoresTheSeat() {
         passes(false, "10:00");
         campus.waitsUntil("10:40");
@@ -71,6 +82,21 @@ class LateGateReportsTest {
             assertThat(again.stayId()).isEqualTo(desk.id());
             assertThat(again.slot()).isEqualTo(campus.from("10:40", "17:00"));
         });
+    }
+
+    @Test
+    void leavingARestoredSeatThatTheUserReportedHasNoPenalty() {
+        accepted(campus.ben.sitsDown(Campus.OTHER_DESK, campus.at("17:00")));
+        assertThat(accepted(ann.reports(desk)).seat()).isEqualTo(DESK);
+        passes(false, "09:05");
+        campus.waitsUntil("11:00");
+
+        campus.passes(ann, true, "09:10");
+        campus.passes(ann, false, "09:15");
+
+        campus.waitsUntil("11:30");
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
     }
 
     @Test
