@@ -164,6 +164,22 @@ class StudentRoomsTest {
         browser.await(".desk .mine", "G2");
     }
 
+    @Test
+    @Tier.Release
+    void changeToARoomThatIsTooSmallIsNotOffered() {
+        Instant start = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(60, ChronoUnit.HOURS);
+        String room = "{'user':'1','seat_id':%d,'start_time':'%s','end_time':'%s','people':5}".replace('\'', '"');
+        alice.staff("/v1/reservations", room.formatted(ROOM, start, start.plusSeconds(3_600)));
+        alice.signIn("/#mine");
+        browser.press(".mine .next");
+        browser.pressText("Done");
+
+        browser.press("li[data-seat='" + FIRST_SEAT + "'] button");
+
+        browser.await(".sheet", "There is only space for 4 here.");
+        browser.awaitNo(".sheet .main");
+    }
+
     private void changeUser(String studentId) {
         browser.press(".to-me");
         alice.signOut();

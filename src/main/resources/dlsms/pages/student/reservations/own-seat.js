@@ -13,11 +13,15 @@ import { endsToChoose, fromNow, rulesThen } from './wish.js';
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('../page.js').Seat} Seat */
 
+/** @param {Seat} seat @param {Reservation} own */
+export const hasSpace = (seat, own) => (own.party?.people ?? 1) <= (seat.people ?? 1);
+
 /**
  * Without a party, a desk's reservation doesn't move to a room, and no reservation moves to where guests are required.
  * @param {Reservation} own @param {Seat} seat
  */
-const suits = (own, seat) => Boolean(own.party) || (peopleMin(rulesThen()) === 1 && (own.group_room || !isRoom(seat)));
+const suits = (own, seat) => (own.party ? hasSpace(seat, own)
+  : peopleMin(rulesThen()) === 1 && (own.group_room || !isRoom(seat)));
 
 /**
  * Returns the end of a further reservation that is possible, or else the reservation that would have to move. A current
