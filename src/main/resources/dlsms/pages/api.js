@@ -109,7 +109,7 @@ export const forgetIndex = () => setIndex(0);
 /** The timeout for a read's response headers. Users won't wait any longer for a page. */
 const readMillisMax = 6_000;
 
-/** After a read has taken that long, reads get more time for a while, so that a retry can succeed. */
+/** After a request has taken that long, reads get more time for a while, so that a retry can succeed. */
 const slowReadMillisMax = 20_000;
 const slowMillis = 60_000;
 let slowUntil = 0;
@@ -156,19 +156,21 @@ export function ask(path, what = {}) {
   if (token !== undefined) {
     request.credentials = 'omit';
   }
+  const began = Date.now();
+  const noteDuration = () => {
+    if (!millisMax && Date.now() - began > 0.9 * readMillisMax) {
+      slowUntil = Date.now() + slowMillis;
+    }
+  };
   if (verb === 'GET') {
-    const began = Date.now();
-    return repeat(path, request, millisMax ?? (began < slowUntil ? slowReadMillisMax : readMillisMax)).finally(() => {
-      if (!millisMax && Date.now() - began > 0.9 * readMillisMax) {
-        slowUntil = Date.now() + slowMillis;
-      }
-    });
+    return repeat(path, request, millisMax ?? (began < slowUntil ? slowReadMillisMax : readMillisMax))
+      .finally(noteDuration);
   }
   const action = path + (intent ?? text);
   const sent = unanswered?.action === action && Date.now() < unanswered.until ? unanswered.request : request;
   unanswered = undefined;
   return write(() => repeat(path, sent, writeMillisMax + (text?.length ?? 0) / bytesOfMilli, isPersistent)
-    .catch((error) => {
+    .finally(noteDuration).catch((error) => {
       if (isPersistent && error.isTemporary) {
         unanswered = { action, request: sent, until: Date.now() + unansweredMillisMax };
       }

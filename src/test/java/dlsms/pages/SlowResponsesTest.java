@@ -30,6 +30,22 @@ class SlowResponsesTest {
             }
             """;
 
+    /** Delays every response by more than the usual timeout of a read. */
+    private static final String DELAY = """
+            const send = window.fetch;
+            window.fetch = async (path, how) => {
+              await new Promise(resolve => setTimeout(resolve, 6100));
+              return send(path, how);
+            };
+            """;
+
+    /** Makes the reads whose path contains {@code window.failing} fail, and holds them back if {@code window.holds}. */
+    private static final String FAIL = """
+            const send = window.fetch;
+            window.fetch = (path, how) => how?.method !== 'GET' || !path.includes(window.failing) ? send(path, how)
+              : window.holds ? new Promise(() => {}) : Promise.resolve(new Response('{}', { status: 500 }));
+            """;
+
     private WebNode node;
     private StudentAtPage alice;
     private Browser browser;
@@ -45,6 +61,48 @@ class SlowResponsesTest {
         browser.run("release()");
 
         browser.await(".desk h1", "40");
+    }
+
+    @Test
+    void slowCheckInIsShownAsDone() {
+        reserveASeat();
+        browser.run(DELAY);
+
+        browser.pressText("Check in");
+
+        browser.run("setTimeout(() => { window.isLate = true; }, 6100)");
+        browser.awaitThat("return window.isLate === true");
+        browser.await(".mine", "Checked in");
+    }
+
+    @Test
+    void checkInIsConfirmedIfTheNextReadFails() {
+        reserveASeat();
+        browser.run(FAIL + "window.failing = '/overview';");
+
+        browser.pressText("Check in");
+
+        browser.await("[role=alert]", "You are checked in at seat");
+    }
+
+    @Test
+    void failureIsNotShownWhileTheReadIsRepeated() {
+        reserveASeat();
+        browser.run(FAIL + "window.failing = '/me/reservations';");
+        browser.press(".to-mine");
+        browser.find(".not-loaded");
+        browser.run("window.holds = true");
+
+        browser.press(".to-me");
+        browser.press(".to-mine");
+
+        browser.find(".loading");
+    }
+
+    private void reserveASeat() {
+        alice.signIn("/");
+        browser.press(".sheet .main");
+        browser.find(".mine");
     }
 
     @Test

@@ -44,7 +44,10 @@ export const act = (work, showsResult = false) => attempt(async () => {
   } finally {
     page.undo = isOver && page.undo === undo ? undefined : page.undo;
     if (hasFailed || !showsResult) {
-      await refreshAfter(hasFailed);
+      await refreshAfter(hasFailed).catch((error) => {
+        error.message = `${page.said} ${error.message}`.trim(); // a success must not look like a failure
+        throw error;
+      });
     }
   }
 });

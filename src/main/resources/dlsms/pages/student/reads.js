@@ -47,6 +47,7 @@ export function reader(work) {
     const old = last?.owner === owner ? last : undefined;
     last = { read: old?.read ?? create(subject), owner, version, occasion: occasion() };
     if (!old || old.version !== version || (old.read.problem && old.occasion !== last.occasion)) {
+      last.read.problem = '';
       last.read.start();
     }
     return last.read;
