@@ -345,7 +345,12 @@ final class ArrivalRules {
                 .map(any -> SeatEvent.Changed.updated(
                         Cause.CAME_BACK,
                         away,
-                        arrival.withMember(context, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
+                        arrival.withMember(
+                                context,
+                                Stays.arrivedAt(
+                                        context,
+                                        PartyPresence.cameBack(context, away, arrival.time()),
+                                        arrival.time()))));
     }
 
     /**

@@ -103,6 +103,14 @@ final class PartyPresence {
         return mayHaveLeftItToGuest ? changed(room, room.withGuestLeftLast(true)) : Optional.empty();
     }
 
+    /** Ends a break. A passage that is reported late may precede a guest's removal, and so keeps that excuse. */
+    static Reservation cameBack(RuleContext context, Reservation away, Instant passage) {
+        boolean keepsExcuse = away.party().guestLeftLast()
+                && !isTracked(context, away)
+                && DepartureRules.isReportedLate(context, passage);
+        return away.cameBack().withGuestLeftLast(keepsExcuse);
+    }
+
     /** Returns the event for a room that is reported empty after its host has left it to the guests. */
     static Optional<SeatEvent> reportedEmpty(RuleContext context, Reservation room) {
         return isTracked(context, room) && hasLeft(context, room, room.user())

@@ -93,6 +93,36 @@ class PartyChangesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void lateReportOfTheHostsReturnKeepsTheExcuse(boolean isInOrder) {
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        passes(ann, false, "09:50");
+        campus.waitsUntil("10:10");
+        accepted(ben.declines(room));
+
+        campus.waitsUntil("10:15");
+        campus.passes(ann, isInOrder, isInOrder ? "09:55" : "10:00");
+        campus.passes(ann, !isInOrder, isInOrder ? "10:00" : "09:55");
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @Test
+    void earlyDeclineDoesNotExcuseARoomThatIsReportedEmptyLater() {
+        campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        accepted(ben.declines(room));
+        campus.waitsUntil("10:00");
+
+        accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
+
+        campus.waitsUntil("11:00");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void hostWhoLeavesAfterTheGuestHasDeclinedIsPenalised(boolean announcesBreak) {
         accepted(ben.confirms(room));
         passes(ann, true, "08:00");
