@@ -115,6 +115,49 @@ class DeskShiftTest {
         assertThat(browser.complaints()).isEmpty();
     }
 
+    /** Replaces the response to every search for people with the result of this script. */
+    private static void answerSearchesWith(String script) {
+        browser.run("""
+                const send = window.fetch;
+                window.fetch = (path, how) => String(path).includes('query=') ? %s : send(path, how);
+                """.formatted(script));
+    }
+
+    @Test
+    void searchesDropTheMatchesOfThePreviousText() {
+        signIn("MANAGER");
+        browser.fill("#find", "Alice");
+        browser.await("#found", "Alice Johnson");
+        browser.press(".top button.main");
+        browser.fill("dialog input[name=who]", "Alice");
+        browser.await("dialog .people", "Alice Johnson");
+        answerSearchesWith("new Promise(() => {})");
+
+        browser.fill("dialog input[name=who]", "Bob");
+        browser.press("dialog button.main");
+        browser.await("dialog", "Search for a person and select them first.");
+
+        browser.press("dialog header button");
+        browser.fill("#find", "Bob");
+        browser.await(".finder", "Loading…");
+        browser.awaitNo("#found li");
+    }
+
+    @Test
+    void searchesSayWhenTheyAreCutOffEmptyOrFailed() {
+        signIn("MANAGER");
+        browser.fill("#find", "S2021");
+        browser.await(".finder", "Showing the first 8 matches.");
+        browser.fill("#find", "987654");
+        browser.await(".finder", "Press Enter to look up reservation 987654.");
+        browser.press(".top button.main");
+        browser.fill("dialog input[name=who]", "Nobody");
+        browser.await("dialog", "No results.");
+        answerSearchesWith("Promise.resolve(Response.json({ reason: 'INTERNAL' }, { status: 500 }))");
+        browser.fill("dialog input[name=who]", "Bob");
+        browser.await("dialog", "Something went wrong");
+    }
+
     @Test
     void analystGetsOnlyReports() {
         assertThat(signIn("ANALYST")).containsExactly("#reports");

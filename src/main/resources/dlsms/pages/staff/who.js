@@ -2,10 +2,11 @@
  * The picker for the user on whose behalf staff act. Its state is global, because only one dialog is open at a time.
  */
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
+import { loaded, Read } from '../view-state.js';
 import { say } from '../words.js';
-import { may, show } from './desk.js';
-import { findPeople, value } from './parts.js';
+import { desk, glance, may, refused, show } from './desk.js';
+import { findPeople, moreHint, value } from './parts.js';
 
 /** @typedef {import('./desk.js').User} User */
 
@@ -16,6 +17,8 @@ const state = {
   user: undefined,
   /** @type {User[]} */
   people: [],
+  /** @type {Read<void> | undefined} */
+  search: undefined,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
 };
@@ -27,18 +30,35 @@ export const chosenPerson = () => state.user ?? (state.people.length === 1 ? sta
 export function choosePerson(user) {
   state.user = user;
   state.people = [];
+  state.search = undefined;
+  clearTimeout(state.next);
   show();
 }
 
 /** @param {Event} event */
 function typed(event) {
   const text = value(event).trim();
-  clearTimeout(state.next);
-  state.next = setTimeout(async () => {
-    state.people = text.length > 1 ? await findPeople(text) : [];
-    show();
-  }, debounceMillis);
+  choosePerson(undefined); // a match for the previous text must not be taken for this one
+  if (text.length > 1) {
+    /** @type {Read<void>} */
+    const search = new Read(async () => {
+      const people = await findPeople(text);
+      if (search === state.search) {
+        state.people = people;
+      }
+    }, { run: glance, isShown: () => search === state.search && Boolean(desk.dialog), escalate: refused });
+    state.search = search;
+    state.next = setTimeout(() => { search.start(); show(); }, debounceMillis);
+  }
 }
+
+/** Keeps the button that repeats a failed search from submitting the form. @param {Event} event */
+const keepForm = (event) => event.preventDefault();
+
+const matches = () => html`
+  <ul class="people">${state.people.map((each) => html`<li><button type="button" @click=${() => choosePerson(each)}>
+    ${each.name} <small>${each.student_id}</small></button></li>`)}</ul>
+  <small>${moreHint(state.people)}</small>`;
 
 export const who = () => (state.user ? html`
   <p class="chosen row"><b class="grow">${state.user.name} <small>${state.user.student_id}</small></b>
@@ -54,5 +74,6 @@ export const who = () => (state.user ? html`
             choosePerson(state.people[0]);
           }
         }}></label>
-    <ul class="people">${state.people.map((each) => html`<li><button type="button" @click=${() => choosePerson(each)}>
-      ${each.name} <small>${each.student_id}</small></button></li>`)}</ul></div>`);
+    <div @click=${keepForm}>${
+      state.search ? loaded(state.search, matches, state.people.length ? '' : say('today.found-none')) : nothing}</div>
+  </div>`);

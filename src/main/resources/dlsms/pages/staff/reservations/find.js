@@ -6,7 +6,7 @@ import { libraryNow, time } from '../../times.js';
 import { count, plain, say } from '../../words.js';
 import { areaName, attempt, desk, look, may, sayOfSeat, seatName, seats, show } from '../desk.js';
 import { openSeat } from './live-plan.js';
-import { findPeople, value } from '../parts.js';
+import { findPeople, moreHint, value } from '../parts.js';
 import { openPerson } from '../account/person.js';
 
 /** @typedef {import('../desk.js').User} User */
@@ -63,18 +63,33 @@ function clear() {
 }
 
 /** @returns {Found[]} */
-const found = () => [
+const found = () => (state.text !== state.searched ? [] : [
   ...state.people.map((each) => ({
     key: `p${each.id}`, name: each.name ?? '', more: each.student_id ?? '',
     go: () => { clear(); openPerson(each); } })),
   ...state.seats.map((each) => ({
     key: `s${each.id}`, name: sayOfSeat('staff.seat-named', each.id), more: areaName(each.area),
     go: () => { clear(); openSeat(each.id ?? 0, state.current); } })),
-];
+]);
+
+/** @param {string} text */
+const isNumber = (text) => /^[1-9]\d{0,8}$/.test(text);
+
+/** Returns what the results alone don't tell. */
+function note() {
+  const { text } = state;
+  if (text.length < 2 || desk.problem) {
+    return '';
+  } else if (text !== state.searched) {
+    return say('loading');
+  }
+  return found().length ? moreHint(state.people)
+    : say(isNumber(text) ? 'today.found-number' : 'today.found-none', { number: text });
+}
 
 /** Finds the user by the reservation number that an offline phone shows. @param {string} text */
 async function holderOf(text) {
-  const reservation = /^[1-9]\d{0,8}$/.test(text) && await ask(`/v1/reservations/${text}`)
+  const reservation = isNumber(text) && await ask(`/v1/reservations/${text}`)
     .catch((error) => ([400, 403, 404].includes(error.status) ? undefined : Promise.reject(error)));
   return reservation && time(reservation.end_time).getTime() > libraryNow().getTime() - shownMillisMax
     ? (await findPeople(reservation.student_id)).find(({ id }) => id === reservation.user_id) : undefined;
@@ -129,6 +144,8 @@ function typed(event) {
   state.text = value(event).trim();
   clearTimeout(state.next);
   desk.problem = '';
+  state.at = -1;
+  show();
   // Not an action, or Enter during the search would count as a second press and be ignored.
   state.next = setTimeout(() => look(search), debounceMillis);
 }
@@ -152,11 +169,13 @@ export function finder(current) {
         aria-expanded=${all.length > 0} aria-controls="found" aria-autocomplete="list" autocomplete="off"
         aria-activedescendant=${state.at >= 0 ? `found-${all[state.at]?.key}` : nothing}
         @input=${typed} @keydown=${key}>
-      <ul id="found" role="listbox" aria-label=${say('staff.found')} ?hidden=${!all.length}>
-        ${all.map((each, at) => html`
-          <li id="found-${each.key}" role="option" aria-selected=${at === state.at} @click=${each.go}>
-            <b>${each.name}</b> <small>${each.more}</small></li>`)}</ul>
+      <div class="results" ?hidden=${!all.length && !note()}>
+        <ul id="found" role="listbox" aria-label=${say('staff.found')} ?hidden=${!all.length}>
+          ${all.map((each, at) => html`
+            <li id="found-${each.key}" role="option" aria-selected=${at === state.at} @click=${each.go}>
+              <b>${each.name}</b> <small>${each.more}</small></li>`)}</ul>
+        <p class="small" ?hidden=${!note()}>${note()}</p></div>
       <p class="unseen" role="status">${all.length ? count('today.found', all.length)
-        : state.searched.length > 1 ? say('today.found-none') : ''}</p>
+        : state.text === state.searched ? note() : ''}</p>
     </div>`;
 }
