@@ -159,6 +159,29 @@ class DeskShiftTest {
     }
 
     @Test
+    void takenSeatsAreMarkedForAMoveAndNotProposedToThoseWhoWait() {
+        Instant start = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(3, ChronoUnit.HOURS);
+        Instant end = start.plusSeconds(3_600);
+        for (int id : List.of(6, 7)) {
+            staff.ok(
+                    "POST /v1/reservations",
+                    "{'user':'%d','seat_id':%d,'start_time':'%s','end_time':'%s'}".formatted(id, id, start, end));
+        }
+        staff.ok(
+                "POST /v1/waitlist",
+                "{'user':'8','seat_id':7,'desired_time':'%s','desired_end_time':'%s'}".formatted(start, end));
+        signIn("MANAGER");
+        browser.press("[data-seat='6'] .block");
+        browser.await("dialog option[value='7']", "taken at this time");
+        browser.press("dialog header button");
+
+        browser.press("nav a[href='#waiting']");
+        browser.pressText("Assign seat");
+        browser.press("dialog button.main");
+        browser.await("body", "is reserved for Henry Ford");
+    }
+
+    @Test
     void analystGetsOnlyReports() {
         assertThat(signIn("ANALYST")).containsExactly("#reports");
         browser.pressText("All figures by area");

@@ -3,6 +3,8 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { saveFile } from '../save-file.js';
+import { isClosed, overlaps } from '../standing.js';
+import { libraryNow } from '../times.js';
 import { locale, say } from '../words.js';
 import { csv } from './imports/csv.js';
 import { areaName, attempt, close, desk, seatName, seats } from './desk.js';
@@ -109,9 +111,28 @@ export const select = (label, name, choices, chosen, changed) => html`
 
 export const areaChoices = () => desk.areas.map((each) => ({ id: each.id ?? '', text: each.name || each.id || '' }));
 
-/** @param {(seat: import('./desk.js').Seat) => boolean} [fits] */
-export const seatChoices = (fits = () => true) => seats().filter(fits).map((seat) => (
-  { id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
+/**
+ * Returns why a seat can't be reserved for a period, judging by its listed upcoming reservations and closures.
+ * @param {import('./desk.js').Seat} seat @param {Date} from @param {Date} until
+ * @returns {string} empty if the seat is free
+ */
+export function obstacle(seat, from, until) {
+  const closures = seat.taken.filter((each) => each.closed);
+  const soon = new Date(+libraryNow() + 60_000);
+  const isClosedForGood = isClosed(seat) && !closures.some((each) => overlaps(each, libraryNow(), soon));
+  if (isClosedForGood || closures.some((each) => overlaps(each, from, until))) {
+    return say('today.key-closed');
+  }
+  return [...seat.taken, ...seat.lent_periods].some((each) => overlaps(each, from, until))
+    ? say('staff.taken-then') : '';
+}
+
+/**
+ * @param {(seat: import('./desk.js').Seat) => boolean} [fits]
+ * @param {(seat: import('./desk.js').Seat) => string} [note]
+ */
+export const seatChoices = (fits = () => true, note = () => '') => seats().filter(fits).map((seat) => (
+  { id: seat.id ?? 0, text: [seatName(seat), areaName(seat.area), note(seat)].filter(Boolean).join(' · ') }));
 
 /** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
 export const cancelBox = () => (desk.refusal === 'CLOSING_HITS_RESERVATIONS'

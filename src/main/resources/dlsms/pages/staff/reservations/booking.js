@@ -2,11 +2,11 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { isClosed, isReported, isRoom, overlaps } from '../../standing.js';
+import { isReported, isRoom } from '../../standing.js';
 import { date, ending, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, close, desk, open, sayOfSeat, seatKind, seatName, seats, show } from '../desk.js';
-import { box, field, form, reason, select, value } from '../parts.js';
+import { box, field, form, obstacle, reason, select, value } from '../parts.js';
 import { choosePerson, chosenPerson, who } from '../who.js';
 
 /** @typedef {import('../desk.js').User} User */
@@ -16,6 +16,7 @@ import { choosePerson, chosenPerson, who } from '../who.js';
  * @typedef {object} Wish the values to prefill
  * @property {User} [user]
  * @property {number} [seat]
+ * @property {number} [like] a seat that is replaced by a similar one if it is taken
  * @property {string} [date]
  * @property {string} [from]
  * @property {string} [until]
@@ -42,9 +43,20 @@ export function bookFor(wish) {
     from: timeOfDay(from), until: timeOfDay(until), isNow: isToday && !wish.from,
   });
   const usable = free().filter((seat) => !isReported(seat, start()));
-  state.seat ||= (usable.find((seat) => !isRoom(seat)) ?? usable[0])?.id ?? 0;
+  state.seat ||= similar(usable, wish.like) ?? (usable.find((seat) => !isRoom(seat)) ?? usable[0])?.id ?? 0;
   choosePerson(wish.user);
   open(view);
+}
+
+/**
+ * Returns the wanted seat if it is usable, or else one of its kind, preferably in its area.
+ * @param {Seat[]} usable
+ */
+function similar(usable, id = 0) {
+  const wanted = desk.live?.seats.get(id);
+  const alike = usable.filter((seat) => isRoom(seat) === isRoom(wanted) && (seat.people ?? 1) >= (wanted?.people ?? 1));
+  return wanted && (alike.find((seat) => seat === wanted) ?? alike.find((seat) => seat.area === wanted.area)
+    ?? alike[0] ?? wanted).id;
 }
 
 const start = () => (state.isNow ? libraryNow() : moment(state.date, state.from || '00:00'));
@@ -61,8 +73,7 @@ function end() {
  */
 function free() {
   const [from, until] = [start(), end()];
-  return seats().filter((seat) => !isClosed(seat)
-    && ![...seat.taken, ...seat.lent_periods].some((each) => overlaps(each, from, until)));
+  return seats().filter((seat) => !obstacle(seat, from, until));
 }
 
 /** @param {'date' | 'from' | 'until'} name */
@@ -85,7 +96,7 @@ function view() {
     ${select(seatKind(state.seat), 'seat', shown.map((seat) => ({
       id: seat.id ?? 0,
       text: [
-        seatName(seat), areaName(seat.area), isTaken && seat === chosen && say('staff.taken-then'),
+        seatName(seat), areaName(seat.area), isTaken && seat === chosen && obstacle(seat, start(), end()),
         isReported(seat, start()) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
       ].filter(Boolean).join(' · '),
     })), state.seat, (event) => { state.seat = Number(value(event)); show(); })}

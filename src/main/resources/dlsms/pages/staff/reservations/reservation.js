@@ -6,7 +6,7 @@ import { clock, date, datedPeriod, deadline, libraryNow, moment, shortDay, time,
 import { count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, attempt, close, desk, open, sayOfSeat, seatKind } from '../desk.js';
-import { field, form, reason, seatChoices, select } from '../parts.js';
+import { field, form, obstacle, reason, seatChoices, select } from '../parts.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
@@ -131,6 +131,8 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
   const isHere = each.status === 'CHECKED_IN' && !each.away;
   const fits = (/** @type {import('../desk.js').Seat} */ seat) =>
     seat.id === wanted.seat || (seat.people || 1) >= (each.party?.people ?? 1);
+  const note = (/** @type {import('../desk.js').Seat} */ seat) => (seat.id === each.seat_id ? ''
+    : obstacle(seat, new Date(Math.max(+libraryNow(), +time(each.start_time))), time(each.end_time)));
   const done = async (/** @type {Promise<unknown>} */ work) => {
     await work;
     close();
@@ -155,7 +157,7 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
       ${span(each)}<br><span class="small">${[standing(each), each.student_id].filter(Boolean).join(' · ')}</span></p>
     ${particulars(each)}
     ${isOpen(each) ? html`<div class="pair">
-      ${select(seatKind(wanted.seat), 'seat', seatChoices(fits), wanted.seat)}
+      ${select(seatKind(wanted.seat), 'seat', seatChoices(fits, note), wanted.seat)}
       ${field(say('staff.until'), 'until', timeOfDay(wanted.until), { type: 'time', isNeeded: true })}</div>
       ${awaitsApproval(each) ? reason()
         : field(say('staff.reason-for-change'), 'reason', '', { hint: say('staff.reason-hint') })}` : nothing}`,

@@ -272,6 +272,6 @@ function waiting() {
       <time>${`${say('staff.since')} ${clock(time(each.create_time))}`}</time></small>
     <button aria-label="${say('staff.give-seat')}: ${each.user_name}"
       @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
-        seat: each.seat_id, from: each.desired_time, until: each.desired_end_time })}>
+        seat: each.offered_seat_id, like: each.seat_id, from: each.desired_time, until: each.desired_end_time })}>
       ${say('staff.give-seat')}</button></li>`));
 }

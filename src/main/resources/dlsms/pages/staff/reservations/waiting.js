@@ -73,7 +73,7 @@ const table = () => html`
       <td>${wanted(each)}</td><td>${stands(each)}</td>
       <td class="number">
         <button @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
-          seat: each.offered_seat_id || each.seat_id, from: each.desired_time, until: each.desired_end_time })}>
+          seat: each.offered_seat_id, like: each.seat_id, from: each.desired_time, until: each.desired_end_time })}>
           ${say('staff.give-seat')}</button>
         <button @click=${() => attempt(async () => {
           await ask(`/v1/waitlist/${each.id}`, { verb: 'DELETE' });
