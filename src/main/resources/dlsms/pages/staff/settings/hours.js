@@ -110,8 +110,9 @@ function week() {
   return html`<dl>${weekdays.map((weekday, at) => {
     const times = set.filter((each) => each.days?.includes(weekday));
     return html`<div><dt>${weekdayName(at)}</dt>
-      <dd>${times.map((each) => `${clockName(each.opens)} – ${clockName(each.closes)}`).join(', ')
-        || say('staff.closed')}</dd></div>`;
+      <dd>${times.length ? times.map(({ opens, closes }, index) =>
+        html`${index ? ', ' : ''}<span>${clockName(opens)}</span> – <span>${clockName(closes)}</span>`)
+        : say('staff.closed')}</dd></div>`;
   })}</dl>`;
 }
 
