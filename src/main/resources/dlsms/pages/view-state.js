@@ -78,5 +78,5 @@ export function failed(read, text = read.problem) {
     read.start();
   };
   return html`<div class="alert row not-loaded"><p class="grow" role="alert">${text}</p>
-    <button @click=${retry}>${say('here.again')}</button></div>`;
+    <button type="button" @click=${retry}>${say('here.again')}</button></div>`;
 }

@@ -52,9 +52,6 @@ function typed(event) {
   }
 }
 
-/** Keeps the button that repeats a failed search from submitting the form. @param {Event} event */
-const keepForm = (event) => event.preventDefault();
-
 const matches = () => html`
   <ul class="people">${state.people.map((each) => html`<li><button type="button" @click=${() => choosePerson(each)}>
     ${each.name} <small>${each.student_id}</small></button></li>`)}</ul>
@@ -74,6 +71,5 @@ export const who = () => (state.user ? html`
             choosePerson(state.people[0]);
           }
         }}></label>
-    <div @click=${keepForm}>${
-      state.search ? loaded(state.search, matches, state.people.length ? '' : say('today.found-none')) : nothing}</div>
+    ${state.search ? loaded(state.search, matches, state.people.length ? '' : say('today.found-none')) : nothing}
   </div>`);
