@@ -13,10 +13,13 @@ final class Confirmation {
         if (output.isForPrograms()) {
             throw new FatalCondition(ExitCode.USAGE, "with --json nobody is asked whether this is meant: give --yes");
         }
-        var console = System.console();
-        if (console == null || !console.isTerminal()) {
+        if (!hasTerminal()) {
             throw new FatalCondition(ExitCode.USAGE, "there is no terminal to ask whether this is meant: give --yes");
         }
-        return "yes".equals(console.readLine("%s", question));
+        return "yes".equals(System.console().readLine("%s", question));
+    }
+
+    static boolean hasTerminal() {
+        return System.console() != null && System.console().isTerminal();
     }
 }

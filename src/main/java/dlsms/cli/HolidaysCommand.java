@@ -1,5 +1,6 @@
 package dlsms.cli;
 
+import com.google.protobuf.ByteString;
 import dlsms.client.LibraryClient;
 import dlsms.server.ExitCode;
 import dlsms.wire.v1.FindHolidaysRequest;
@@ -20,9 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "holidays",
         description = {
-            "Closes the library on the holidays in a calendar file (.ics). These are its all-day events,"
-                    + " except those that are working days.",
-            "Use --list to preview the days, and --date to select them."
+            "Closes the library on the days that a calendar file (.ics) clearly gives as holidays or closures.",
+            "At a terminal, it lists the days and asks first. Use --date to select other days."
         })
 final class HolidaysCommand implements Callable<Integer> {
 
@@ -49,23 +49,22 @@ final class HolidaysCommand implements Callable<Integer> {
     @Option(names = "--date", paramLabel = "DATE", description = "close on this date of the calendar; can be repeated")
     private List<String> dates = List.of();
 
+    @Option(names = "--yes", description = "don't ask for confirmation")
+    private boolean yes;
+
     @Parameters(paramLabel = "FILE", description = "the calendar file")
     private Path file;
 
     @Override
     public Integer call() {
+        ByteString calendar = TableFiles.read(file);
         try (LibraryClient client = cluster.open()) {
             if (list) {
-                var request = FindHolidaysRequest.newBuilder().setBranch(branch).setFile(TableFiles.read(file));
-                FindHolidaysResponse found =
-                        client.call(OpeningHoursServiceGrpc.getFindHolidaysMethod(), request.build());
-                output.print(
-                        () -> TextTable.of(HEADER, found.getHolidaysList(), HolidaysCommand::row),
-                        () -> Json.of(found));
-            } else {
+                list(client, calendar);
+            } else if (!asks() || isConfirmed(list(client, calendar))) {
                 var request = ImportHolidaysRequest.newBuilder()
                         .setBranch(branch)
-                        .setFile(TableFiles.read(file))
+                        .setFile(calendar)
                         .addAllDates(dates)
                         .setCancelReservations(cancel);
                 HoursCommand.print(
@@ -73,6 +72,27 @@ final class HolidaysCommand implements Callable<Integer> {
             }
             return ExitCode.OK.number();
         }
+    }
+
+    private FindHolidaysResponse list(LibraryClient client, ByteString calendar) {
+        var request = FindHolidaysRequest.newBuilder().setBranch(branch).setFile(calendar);
+        FindHolidaysResponse found = client.call(OpeningHoursServiceGrpc.getFindHolidaysMethod(), request.build());
+        output.print(() -> TextTable.of(HEADER, found.getHolidaysList(), HolidaysCommand::row), () -> Json.of(found));
+        return found;
+    }
+
+    /** Scripts are never asked, because earlier releases had no question. */
+    private boolean asks() {
+        return !yes && dates.isEmpty() && !output.isForPrograms() && Confirmation.hasTerminal();
+    }
+
+    /** If no day is preselected, there is nothing to confirm, and the server explains what to do. */
+    private boolean isConfirmed(FindHolidaysResponse found) {
+        long days = found.getHolidaysList().stream().filter(Holiday::getClosed).count();
+        String place = branch.isEmpty() ? "the library" : branch;
+        return days == 0
+                || Confirmation.given(
+                        output, "Close " + place + " on " + days + (days == 1 ? " day" : " days") + "? Type yes: ");
     }
 
     private static List<String> row(Holiday day) {

@@ -38,7 +38,7 @@ public final class Holidays {
     }
 
     /**
-     * The all-day events of a calendar, from today on.
+     * The days that the events of a calendar cover, from today on.
      *
      * @param leftOut the number of events skipped because they do not cover whole days
      */

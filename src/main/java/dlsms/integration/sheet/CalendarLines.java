@@ -19,7 +19,8 @@ final class CalendarLines {
     private static final List<String> CALENDAR = List.of("VCALENDAR");
     private static final List<String> EVENT = List.of("VCALENDAR", "VEVENT");
 
-    private static final Set<String> CALENDAR_PROPERTIES = Set.of("BEGIN", "END", "VERSION", "METHOD");
+    private static final Set<String> CALENDAR_PROPERTIES =
+            Set.of("BEGIN", "END", "VERSION", "METHOD", "NAME", "X-WR-CALNAME");
     private static final Set<String> EVENT_PROPERTIES = Set.of(
             "BEGIN",
             "END",

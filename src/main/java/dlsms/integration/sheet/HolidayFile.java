@@ -3,12 +3,14 @@ package dlsms.integration.sheet;
 import biweekly.Biweekly;
 import biweekly.ICalendar;
 import biweekly.component.VEvent;
+import biweekly.property.RawProperty;
 import biweekly.property.ValuedProperty;
 import dlsms.core.hours.ZoneOffsets;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,7 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads holidays, which are all-day events, from calendar files (.ics). */
+/** Reads holidays, which are events that cover whole days, from calendar files (.ics). */
 public final class HolidayFile {
 
     /** A longer title is cut off, because each day of the event repeats it. */
@@ -30,16 +32,15 @@ public final class HolidayFile {
     private final List<VEvent> events;
     // The dates of each recurring event's overridden occurrences, by UID.
     private final Map<String, Set<LocalDate>> exceptions = new HashMap<>();
-    private final boolean marksHolidays;
+    private final HolidayGuess.Source source;
     private final Window window;
     private final ReadBudget budget;
 
-    private HolidayFile(List<Event> all, Window window, ReadBudget budget) {
+    private HolidayFile(List<Event> all, String name, Window window, ReadBudget budget) {
         this.budget = budget;
         this.window = window;
         this.events = valid(all);
-        this.marksHolidays =
-                events.stream().anyMatch(event -> HolidayGuess.mark(event).isPresent());
+        this.source = HolidayGuess.Source.of(name, events);
         all.forEach(event -> value(event.entry().getRecurrenceId())
                 .ifPresent(date -> exceptions
                         .computeIfAbsent(event.id(), id -> new TreeSet<>())
@@ -73,7 +74,7 @@ public final class HolidayFile {
      * The holidays found in a file.
      *
      * @param days the days in order, without duplicates
-     * @param leftOut the number of events skipped because they are not all-day events
+     * @param leftOut the number of events skipped because they cover no whole day
      */
     public record Found(List<Day> days, int leftOut) implements Read {}
 
@@ -85,7 +86,7 @@ public final class HolidayFile {
     public record Unreadable(String why) implements Read {}
 
     /**
-     * One day of an all-day event.
+     * One day of an event.
      *
      * @param reason the event's title, which may be empty
      */
@@ -134,7 +135,14 @@ public final class HolidayFile {
                 .flatMap(calendar ->
                         calendar.getEvents().stream().map(event -> new Event(event, isCalledOff(calendar, event))))
                 .toList();
-        return new HolidayFile(events, window, budget).read();
+        return new HolidayFile(events, calendars.size() == 1 ? name(calendars.getFirst()) : "", window, budget).read();
+    }
+
+    private static String name(ICalendar calendar) {
+        return Optional.ofNullable(calendar.getExperimentalProperty("X-WR-CALNAME"))
+                .map(RawProperty::getValue)
+                .or(() -> calendar.getNames().stream().findFirst().flatMap(HolidayFile::value))
+                .orElse("");
     }
 
     private static List<ICalendar> parse(String text) throws IOException {
@@ -181,41 +189,42 @@ public final class HolidayFile {
     }
 
     private Found read() {
-        SortedMap<LocalDate, Day> days = new TreeMap<>();
+        SortedMap<LocalDate, Candidate> days = new TreeMap<>();
         int leftOut = 0;
         for (VEvent event : events) {
             Optional<WholeDays> whole = WholeDays.of(event, window.zone());
             leftOut += whole.isEmpty() ? 1 : 0;
-            whole.ifPresent(
-                    each -> days(event, each).forEach(day -> days.merge(day.date(), day, HolidayFile::likelier)));
+            whole.ifPresent(each -> days(event, each)
+                    .forEach(day -> days.merge(
+                            day.date(),
+                            new Candidate(day, day.guess().precedence(each.count())),
+                            Candidate::likelier)));
         }
-        return new Found(List.copyOf(days.values()), leftOut);
+        return new Found(days.values().stream().map(Candidate::day).toList(), leftOut);
     }
 
-    /**
-     * Chooses between two events on the same day. A working day takes precedence over a holiday, and a holiday over all
-     * other kinds.
-     */
-    private static Day likelier(Day one, Day other) {
-        return one.guess() == HolidayGuess.WORKDAY || one.guess().closes() && other.guess() != HolidayGuess.WORKDAY
-                ? one
-                : other.guess().closes() || other.guess() == HolidayGuess.WORKDAY ? other : one;
+    /** One of several events on the same day. */
+    private record Candidate(Day day, int precedence) {
+
+        Candidate likelier(Candidate other) {
+            return other.precedence > precedence ? other : this;
+        }
     }
 
     private Stream<Day> days(VEvent event, WholeDays whole) {
         String title = value(event.getSummary())
                 .map(text -> CellText.read(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
                 .orElse("");
-        HolidayGuess guess = HolidayGuess.of(event, title, whole.count(), marksHolidays);
-        return begins(event, whole.first()).stream()
-                .flatMap(begin -> {
-                    LocalDate from = begin.isBefore(window.first()) ? window.first() : begin;
-                    LocalDate until = begin.plusDays(whole.count());
-                    LocalDate end = until.isAfter(window.last()) ? window.last().plusDays(1) : until;
-                    budget.spend(FileLimit.CALENDAR_STEPS, Math.max(0, end.toEpochDay() - from.toEpochDay()));
-                    return from.isBefore(end) ? from.datesUntil(end) : Stream.empty();
-                })
-                .map(date -> new Day(date, title, guess));
+        HolidayGuess guess = HolidayGuess.of(event, title, whole.count(), source);
+        return begins(event, whole.first()).stream().flatMap(begin -> {
+            LocalDate from = begin.isBefore(window.first()) ? window.first() : begin;
+            LocalDate until = begin.plusDays(whole.count());
+            LocalDate end = until.isAfter(window.last()) ? window.last().plusDays(1) : until;
+            budget.spend(FileLimit.CALENDAR_STEPS, Math.max(0, end.toEpochDay() - from.toEpochDay()));
+            Stream<LocalDate> dates = from.isBefore(end) ? from.datesUntil(end) : Stream.empty();
+            return dates.map(date -> new Day(
+                    date, title, whole.isPartial(ChronoUnit.DAYS.between(begin, date)) ? HolidayGuess.PARTIAL : guess));
+        });
     }
 
     /**

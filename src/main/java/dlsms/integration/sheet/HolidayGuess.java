@@ -2,9 +2,11 @@ package dlsms.integration.sheet;
 
 import biweekly.component.VEvent;
 import biweekly.property.RawProperty;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The likely type of a holiday calendar entry. Such calendars also list many days on which libraries stay open. */
 public enum HolidayGuess {
@@ -21,50 +23,34 @@ public enum HolidayGuess {
     /** An event that lasts several weeks, such as a semester. */
     LONG,
     /** The title says that the event was cancelled. */
-    CALLED_OFF;
+    CALLED_OFF,
+    /** The title says that the library is open, or has other hours. */
+    OTHER_HOURS,
+    /** The event begins or ends during the day. */
+    PARTIAL,
+    /** Nothing says that the event closes the library. */
+    UNCLEAR;
 
     private static final int LONG_DAYS = 17;
 
-    private static final Pattern IS_WORKDAY = Pattern.compile(
-            "[(（\\[【]\\s*班\\s*[)）\\]】]|补班|補班|^(?!.*(?:放假|休息)).*(?:上班|工作日)|make-?up (?:work|class)"
-                    + "|\\bwork(?:ing)?[ -]?days?\\b|\\barbeitstag\\b",
-            Pattern.CASE_INSENSITIVE);
-    private static final Pattern IS_CALLED_OFF =
-            Pattern.compile("^(?:cancel?led|abgesagt|entfällt|已取消)\\b|^已取消", Pattern.CASE_INSENSITIVE);
-    private static final Pattern IS_REGIONAL = Pattern.compile(
-            "\\bregional(?:er)?\\b|^(?:public holiday|gesetzlicher feiertag|feiertag) in [^\\n]*(?:,| and | und )",
-            Pattern.CASE_INSENSITIVE);
-    private static final Pattern IS_CLOSED = Pattern.compile(
-            "\\b(?:closed|closure|geschlossen|schließtag|betriebsferien)\\b|闭馆|休馆|放假|[(（\\[【]\\s*休\\s*[)）\\]】]",
-            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
+    /** Longer names and descriptions are cut off, which bounds the time for matching. */
+    private static final int TEXT_CHARS_MAX = 1_000;
 
-    /** Matches the descriptions that calendars give to public holidays. */
-    private static final Pattern IS_HOLIDAY = Pattern.compile(
-            "^(?:public|bank|national|federal|gesetzlicher|statutory|legal)?\\s*(?:holiday|feiertag)\\b|法定节假日|公共假[日期]",
-            Pattern.CASE_INSENSITIVE);
+    /** What a calendar says about all its events. */
+    enum Source {
+        /** It marks its holidays, as Apple's do, so the other events are none. */
+        MARKS_HOLIDAYS,
+        /** Its name says that it lists holidays. */
+        LISTS_HOLIDAYS,
+        UNKNOWN;
 
-    /** Matches observance descriptions, including Google's localized instructions for hiding observances. */
-    private static final Pattern IS_OBSERVANCE = Pattern.compile(
-            "^(?:observance|gedenktag|season)\\b|to hide observances|google (?:calendar|kalender|日历)|节气|纪念日",
-            Pattern.CASE_INSENSITIVE);
-
-    private static final Pattern OBSERVANCES = Pattern.compile(
-            "valentine|(?:mother|father|parent|grandparent|teacher|women|children|april fool)(?:s|'s|’s|s'|s’) day"
-                    + "|halloween"
-                    + "|groundhog|earth day|tax day|flag day|daylight saving|clocks? (?:go|change)|(?:first|1st) day of"
-                    + " (?:spring|summer|autumn|fall|winter)|solstice|equinox|muttertag|^vatertag$"
-                    + "|valentinstag|nikolaus"
-                    + "|volkstrauertag|totensonntag|advent\\b|zeitumstellung|sommerzeit|winterzeit"
-                    + "|(?:frühlings|sommer|herbst|winter)(?:anfang|beginn)|情人节|母亲节|父亲节|教师节|植树节|愚人节|万圣节|平安夜"
-                    + "|元宵节|七夕|重阳节|腊八|小年|小寒|大寒|立春|雨水|惊蛰|春分|谷雨|立夏|小满|芒种|夏至|小暑|大暑|立秋|处暑|白露|秋分"
-                    + "|寒露|霜降|立冬|小雪|大雪|冬至",
-            Pattern.CASE_INSENSITIVE);
-
-    private static final Pattern TERMS = Pattern.compile(
-            "\\b(?:begins?|\\w*beginn|starts?|ends|deadline|\\w*frist|registration|rückmelde\\w*|rückmeldung|exams?"
-                    + "|prüfungen|klausur\\w*|vorlesungs\\w+|lectures?|(?<!no )classes|semester\\w*|orientation"
-                    + "|commencement|graduation|open|offen|offenen|geöffnet)\\b|注册|报到|开学|考试|选课|(?<!不)(?:开放|开馆)",
-            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
+        static Source of(String name, List<VEvent> events) {
+            if (events.stream().anyMatch(event -> mark(event).isPresent())) {
+                return MARKS_HOLIDAYS;
+            }
+            return has(HolidayWords.HOLIDAY_CALENDAR, cut(name)) ? LISTS_HOLIDAYS : UNKNOWN;
+        }
+    }
 
     /** Returns whether the library is probably closed on such a day. */
     public boolean closes() {
@@ -72,52 +58,94 @@ public enum HolidayGuess {
     }
 
     /**
-     * Guesses the kind of an event.
+     * Ranks the events of a day: one that says that the library is open on this very day, then a holiday, then others.
      *
      * @param days the length of the event in days
-     * @param marksHolidays whether the calendar marks its holidays explicitly, as Apple's do; if so, unmarked days are
-     *     not holidays
      */
-    static HolidayGuess of(VEvent event, String title, long days, boolean marksHolidays) {
-        String mark = mark(event).orElse("");
-        String about = Optional.ofNullable(event.getDescription())
-                .map(description -> description.getValue())
-                .orElse("")
-                .strip();
-        String kinds = event.getCategories().stream()
-                .flatMap(categories -> categories.getValues().stream())
-                .collect(Collectors.joining(" "));
-        if (mark.equals("ALTERNATE-WORKDAY") || IS_WORKDAY.matcher(title).find()) {
-            return WORKDAY;
-        }
-        if (IS_CALLED_OFF.matcher(title).find()) {
-            return CALLED_OFF;
-        }
-        if (mark.equals("WORK-HOLIDAY") || IS_CLOSED.matcher(title).find()) {
-            return HOLIDAY;
-        }
-        if (IS_REGIONAL.matcher(title).find() || IS_REGIONAL.matcher(about).find()) {
-            return REGIONAL;
-        }
-        return marksHolidays
-                        || IS_OBSERVANCE.matcher(about).find()
-                        || IS_OBSERVANCE.matcher(kinds).find()
-                ? OBSERVANCE
-                : IS_HOLIDAY.matcher(about).find() ? HOLIDAY : ofTitle(title, days);
+    int precedence(long days) {
+        return this == WORKDAY || this == OTHER_HOURS && days == 1 ? 2 : closes() ? 1 : 0;
     }
 
-    private static HolidayGuess ofTitle(String title, long days) {
-        if (OBSERVANCES.matcher(title).find()) {
+    /**
+     * Guesses the kind of an event. It is a holiday only if the calendar gives a reason to think so.
+     *
+     * @param days the length of the event in days
+     */
+    static HolidayGuess of(VEvent event, String title, long days, Source source) {
+        String mark = mark(event).orElse("");
+        String about = cut(Optional.ofNullable(event.getDescription())
+                        .map(description -> description.getValue())
+                        .orElse(""))
+                .strip();
+        String kinds = cut(event.getCategories().stream()
+                .flatMap(categories -> categories.getValues().stream())
+                .collect(Collectors.joining(" ")));
+        if (mark.equals("ALTERNATE-WORKDAY") || has(HolidayWords.IS_WORKDAY, title)) {
+            return WORKDAY;
+        }
+        if (has(HolidayWords.IS_CALLED_OFF, title)) {
+            return CALLED_OFF;
+        }
+        // A closure of several days may name the times at which it begins and ends.
+        if (has(HolidayWords.OTHER_HOURS, title) || days == 1 && has(HolidayWords.TIMES_OF_DAY, title)) {
+            return days >= LONG_DAYS ? LONG : OTHER_HOURS;
+        }
+        if (mark.equals("WORK-HOLIDAY") || has(HolidayWords.IS_CLOSED, title)) {
+            return has(HolidayWords.FACILITY_CLOSED, title) ? UNCLEAR : HOLIDAY;
+        }
+        if (source == Source.MARKS_HOLIDAYS
+                || has(HolidayWords.IS_NO_HOLIDAY, title, about, kinds)
+                || has(HolidayWords.IS_OBSERVANCE, about, kinds)) {
             return OBSERVANCE;
         }
-        if (TERMS.matcher(title).find()) {
+        if (has(HolidayWords.IS_REGIONAL, title, about, kinds)
+                || has(HolidayWords.LISTS_REGIONS, about)
+                || namesRegion(HolidayWords.REGION, about)) {
+            return REGIONAL;
+        }
+        HolidayGuess guess = has(HolidayWords.IS_HOLIDAY, about)
+                ? HOLIDAY
+                : ofTitle(title, days, source == Source.LISTS_HOLIDAYS || has(HolidayWords.IS_HOLIDAY, kinds));
+        return (guess == HOLIDAY || guess == UNCLEAR) && namesRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
+    }
+
+    /** @param isListed whether the event is in a calendar or category of holidays */
+    private static HolidayGuess ofTitle(String title, long days, boolean isListed) {
+        if (has(HolidayWords.OBSERVANCES, title)) {
+            return OBSERVANCE;
+        }
+        if (days >= LONG_DAYS) {
+            return LONG;
+        }
+        if (has(HolidayWords.TERMS, title)) {
             return TERM;
         }
-        return days >= LONG_DAYS ? LONG : HOLIDAY;
+        if (has(HolidayWords.IS_OPEN, title)) {
+            return OTHER_HOURS;
+        }
+        String name = HolidayWords.REMARK.matcher(title).replaceAll("");
+        return isListed || title.isEmpty() || has(HolidayWords.HOLIDAYS, name) ? HOLIDAY : UNCLEAR;
+    }
+
+    /** Returns whether a remark that the pattern captures may be a region. There is no list of all regions. */
+    private static boolean namesRegion(Pattern remarks, String text) {
+        return remarks.matcher(text)
+                .results()
+                .map(found -> found.group(1).strip())
+                .anyMatch(remark -> !HolidayWords.PLAIN_REMARK.matcher(remark).matches()
+                        && !HolidayWords.COUNTRIES.matcher(remark).matches());
+    }
+
+    private static boolean has(Pattern words, String... texts) {
+        return Stream.of(texts).anyMatch(text -> words.matcher(text).find());
+    }
+
+    private static String cut(String text) {
+        return text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
     }
 
     /** Returns the event's holiday or workday marker, as used in Apple's Chinese holiday calendars. */
-    static Optional<String> mark(VEvent event) {
+    private static Optional<String> mark(VEvent event) {
         return Optional.ofNullable(event.getExperimentalProperty("X-APPLE-SPECIAL-DAY"))
                 .map(RawProperty::getValue)
                 .filter(value -> value.endsWith("WORKDAY") || value.endsWith("HOLIDAY"));

@@ -15,19 +15,25 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * The days of an all-day event. Calendars write them as dates, or as times from midnight to midnight in local time or
- * UTC.
+ * The days of an event that covers at least one whole day. Calendars write all-day events as dates, or as times from
+ * midnight to midnight in local time or UTC.
  *
  * @param first the first day
  * @param count the number of consecutive days
+ * @param beginsLate whether the event covers only the end of the first day
+ * @param endsEarly whether the event covers only the beginning of the last day
  */
-record WholeDays(LocalDate first, long count) {
+record WholeDays(LocalDate first, long count, boolean beginsLate, boolean endsEarly) {
 
     private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);
     private static final int HALF_DAY_HOURS = 12;
 
+    private WholeDays(LocalDate first, long count) {
+        this(first, count, false, false);
+    }
+
     /**
-     * Returns the days of an event, or empty if it is not an all-day event.
+     * Returns the days of an event, or empty if it covers no whole day.
      *
      * @param zone the library's time zone, for converting times in UTC
      */
@@ -51,21 +57,35 @@ record WholeDays(LocalDate first, long count) {
         }
         LocalDateTime from = clock(start, zone);
         Optional<LocalDateTime> until = end.map(date -> clock(date, zone)).or(() -> length.map(from::plus));
-        Optional<WholeDays> whole = until.flatMap(to -> between(from, to));
-        return whole.or(() -> isUtc(start)
+        Optional<WholeDays> local = until.flatMap(to -> between(from, to));
+        return local.filter(WholeDays::isExact)
+                .or(() -> isUtc(start)
                         ? until.flatMap(to -> between(utc(start), utc(start).plus(Duration.between(from, to))))
+                                .filter(WholeDays::isExact)
                         : Optional.empty())
                 .or(() -> until.filter(to -> saysAllDay(event))
                         .map(to -> new WholeDays(
-                                nearest(from), Math.max(1, ChronoUnit.DAYS.between(nearest(from), nearest(to))))));
+                                nearest(from), Math.max(1, ChronoUnit.DAYS.between(nearest(from), nearest(to))))))
+                .or(() -> local);
     }
 
     private static Optional<WholeDays> between(LocalDateTime from, LocalDateTime to) {
         boolean endsAtMidnight = to.toLocalTime().equals(LocalTime.MIDNIGHT);
-        boolean isWhole = from.toLocalTime().equals(LocalTime.MIDNIGHT)
-                && (endsAtMidnight || !to.toLocalTime().isBefore(LAST_MINUTE));
+        boolean beginsLate = !from.toLocalTime().equals(LocalTime.MIDNIGHT);
+        boolean endsEarly = !endsAtMidnight && to.toLocalTime().isBefore(LAST_MINUTE);
         long days = ChronoUnit.DAYS.between(from.toLocalDate(), to.toLocalDate()) + (endsAtMidnight ? 0 : 1);
-        return isWhole && days > 0 ? Optional.of(new WholeDays(from.toLocalDate(), days)) : Optional.empty();
+        return days > (beginsLate ? 1 : 0) + (endsEarly ? 1 : 0)
+                ? Optional.of(new WholeDays(from.toLocalDate(), days, beginsLate, endsEarly))
+                : Optional.empty();
+    }
+
+    private boolean isExact() {
+        return !beginsLate && !endsEarly;
+    }
+
+    /** Returns whether the event covers only a part of a day, which is counted from 0. */
+    boolean isPartial(long day) {
+        return beginsLate && day == 0 || endsEarly && day == count - 1;
     }
 
     /** Returns whether the event has Outlook's all-day flag, which identifies all-day events from another time zone. */

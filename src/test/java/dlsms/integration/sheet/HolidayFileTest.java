@@ -79,7 +79,7 @@ class HolidayFileTest {
                 "DTSTART:20261224T050000Z|DTEND:20261227T050000Z|X-MICROSOFT-CDO-ALLDAYEVENT:TRUE",
                 "DTSTART;VALUE=DATE:20261224|RDATE;VALUE=DATE:20261225,20261226",
                 "DTSTART:20261224|DTEND:20261227",
-                "DTSTART;VALUE=DATE:20261224 |RRULE:FREQ=DAILY;COUNT=3 |SUMMARY:Blanks ",
+                "DTSTART;VALUE=DATE:20261224 |RRULE:FREQ=DAILY;COUNT=3 |SUMMARY:Closed ",
                 "DTSTART;VALUE=DATE:20261224|RRULE:FREQ=DAILY;COUNT=3",
                 "DTSTART;VALUE=DATE:20261224|RRULE:FREQ=DAILY;UNTIL=20261226",
                 "DTSTART:20261224T000000|DURATION:P1D|RRULE:FREQ=DAILY;UNTIL=20261225T230000Z",
@@ -153,7 +153,31 @@ class HolidayFileTest {
                 "HOLIDAY | 春节放假，2月14日上班 | TRANSP:TRANSPARENT",
                 "TERM | Vorlesungsbeginn | TRANSP:TRANSPARENT",
                 "TERM | Semesterbeginn | TRANSP:TRANSPARENT",
-                "TERM | Library open 10-14 | TRANSP:TRANSPARENT",
+                "OTHER_HOURS | Library open 10-14 | TRANSP:TRANSPARENT",
+                "OTHER_HOURS | Extended hours | CATEGORIES:Holidays",
+                "OTHER_HOURS | Closed from 2 pm | TRANSP:TRANSPARENT",
+                "OTHER_HOURS | Library not closed | TRANSP:TRANSPARENT",
+                "OTHER_HOURS | Verkürzte Öffnungszeiten | TRANSP:TRANSPARENT",
+                "HOLIDAY | Closed from 17:00 on Friday | DURATION:P3D",
+                "HOLIDAY | Closed (staff training) | TRANSP:TRANSPARENT",
+                "HOLIDAY | Boxing Day (substitute day) | TRANSP:TRANSPARENT",
+                "HOLIDAY | 2. Weihnachtsfeiertag | TRANSP:TRANSPARENT",
+                "HOLIDAY | Pfingstmontag | TRANSP:TRANSPARENT",
+                "HOLIDAY | Fronleichnam | DESCRIPTION:Public holiday in Austria",
+                "REGIONAL | Dreikönigstag (BW\\, BY\\, ST) | TRANSP:TRANSPARENT",
+                "REGIONAL | Dreikönigstag (ST) | DESCRIPTION:Gesetzlicher Feiertag",
+                "REGIONAL | Founders Day (Wyoming) | TRANSP:TRANSPARENT",
+                "REGIONAL | State Holiday [Georgia] | TRANSP:TRANSPARENT",
+                "REGIONAL | St Andrew's Day - Scotland | TRANSP:TRANSPARENT",
+                "REGIONAL | Frauentag | DESCRIPTION:Feiertag in Berlin",
+                "OBSERVANCE | Carnival [Not a public holiday] | CATEGORIES:Holidays",
+                "OBSERVANCE | Rosenmontag | DESCRIPTION:Kein gesetzlicher Feiertag",
+                "REGIONAL | All Saints Day | DESCRIPTION:Bavaria\\, North Rhine-Westphalia. A Christian feast",
+                "HOLIDAY | Good Friday | DESCRIPTION:Friday before Easter Sunday. A Christian feast",
+                "TERM | Spring break | DURATION:P7D",
+                "UNCLEAR | Book sale | TRANSP:TRANSPARENT",
+                "UNCLEAR | Christmas party | TRANSP:TRANSPARENT",
+                "UNCLEAR | Café closed | TRANSP:TRANSPARENT",
                 "HOLIDAY | No classes: library closed | TRANSP:TRANSPARENT",
                 "LONG | Sommerferien | DURATION:P44D"
             })
@@ -162,6 +186,42 @@ class HolidayFileTest {
                         .days())
                 .extracting(HolidayFile.Day::guess)
                 .containsOnly(guess);
+    }
+
+    @Test
+    void unknownTitlesAreHolidaysOnlyInACalendarOfHolidays() {
+        String event = event("DTSTART;VALUE=DATE:20270503", "SUMMARY:Święto Konstytucji");
+
+        assertThat(closed("X-WR-CALNAME:Holidays in Poland\r\n", event)).containsExactly("2027-05-03");
+        assertThat(closed("X-WR-CALNAME:School holidays\r\n", event)).isEmpty();
+        assertThat(closed(event)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DTSTART;TZID=Europe/Berlin:20261223T170000|DTEND;TZID=Europe/Berlin:20270103T080000",
+                "DTSTART:20261223T160000Z|DTEND:20270103T070000Z",
+                "DTSTART:20251223T170000|DURATION:P10DT15H|RRULE:FREQ=YEARLY;COUNT=2"
+            })
+    void closureWithTimesClosesTheDaysThatItCoversCompletely(String lines) {
+        String event = event((lines + "|SUMMARY:Library closed").split("\\|"));
+
+        assertThat(closed(event)).hasSize(10).startsWith("2026-12-24").endsWith("2027-01-02");
+        assertThat(found(calendar(event)).days())
+                .filteredOn(day -> day.guess() == HolidayGuess.PARTIAL)
+                .extracting(day -> day.date().toString())
+                .containsExactly("2026-12-23", "2027-01-03");
+    }
+
+    @Test
+    void hoursForOneDayOverrideAHolidayButHoursForAWeekDoNot() {
+        String start = "DTSTART;VALUE=DATE:20270101";
+        String holiday = event(start, "SUMMARY:New Year's Day");
+
+        assertThat(closed(holiday, event(start, "SUMMARY:Library open 10-14"))).isEmpty();
+        assertThat(closed(event(start, "DURATION:P7D", "SUMMARY:Reduced hours"), holiday))
+                .containsExactly("2027-01-01");
     }
 
     @Test
