@@ -1,18 +1,22 @@
 package dlsms.integration.sheet;
 
 import biweekly.Biweekly;
+import biweekly.ICalDataType;
 import biweekly.ICalendar;
+import biweekly.component.RawComponent;
 import biweekly.component.VEvent;
 import biweekly.parameter.ParticipationStatus;
 import biweekly.property.Attendee;
 import biweekly.property.Organizer;
 import biweekly.property.Status;
 import biweekly.property.Summary;
-import biweekly.util.Duration;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes iCalendar files (.ics), such as the feeds that phones subscribe to. Escapes special characters in text values.
@@ -20,9 +24,12 @@ import java.util.List;
 public final class CalendarFile {
 
     /** The suggested refresh interval. Most phones refresh less often. */
-    private static final int REFRESH_MINUTES = 60;
+    private static final String REFRESH_INTERVAL = "PT60M";
 
     private static final int REVISION_MILLIS = 20;
+
+    /** The longest line that RFC 5545 allows, without its line break. */
+    private static final int LINE_OCTETS_MAX = 75;
 
     private CalendarFile() {}
 
@@ -34,6 +41,7 @@ public final class CalendarFile {
      * @param isTentative true if the event may still be cancelled for lack of confirmations or approval
      * @param link the URL of the event's page, or an empty string
      * @param language the language tag of the title, or an empty string
+     * @param modified when the event last changed, if that is not the time of the file
      */
     public record Event(
             String id,
@@ -44,7 +52,22 @@ public final class CalendarFile {
             String place,
             boolean isTentative,
             String link,
-            String language) {}
+            String language,
+            Optional<Instant> modified) {
+
+        public Event(
+                String id,
+                int revision,
+                Instant start,
+                Instant end,
+                String title,
+                String place,
+                boolean isTentative,
+                String link,
+                String language) {
+            this(id, revision, start, end, title, place, isTentative, link, language, Optional.empty());
+        }
+    }
 
     /** Returns the UID of a stay that began below level 3. It is unique only within one installation. */
     public static String idOfReservation(int number) {
@@ -52,11 +75,11 @@ public final class CalendarFile {
     }
 
     /**
-     * Returns a sequence number that increases with time. A change counter wouldn't work, because renaming a place
-     * doesn't change its reservations. The value range covers a reservation's maximum lifetime.
+     * Returns the sequence number for a change. It is derived from the time, so that feeds and emails agree without a
+     * common counter. The value range covers a reservation's maximum lifetime.
      */
-    public static int revision(Instant created, Instant now) {
-        long age = java.time.Duration.between(created, now).toMillis() / REVISION_MILLIS;
+    public static int revision(Instant created, Instant changed) {
+        long age = Duration.between(created, changed).toMillis() / REVISION_MILLIS;
         return Math.clamp(age, 0, Integer.MAX_VALUE);
     }
 
@@ -70,8 +93,12 @@ public final class CalendarFile {
         calendar.setName(name);
         // Google, Apple and Outlook don't support NAME (RFC 7986)
         calendar.setExperimentalProperty("X-WR-CALNAME", name);
-        calendar.setRefreshInterval(Duration.builder().minutes(REFRESH_MINUTES).build());
-        calendar.setExperimentalProperty("X-PUBLISHED-TTL", "PT" + REFRESH_MINUTES + "M");
+        // biweekly's own property omits the value type, which RFC 7986 requires.
+        calendar.addExperimentalProperty("REFRESH-INTERVAL", ICalDataType.DURATION, REFRESH_INTERVAL);
+        calendar.setExperimentalProperty("X-PUBLISHED-TTL", REFRESH_INTERVAL);
+        if (events.isEmpty()) {
+            calendar.addComponent(utc());
+        }
         events.forEach(event -> calendar.addEvent(entry(event, now)));
         return bytes(calendar);
     }
@@ -115,8 +142,9 @@ public final class CalendarFile {
         var entry = new VEvent();
         entry.setUid(event.id());
         entry.setSequence(event.revision());
-        entry.setDateTimeStamp(Date.from(now));
-        entry.setLastModified(Date.from(now));
+        Date modified = Date.from(event.modified().orElse(now));
+        entry.setDateTimeStamp(modified);
+        entry.setLastModified(modified);
         entry.setDateStart(Date.from(event.start()));
         entry.setDateEnd(Date.from(event.end()));
         entry.setStatus(event.isTentative() ? Status.tentative() : Status.confirmed());
@@ -132,7 +160,34 @@ public final class CalendarFile {
         return entry;
     }
 
+    /** A calendar needs at least one component (RFC 5545, 3.6), and apps show nothing for a time zone. */
+    private static RawComponent utc() {
+        var standard = new RawComponent("STANDARD");
+        standard.addExperimentalProperty("DTSTART", "19700101T000000");
+        standard.addExperimentalProperty("TZOFFSETFROM", "+0000");
+        standard.addExperimentalProperty("TZOFFSETTO", "+0000");
+        var zone = new RawComponent("VTIMEZONE");
+        zone.addExperimentalProperty("TZID", "UTC");
+        zone.addComponent(standard);
+        return zone;
+    }
+
+    /** Folds long lines between characters. biweekly would count characters instead of octets. */
     private static byte[] bytes(ICalendar calendar) {
-        return Biweekly.write(calendar).go().getBytes(StandardCharsets.UTF_8);
+        var file = new ByteArrayOutputStream();
+        Biweekly.write(calendar).foldLines(false).go().lines().forEach(line -> {
+            int octets = 0;
+            for (int point : line.codePoints().toArray()) {
+                byte[] character = Character.toString(point).getBytes(StandardCharsets.UTF_8);
+                if (octets + character.length > LINE_OCTETS_MAX) {
+                    file.writeBytes(new byte[] {'\r', '\n', ' '});
+                    octets = 1;
+                }
+                file.writeBytes(character);
+                octets += character.length;
+            }
+            file.writeBytes(new byte[] {'\r', '\n'});
+        });
+        return file.toByteArray();
     }
 }

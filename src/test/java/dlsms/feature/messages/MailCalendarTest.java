@@ -7,14 +7,13 @@ import biweekly.component.VEvent;
 import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.value.Slot;
 import dlsms.integration.sheet.CalendarFile;
-import java.io.ByteArrayInputStream;
+import dlsms.integration.sheet.ValidCalendar;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
-import net.fortuna.ical4j.data.CalendarBuilder;
 import net.fortuna.ical4j.model.Calendar;
 import net.fortuna.ical4j.model.Component;
 import net.fortuna.ical4j.model.Property;
@@ -76,12 +75,11 @@ class MailCalendarTest {
     }
 
     @Test
-    void ical4jParsesTheCreatedChangedAndCancelledEvent() throws Exception {
+    void ical4jParsesTheCreatedChangedAndCancelledEvent() {
         List<String> changes = new ArrayList<>();
         List<Integer> sequences = new ArrayList<>();
         for (byte[] file : FILES) {
-            Calendar calendar = new CalendarBuilder().build(new ByteArrayInputStream(file));
-            assertThat(calendar.validate().hasErrors()).as(calendar.toString()).isFalse();
+            Calendar calendar = ValidCalendar.of(file);
             Component event = calendar.getComponents().getFirst();
             assertThat(value(event, Property.UID)).isEqualTo("reservation-12@dlsms");
             assertThat(value(event, Property.URL)).isEqualTo("https://seats.uni.example/#mine/12");
@@ -97,11 +95,8 @@ class MailCalendarTest {
         assertThat(value(event(FILES.getLast()), Property.STATUS)).isEqualTo("CANCELLED");
     }
 
-    private static Component event(byte[] file) throws Exception {
-        return new CalendarBuilder()
-                .build(new ByteArrayInputStream(file))
-                .getComponents()
-                .getFirst();
+    private static Component event(byte[] file) {
+        return ValidCalendar.of(file).getComponents().getFirst();
     }
 
     private static String value(Component event, String property) {
