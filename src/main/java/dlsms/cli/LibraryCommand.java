@@ -72,6 +72,12 @@ final class LibraryCommand {
         @Option(names = "--accessibility", paramLabel = "URL", description = "URL of the accessibility statement")
         private String accessibility;
 
+        @Option(
+                names = "--default-language",
+                paramLabel = "TAG",
+                description = "language for readers whose own is unknown or not available, such as de")
+        private String defaultLanguage;
+
         private UpdateLibraryRequest request() {
             var request = UpdateLibraryRequest.newBuilder();
             Optional.ofNullable(name).ifPresent(request::setName);
@@ -81,6 +87,7 @@ final class LibraryCommand {
             Optional.ofNullable(imprint).ifPresent(request::setImprintUrl);
             Optional.ofNullable(privacy).ifPresent(request::setPrivacyUrl);
             Optional.ofNullable(accessibility).ifPresent(request::setAccessibilityUrl);
+            Optional.ofNullable(defaultLanguage).ifPresent(request::setDefaultLanguage);
             return request.build();
         }
     }

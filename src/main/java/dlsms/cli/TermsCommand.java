@@ -10,6 +10,8 @@ import dlsms.wire.v1.TermsServiceGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,17 +37,24 @@ final class TermsCommand {
             @Option(names = "--text-file", paramLabel = "FILE", description = "the terms as plain text in UTF-8")
                     Path file,
             @Option(names = "--url", paramLabel = "URL", description = "URL of the full terms") String url,
+            @Option(
+                            names = "--translation",
+                            paramLabel = "TAG=FILE",
+                            description = "the text in another language, such as de=terms-de.txt; can be repeated")
+                    Map<String, Path> translations,
             @Option(names = "--correction", description = "keep the version, so that nobody is asked again")
                     boolean correction) {
-        SetTermsRequest request = SetTermsRequest.newBuilder()
-                .setText(file == null ? "" : read(file))
+        var request = SetTermsRequest.newBuilder()
+                .setText(file == null ? "" : read("--text-file", file))
                 .setUrl(url == null ? "" : url)
-                .setCorrection(correction)
-                .build();
+                .setCorrection(correction);
+        if (translations != null) {
+            translations.forEach((tag, each) -> request.putTranslations(tag, read("--translation", each)));
+        }
         if (request.getText().isBlank() && request.getUrl().isBlank()) {
             throw new FatalCondition(ExitCode.USAGE, "the terms are empty: give --text-file, --url or both");
         }
-        return send(cluster, output, request);
+        return send(cluster, output, request.build());
     }
 
     @Command(name = "remove", description = "Removes the terms of use.")
@@ -53,11 +62,11 @@ final class TermsCommand {
         return send(cluster, output, SetTermsRequest.getDefaultInstance());
     }
 
-    private static String read(Path file) {
+    private static String read(String option, Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new FatalCondition(ExitCode.USAGE, "--text-file: can't read " + file + " as UTF-8");
+            throw new FatalCondition(ExitCode.USAGE, option + ": can't read " + file + " as UTF-8");
         }
     }
 
@@ -68,7 +77,10 @@ final class TermsCommand {
     }
 
     private static int print(Output output, TermsOfUse terms) {
-        String content = (terms.getUrl() + "\n" + terms.getText()).strip();
+        String content = (terms.getUrl() + "\n" + terms.getText()).strip()
+                + terms.getTranslationsMap().entrySet().stream()
+                        .map(each -> "\n\n[" + each.getKey() + "]\n" + each.getValue())
+                        .collect(Collectors.joining());
         output.print(
                 () -> terms.getVersion() == 0 ? "no terms of use" : "version " + terms.getVersion() + "\n" + content,
                 () -> Json.of(terms));

@@ -279,7 +279,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Returns all languages with the library's own texts, as this node has them. Needs no majority. */
     public Translations translations() {
-        return translations.of(machine.ownTexts());
+        return translations.of(machine.ownTexts(), machine.defaultLanguage());
     }
 
     public Node node() {

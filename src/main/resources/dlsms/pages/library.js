@@ -2,7 +2,7 @@
 
 import { ask } from './api.js';
 import { html, nothing } from './lib/lit-html.js';
-import { language, languages, say, speak } from './words.js';
+import { defaultLanguage, language, languages, say, speak } from './words.js';
 
 /** @typedef {Partial<import('dlsms/api').components['schemas']['Library']>} Library */
 
@@ -53,6 +53,20 @@ export const languageButtons = () => html`
   <p class="languages">${Object.entries(languages).map(([tag, name]) => html`
     <button class="quiet" lang=${tag} aria-pressed=${tag === language} @click=${() => speak(tag)}>${name}</button>`)}
   </p>`;
+
+/** The id of the user whose language this page has reported. */
+let reported = 0;
+
+/**
+ * Tells the server the page's language, if the user has chosen none for messages and would get them in another.
+ * @param {{id?: number, language?: string, page_language?: string}} [user]
+ */
+export function rememberLanguage(user) {
+  if (user?.id && user.id !== reported && !user.language && language !== (user.page_language ?? defaultLanguage)) {
+    reported = user.id;
+    ask('/v1/users/me/messageSettings', { verb: 'PATCH', body: { page_language: language } }).catch(() => {});
+  }
+}
 
 /**
  * Returns a floor's display name. A plain number is shown as "Floor N".

@@ -37,7 +37,8 @@ export function sentence(refused) {
   if (!text && detail) {
     return detail;
   }
-  const values = { detail: detail ?? '', wait: wait(refused.retry_after_ms), ...valuesOf(details) };
+  const count = details.max ?? details.limit ?? details.people_min ?? details.confirmations_min ?? details.people;
+  const values = { detail: detail ?? '', count, wait: wait(refused.retry_after_ms), ...valuesOf(details) };
   const said = say(text ?? 'NO_ANSWER', values);
   if (detail && /\{\w+\}/.test(said)) { // the response lacks a value that the sentence needs
     return detail;
@@ -46,7 +47,7 @@ export function sentence(refused) {
   if (details.item) {
     says.unshift(say('refusal-item', values));
   }
-  const saysWhen = !text || text.endsWith('DRAW_UNDER_WAY') || texts[text].includes('{{possible_from_time}}');
+  const saysWhen = !text || text.endsWith('DRAW_UNDER_WAY') || texts[text]?.includes('{{possible_from_time}}');
   if (details.possible_from_time && !saysWhen) {
     says.push(say('refusal-from', values));
   }
@@ -57,7 +58,7 @@ export function sentence(refused) {
 function textOf(reason, details) {
   const isPassword = details.field?.endsWith('password') || details.limit?.startsWith('loginFailures');
   const part = details.account ?? (isPassword ? 'password' : cases[details.limit]);
-  const found = [`${reason}-${part}`, reason].find((each) => each in texts);
+  const found = [`${reason}-${part}`, reason].find((each) => each in texts || `${each}_other` in texts);
   return /** @type {Text | undefined} */ (found);
 }
 

@@ -3,7 +3,7 @@
 import { ask, Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { closeDialog, openDialog } from './staff/dialog.js';
-import { loadTexts } from './words.js';
+import { loadTexts, localName } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['TermsOfUse']} Terms */
 
@@ -12,11 +12,18 @@ const tell = await loadTexts('account');
 export const title = tell('terms.title');
 
 /**
+ * Returns the tag of the translation that the user reads, or undefined for the main text.
+ * @param {Terms['translations']} translations
+ */
+const shownIn = (translations = {}) =>
+  localName(Object.fromEntries(Object.keys(translations).map((tag) => [tag, tag])));
+
+/**
  * Renders the terms. A kiosk shows the address as text, so that nobody can leave its page.
  * @param {Terms} terms
  */
-export const termsText = ({ text, url }) => html`
-  ${text ? html`<p class="terms-text" dir="auto">${text}</p>` : nothing}
+export const termsText = ({ text, url, translations }) => html`
+  ${text ? html`<p class="terms-text" dir="auto">${localName(translations) ?? text}</p>` : nothing}
   ${url ? html`<p>${document.querySelector('.kiosk') ? tell('terms.address', { url })
     : html`<a href=${url} target="_blank" rel="noopener">${tell('terms.link')}</a>`}</p>` : nothing}`;
 
@@ -62,7 +69,8 @@ export async function askToAccept(token) {
       return false;
     }
     try {
-      await ask('/v1/terms:accept', { verb: 'POST', body: { version: terms.version }, token, isPersistent: true });
+      const body = { version: terms.version, language: shownIn(terms.translations) };
+      await ask('/v1/terms:accept', { verb: 'POST', body, token, isPersistent: true });
       return true;
     } catch (error) {
       if (!(error instanceof Problem && error.reason === 'TERMS_CHANGED')) {

@@ -20,7 +20,7 @@ export { speak } from './language.js';
 
 const sections = await pageSections;
 
-export const { language, languages } = sections[0];
+export const { language, languages, defaultLanguage } = sections[0];
 
 /**
  * The page's texts by key, with unfilled placeholders.
@@ -69,15 +69,15 @@ const withoutRepeatedNoun = (text, label) => text.replace(/(\S+) (?=\{\{(?:seat|
 function translate(from, key, values, inEnglish = englishPlurals) {
   const plural = inEnglish.includes(key) ? englishRules : ownRules;
   const text = from[`${key}_${values.context}`]
-    ?? from[`${key}_${plural.select(Number(values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
+    ?? from[`${key}_${plural.select(Number(values.quantity ?? values.count))}`] ?? from[`${key}_other`] ?? from[key] ?? key;
   const label = values.seat ?? values.label;
   return (label ? withoutRepeatedNoun(text, `${label}`) : text)
     .replace(/\{\{(\w+)\}\}/g, (all, name) => isolate(values[name] ?? all));
 }
 
 /**
- * Returns a text with its placeholders filled in. The value `count` selects the plural form, and `context` a variant
- * such as `key_room`, if there is one.
+ * Returns a text with its placeholders filled in. The value `count` selects the plural form, or `quantity` if `count`
+ * is formatted. `context` selects a variant such as `key_room`, if there is one.
  * @param {Text} text
  * @param {Values} [values]
  */
@@ -98,7 +98,7 @@ export async function loadTexts(name) {
 }
 
 /**
- * Returns a place's name in the user's language or its base language, if it has one.
+ * Returns a name or text in the user's language or its base language, if there is one.
  * @param {Record<string, string>} [names]
  * @returns {string | undefined}
  */

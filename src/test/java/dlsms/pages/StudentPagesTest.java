@@ -104,13 +104,13 @@ class StudentPagesTest {
         alice.check("mail-code");
         browser.fill(".messages [name=code]", alice.node.one.emailCodes.get(email));
         browser.fill(".messages [name=password]", "password123");
-        // The confirmation goes on to save the language. A switch that is pressed meanwhile must not be lost.
+        // The confirmation goes on to reload the overview. A switch that is pressed meanwhile must not be lost.
         browser.run("""
                 const { show } = await import('/student/page.js');
                 const send = window.fetch;
                 const released = new Promise(resolve => { window.release = resolve; });
                 window.fetch = async (path, how) => {
-                  if (how?.method === 'PATCH') {
+                  if (path.includes('/overview')) {
                     show();
                     await released;
                   }

@@ -162,6 +162,7 @@ final class CommandDecoder {
                     command -> new CredentialCommand.RemoveSecondFactor(new UserId(command.getRemoveSecondFactor()))),
             body(BodyCase.SET_TERMS, command -> UserCodec.decode(command.getSetTerms())),
             body(BodyCase.ACCEPT_TERMS, command -> new PrivacyCommand.AcceptTerms(command.getAcceptTerms())),
+            body(BodyCase.ACCEPT_TRANSLATED_TERMS, command -> UserCodec.decode(command.getAcceptTranslatedTerms())),
             body(
                     BodyCase.NOTE_EXPORT,
                     command -> new PrivacyCommand.NoteExport(

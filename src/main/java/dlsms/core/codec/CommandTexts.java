@@ -128,7 +128,9 @@ final class CommandTexts {
                                 : " reservations, withdraw " + list.withdrawn().size());
             case PrivacyCommand.RenewCalendar(UserId user) -> "renew the calendar address of user " + user;
             case PrivacyCommand.SetTerms set -> set.correction() ? "correct the terms of use" : "set the terms of use";
-            case PrivacyCommand.AcceptTerms(int version) -> "accept version " + version + " of the terms of use";
+            case PrivacyCommand.AcceptTerms(int version, String language) ->
+                "accept version " + version + " of the terms of use"
+                        + (language.isEmpty() ? "" : " in " + line(language));
             case PrivacyCommand.EndSession end -> "end a session of user " + end.user();
             case PrivacyCommand.NoteExport export -> "export " + export.subject();
             case AccountCommand accounts -> AccountEndCodec.describe(accounts);
@@ -188,7 +190,10 @@ final class CommandTexts {
         return switch (command) {
             case SeatCommand.ChooseMessages choose ->
                 "change how to write to user " + choose.user() + ": "
-                        + line(choose.texts().toString());
+                        + line(choose.texts()
+                                + choose.pageLanguage()
+                                        .map(tag -> ", pages in " + tag)
+                                        .orElse(""));
             case SeatCommand.Subscribe subscribe ->
                 (subscribe.keys().isPresent() ? "add a browser to" : "remove a browser from")
                         + " the notifications of user " + subscribe.user();

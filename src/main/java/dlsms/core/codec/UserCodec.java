@@ -17,6 +17,7 @@ import dlsms.core.seat.value.OneTimeCode;
 import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.StaffRole;
 import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.AcceptTranslatedTerms;
 import dlsms.wire.command.AccountList;
 import dlsms.wire.command.Branches;
 import dlsms.wire.command.ChangeUser;
@@ -34,6 +35,7 @@ import dlsms.wire.command.SetTerms;
 import dlsms.wire.command.UserRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Encodes and decodes accounts and the commands that change them. */
 public final class UserCodec {
@@ -78,8 +80,9 @@ public final class UserCodec {
         standing.access().endedSessions().signIns().forEach(signIn -> record.addEndedSessions(Micros.of(signIn)));
         standing.access()
                 .terms()
-                .ifPresent(accepted ->
-                        record.setTermsVersion(accepted.version()).setTermsAccepted(Micros.of(accepted.time())));
+                .ifPresent(accepted -> record.setTermsVersion(accepted.version())
+                        .setTermsAccepted(Micros.of(accepted.time()))
+                        .setTermsLanguage(accepted.language()));
         Assignment assignment = standing.access().assignment();
         if (assignment.needsStaffRoles()) {
             record.setAssignment(encode(assignment));
@@ -88,6 +91,7 @@ public final class UserCodec {
         }
         NamedFieldCodec.write(standing, record);
         standing.profile().bounced().map(Micros::of).ifPresent(record::setBounced);
+        record.setPageLanguage(standing.profile().pageLanguage());
         HistoryCodec.write(standing.history(), record);
         standing.identities().forEach(identity -> record.addIdentities(encode(identity)));
         standing.subscriptions().forEach(each -> record.addSubscriptions(SubscriptionCodec.encode(each)));
@@ -107,7 +111,8 @@ public final class UserCodec {
     private static AccountStanding decode(dlsms.wire.command.Standing standing) {
         return new AccountStanding(
                 NamedFieldCodec.read(standing)
-                        .withBounce(ValueCodec.optional(standing.hasBounced(), standing.getBounced())),
+                        .withBounce(ValueCodec.optional(standing.hasBounced(), standing.getBounced()))
+                        .withPageLanguage(standing.getPageLanguage()),
                 List.copyOf(NamedFieldCodec.flags(standing).keySet()),
                 standing.getNoShowsList().stream().map(Micros::toInstant).toList(),
                 ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
@@ -128,7 +133,8 @@ public final class UserCodec {
                                 .map(Micros::toInstant)
                                 .toList()),
                         ValueCodec.optional(standing.getTermsVersion() > 0, standing.getTermsAccepted())
-                                .map(time -> new TermsOfUse.Acceptance(standing.getTermsVersion(), time)),
+                                .map(time -> new TermsOfUse.Acceptance(
+                                        standing.getTermsVersion(), time, standing.getTermsLanguage())),
                         standing.getEmailUntrusted(),
                         standing.hasSecurity() ? CredentialCodec.decode(standing.getSecurity()) : AccountSecurity.NONE),
                 HistoryCodec.read(standing),
@@ -233,6 +239,7 @@ public final class UserCodec {
         var encoded = ChooseMessages.newBuilder()
                 .setUserId(command.user().value())
                 .setWithoutPassword(command.withoutPassword());
+        command.pageLanguage().ifPresent(encoded::setPageLanguage);
         NamedFieldCodec.write(command.texts(), encoded);
         return encoded.build();
     }
@@ -241,7 +248,8 @@ public final class UserCodec {
         return new SeatCommand.ChooseMessages(
                 new UserId(command.getUserId()),
                 NamedFieldCodec.read(ProfileField.WRITING, command),
-                command.getWithoutPassword());
+                command.getWithoutPassword(),
+                Optional.of(command.getPageLanguage()).filter(any -> command.hasPageLanguage()));
     }
 
     static MarkAddress encode(SeatCommand.MarkAddress command) {
@@ -288,7 +296,15 @@ public final class UserCodec {
     }
 
     static SeatCommand decode(SetTerms command) {
-        return new PrivacyCommand.SetTerms(command.getText(), command.getUrl(), command.getCorrection());
+        return new PrivacyCommand.SetTerms(
+                command.getText(),
+                command.getUrl(),
+                command.getCorrection(),
+                new TreeMap<>(command.getTranslationsMap()));
+    }
+
+    static SeatCommand decode(AcceptTranslatedTerms command) {
+        return new PrivacyCommand.AcceptTerms(command.getVersion(), command.getLanguage());
     }
 
     static SeatCommand decode(EndSession command) {
@@ -300,10 +316,18 @@ public final class UserCodec {
 
     static Command.Builder put(Command.Builder target, PrivacyCommand command) {
         return switch (command) {
-            case PrivacyCommand.SetTerms(String text, String url, boolean correction) ->
-                target.setSetTerms(
-                        SetTerms.newBuilder().setText(text).setUrl(url).setCorrection(correction));
-            case PrivacyCommand.AcceptTerms(int version) -> target.setAcceptTerms(version);
+            case PrivacyCommand.SetTerms set ->
+                target.setSetTerms(SetTerms.newBuilder()
+                        .setText(set.text())
+                        .setUrl(set.url())
+                        .setCorrection(set.correction())
+                        .putAllTranslations(set.translations()));
+            case PrivacyCommand.AcceptTerms(int version, String language) ->
+                language.isEmpty()
+                        ? target.setAcceptTerms(version)
+                        : target.setAcceptTranslatedTerms(AcceptTranslatedTerms.newBuilder()
+                                .setVersion(version)
+                                .setLanguage(language));
             case PrivacyCommand.RenewCalendar(UserId user) ->
                 target.setRenewCalendar(AccountList.newBuilder().addUserIds(user.value()));
             case PrivacyCommand.EndSession end -> {

@@ -37,9 +37,12 @@ final class Eligibility {
      * because those are checked again for offers, draws and guests, when the user can't be asked.
      */
     static Optional<Outcome.Rejected> refusedByTerms(RuleContext context, SeatCommand command) {
-        TermsOfUse terms = context.state().terms();
         UserId actor = context.actor().user();
-        if (!terms.isRequired() || context.actor().staff() || !TermsRules.areNeededFor(command, actor)) {
+        if (context.actor().staff() || !TermsRules.areNeededFor(command, actor)) {
+            return Optional.empty();
+        }
+        TermsOfUse terms = context.state().terms();
+        if (!terms.isRequired()) {
             return Optional.empty();
         }
         return context.state()

@@ -20,7 +20,8 @@ final class PrivacyRules {
     static Decision decide(RuleContext context, PrivacyCommand command) {
         return switch (command) {
             case PrivacyCommand.SetTerms set -> TermsRules.set(context, set);
-            case PrivacyCommand.AcceptTerms(int version) -> TermsRules.accept(context, version);
+            case PrivacyCommand.AcceptTerms(int version, String language) ->
+                TermsRules.accept(context, version, language);
             case PrivacyCommand.RenewCalendar(UserId user) ->
                 changeAccess(
                         context, user, Cause.CALENDAR_RENEWED, access -> access.withRenewedCalendar(context.now()));

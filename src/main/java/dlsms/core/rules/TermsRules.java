@@ -26,16 +26,18 @@ final class TermsRules {
 
     static Decision set(RuleContext context, PrivacyCommand.SetTerms command) {
         TermsOfUse before = context.state().terms();
-        var corrected = new TermsOfUse(before.version(), command.text(), command.url());
+        var corrected = new TermsOfUse(before.version(), command.text(), command.url(), command.translations());
         boolean isNewVersion = corrected.isRequired() && !(command.correction() && before.isRequired());
-        TermsOfUse after =
-                isNewVersion ? new TermsOfUse(before.version() + 1, command.text(), command.url()) : corrected;
+        TermsOfUse after = isNewVersion
+                ? new TermsOfUse(before.version() + 1, command.text(), command.url(), command.translations())
+                : corrected;
         return PlaceRules.change(context, Cause.TERMS_SET, after.change(), Scope.ALL);
     }
 
-    static Decision accept(RuleContext context, int version) {
+    static Decision accept(RuleContext context, int version, String language) {
         TermsOfUse terms = context.state().terms();
-        if (!terms.isRequired() || terms.version() != version) {
+        boolean hasText = language.isEmpty() || terms.translations().containsKey(language);
+        if (!terms.isRequired() || terms.version() != version || !hasText) {
             return Decision.of(Refusal.TERMS_CHANGED.rejected());
         }
         UserId id = context.actor().user();
@@ -46,7 +48,8 @@ final class TermsRules {
         if (terms.isAcceptedBy(user)) {
             return Decision.of(new Outcome.Changed(user.withoutHash()));
         }
-        AccountAccess access = user.standing().access().with(new TermsOfUse.Acceptance(version, context.now()));
+        AccountAccess access =
+                user.standing().access().with(new TermsOfUse.Acceptance(version, context.now(), language));
         return UserRules.changed(
                 context,
                 id,

@@ -160,7 +160,11 @@ final class UserRules {
             SortedMap<ProfileField, String> texts = new TreeMap<>(command.texts());
             String known = before.standing().profile().get(ProfileField.MESSAGES);
             texts.computeIfPresent(ProfileField.MESSAGES, (field, text) -> MessageChoices.merged(known, text));
-            User after = applied(context, UserChange.NONE.with(texts), before);
+            User changed = applied(context, UserChange.NONE.with(texts), before);
+            User after = command.pageLanguage()
+                    .map(changed.standing().profile()::withPageLanguage)
+                    .map(profile -> changed.with(changed.standing().with(profile)))
+                    .orElse(changed);
             AccountAccess access = after.standing().access();
             boolean isUntrusted =
                     command.withoutPassword() && (access.emailUntrusted() || !haveSameEmail(before, after));

@@ -120,6 +120,8 @@ public record AccountAccess(
         }
         endedSessions.signIns().forEach(signIn -> hash.add("ended session").add(Micros.of(signIn)));
         terms.ifPresent(accepted -> hash.add("terms").add(accepted.version()).add(Micros.of(accepted.time())));
+        terms.flatMap(TermsOfUse.Acceptance::translation)
+                .ifPresent(tag -> hash.add("terms language").add(tag));
         if (emailUntrusted) {
             hash.add("email untrusted");
         }

@@ -184,16 +184,11 @@ public record AccountStanding(
      * @param moment the time of the bounce, or empty to clear the mark
      */
     public AccountStanding withBounce(Optional<Instant> moment) {
+        return with(profile.withBounce(moment));
+    }
+
+    public AccountStanding with(Profile next) {
         return new AccountStanding(
-                profile.withBounce(moment),
-                flags,
-                noShows,
-                pausedUntil,
-                code,
-                signedOut,
-                access,
-                history,
-                identities,
-                subscriptions);
+                next, flags, noShows, pausedUntil, code, signedOut, access, history, identities, subscriptions);
     }
 }

@@ -24,7 +24,11 @@ public enum LibraryDetail implements NamedField {
     TERMS_TEXT(20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
     TERMS_URL(500, LibraryDetail.LINK, "an address such as https://library.example.org/terms"),
     /** Set from level 4 on. The audit log shows the details only with it, so that older rows keep their seals. */
-    AUDITED(1, "1", "1");
+    AUDITED(1, "1", "1"),
+    /** The language for readers whose own is unknown or unavailable. Needs level 4. */
+    DEFAULT_LANGUAGE(35, "[A-Za-z0-9-]+", "a language tag, such as de"),
+    /** The translations of {@link #TERMS_TEXT}, as {@link TermsOfUse} joins them. Needs level 4. */
+    TERMS_TRANSLATIONS(100_000, "(?s).*", "text");
 
     /**
      * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
@@ -56,7 +60,8 @@ public enum LibraryDetail implements NamedField {
     public static LibraryDetail[] shown() {
         return Stream.of(values())
                 .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE && each != AUDITED)
-                .filter(each -> each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL)
+                .filter(each ->
+                        each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL && each != TERMS_TRANSLATIONS)
                 .toArray(LibraryDetail[]::new);
     }
 

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  *
  * @param texts the values in the order of {@link ProfileField}, without trailing empty ones
  * @param bounced when a mail server reported that the email address doesn't exist; empty if email is still sent
+ * @param pageLanguage the language in which the user last saw the pages, or an empty string; needs level 4
  */
-public record Profile(List<String> texts, Optional<Instant> bounced) {
+public record Profile(List<String> texts, Optional<Instant> bounced, String pageLanguage) {
 
     public static final Profile EMPTY = new Profile(List.of(), Optional.empty());
 
@@ -23,6 +24,10 @@ public record Profile(List<String> texts, Optional<Instant> bounced) {
             size -= 1;
         }
         texts = List.copyOf(texts.subList(0, size));
+    }
+
+    public Profile(List<String> texts, Optional<Instant> bounced) {
+        this(texts, bounced, "");
     }
 
     /**
@@ -40,7 +45,17 @@ public record Profile(List<String> texts, Optional<Instant> bounced) {
     }
 
     public Profile withBounce(Optional<Instant> moment) {
-        return new Profile(texts, moment);
+        return new Profile(texts, moment, pageLanguage);
+    }
+
+    public Profile withPageLanguage(String tag) {
+        return new Profile(texts, bounced, tag);
+    }
+
+    /** Returns the language that was set for messages, or else that of the pages, or else an empty string. */
+    public String messageLanguage() {
+        String chosen = get(ProfileField.LANGUAGE);
+        return chosen.isEmpty() ? pageLanguage : chosen;
     }
 
     /**
@@ -50,7 +65,8 @@ public record Profile(List<String> texts, Optional<Instant> bounced) {
         if (changes.isEmpty()) {
             return this;
         }
-        Profile next = of(field -> changes.containsKey(field) ? field.clean(changes.get(field)) : get(field));
+        Profile next = of(field -> changes.containsKey(field) ? field.clean(changes.get(field)) : get(field))
+                .withPageLanguage(pageLanguage);
         return next.get(ProfileField.EMAIL).equals(get(ProfileField.EMAIL)) ? next.withBounce(bounced) : next;
     }
 }

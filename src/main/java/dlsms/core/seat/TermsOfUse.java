@@ -1,28 +1,63 @@
 package dlsms.core.seat;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The terms that users must accept. They are stored with the library's details.
  *
  * @param version the latest version. It outlasts the removal of the terms, so that a number is never reused
+ * @param translations the text in other languages, by language tag; needs level 4
  */
-public record TermsOfUse(int version, String text, String url) {
+public record TermsOfUse(int version, String text, String url, SortedMap<String, String> translations) {
 
     public static final TermsOfUse NONE = new TermsOfUse(0, "", "");
 
-    /** The latest version that a user has accepted, and when. */
-    public record Acceptance(int version, Instant time) {}
+    /** Separates the stored tags and translations, which can't contain this control character. */
+    private static final String SEPARATOR = "\u001f";
+
+    public TermsOfUse {
+        translations = Collections.unmodifiableSortedMap(new TreeMap<>(translations));
+    }
+
+    public TermsOfUse(int version, String text, String url) {
+        this(version, text, url, Collections.emptySortedMap());
+    }
+
+    /**
+     * The latest version that a user has accepted, and when.
+     *
+     * @param language the tag of the translation that the user read, or an empty string for the main text
+     */
+    public record Acceptance(int version, Instant time, String language) {
+
+        public Acceptance(int version, Instant time) {
+            this(version, time, "");
+        }
+
+        public Optional<String> translation() {
+            return language.isEmpty() ? Optional.empty() : Optional.of(language);
+        }
+    }
 
     public static TermsOfUse of(PlaceDetails library) {
         Map<LibraryDetail, String> details = library.library();
+        String[] parts =
+                details.getOrDefault(LibraryDetail.TERMS_TRANSLATIONS, "").split(SEPARATOR, -1);
+        var translations = new TreeMap<String, String>();
+        for (int at = 1; at < parts.length; at += 2) {
+            translations.put(parts[at - 1], parts[at]);
+        }
         return new TermsOfUse(
                 Integer.parseInt(details.getOrDefault(LibraryDetail.TERMS_VERSION, "0")),
                 details.getOrDefault(LibraryDetail.TERMS_TEXT, ""),
-                details.getOrDefault(LibraryDetail.TERMS_URL, ""));
+                details.getOrDefault(LibraryDetail.TERMS_URL, ""),
+                translations);
     }
 
     public boolean isRequired() {
@@ -43,6 +78,11 @@ public record TermsOfUse(int version, String text, String url) {
         details.put(LibraryDetail.TERMS_VERSION, version == 0 ? "" : Integer.toString(version));
         details.put(LibraryDetail.TERMS_TEXT, text);
         details.put(LibraryDetail.TERMS_URL, url);
+        details.put(
+                LibraryDetail.TERMS_TRANSLATIONS,
+                translations.entrySet().stream()
+                        .map(each -> each.getKey() + SEPARATOR + each.getValue())
+                        .collect(Collectors.joining(SEPARATOR)));
         return new PlaceDetails.Change(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
     }

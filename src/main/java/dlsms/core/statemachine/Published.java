@@ -17,5 +17,6 @@ record Published(
         Optional<Instant> nextDrop,
         Optional<Cluster> cluster,
         List<OwnTexts> ownTexts,
+        String defaultLanguage,
         int messages,
         List<Webhook> webhooks) {}

@@ -58,6 +58,7 @@ public final class SeatMachine implements StateMachine {
     private LatestTimeReset setBack;
     private PendingWrite changes;
     private BranchVersions versions;
+    private CalendarChanges calendars;
     private final HashMarks marks = new HashMarks();
     private final UserRoles roles = new UserRoles();
     private final AccountWatch accounts = new AccountWatch();
@@ -111,6 +112,7 @@ public final class SeatMachine implements StateMachine {
         changes = new PendingWrite(applied.eventsHash());
         dropDue = new DropDue();
         versions = new BranchVersions(applied.position().index());
+        calendars = new CalendarChanges(Micros.toInstant(applied.stampMicros()));
         marks.forget();
         history.changes();
         accounts.load(state);
@@ -202,6 +204,7 @@ public final class SeatMachine implements StateMachine {
         LogPosition position = entry.position();
         List<Reservation> forgotten = state.forget(Micros.toInstant(stampMicros));
         changes.forgot(forgotten);
+        calendars.forget(forgotten);
         versions.left(position.index(), forgotten, state);
         return request.requestId().isEmpty()
                 ? decide(request, position, stampMicros)
@@ -221,7 +224,7 @@ public final class SeatMachine implements StateMachine {
                 stamp,
                 request.command(),
                 rules.decide(state, actor, stamp, request.command()),
-                event -> happens(position.index(), event));
+                event -> happens(position.index(), stamp, event));
         if (upload.isPresent()) {
             changes.uploaded(upload.get(), pictures, state.pictures().toList());
         }
@@ -231,14 +234,16 @@ public final class SeatMachine implements StateMachine {
         return new SeatAnswer(decision.outcome(), position);
     }
 
-    private void happens(long index, SeatEvent event) {
+    private void happens(long index, Instant stamp, SeatEvent event) {
         versions.happens(index, event, state);
         state.apply(event);
         event.changed().ifPresent(accounts::happens);
         event.changed().ifPresent(roles::happens);
+        event.changed().ifPresent(change -> calendars.happens(change, stamp));
         UpgradeHold.of(index, event).ifPresent(state::restore);
         if (event instanceof SeatEvent.TimeSetBack(Instant before, Instant now)) {
             setBack = new LatestTimeReset(index, Micros.of(now));
+            calendars = new CalendarChanges(now);
             requestIds.timeSetBack(setBack);
         } else if (event instanceof NamesEvent) {
             history.changes();
@@ -269,6 +274,7 @@ public final class SeatMachine implements StateMachine {
                 nextDrop,
                 state.cluster(),
                 state.ownTexts(),
+                state.defaultLanguage(),
                 state.messages().size(),
                 state.messages().webhooks());
     }
@@ -348,6 +354,11 @@ public final class SeatMachine implements StateMachine {
         return versions.newest();
     }
 
+    /** Only for queries on the main loop's thread. */
+    public CalendarChanges calendarChanges() {
+        return calendars;
+    }
+
     /** Returns the seat catalogue's version, which ignores reservations. Only for the main loop's thread. */
     public long catalogueVersion() {
         return versions.catalogue();
@@ -399,6 +410,11 @@ public final class SeatMachine implements StateMachine {
     /** Returns {@link SeatState#ownTexts} as of {@link #appliedIndex}. Thread-safe. */
     public List<OwnTexts> ownTexts() {
         return published.ownTexts();
+    }
+
+    /** Returns {@link SeatState#defaultLanguage} as of {@link #appliedIndex}. Thread-safe. */
+    public String defaultLanguage() {
+        return published.defaultLanguage();
     }
 
     /** Returns the number of queued messages. Thread-safe. */

@@ -456,11 +456,13 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                         .setExpireTime(Convert.timestamp(key.until())));
         user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
         user.life().ends().map(Convert::timestamp).ifPresent(message::setEndTime);
-        user.standing()
-                .access()
-                .terms()
-                .ifPresent(accepted -> message.setTermsVersion(accepted.version())
-                        .setTermsAcceptTime(Convert.timestamp(accepted.time())));
+        user.standing().access().terms().ifPresent(accepted -> {
+            message.setTermsVersion(accepted.version()).setTermsAcceptTime(Convert.timestamp(accepted.time()));
+            accepted.translation().ifPresent(message::setTermsLanguage);
+        });
+        Optional.of(user.standing().profile().pageLanguage())
+                .filter(tag -> !tag.isEmpty())
+                .ifPresent(message::setPageLanguage);
         user.standing().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
         for (Penalties local : user.standing().history().localPenalties()) {
             local.pausedUntil()

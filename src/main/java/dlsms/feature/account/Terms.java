@@ -6,12 +6,15 @@ import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.User;
 import dlsms.core.seat.command.PrivacyCommand;
 import dlsms.core.seat.state.SeatState;
+import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads, sets and accepts the terms of use. Thread-safe. */
@@ -27,13 +30,45 @@ public final class Terms {
         return gateway.read(call, SeatState::terms);
     }
 
-    CompletableFuture<Result<TermsOfUse>> set(Call call, String text, String url, boolean correction) {
-        var command = new PrivacyCommand.SetTerms(text.replace("\r\n", "\n").strip(), url.strip(), correction);
+    /** @param translations the text by language tag; empty ones are ignored */
+    CompletableFuture<Result<TermsOfUse>> set(
+            Call call, String text, String url, boolean correction, Map<String, String> translations) {
+        var translated = new TreeMap<String, String>();
+        translations.forEach((tag, each) -> translated.put(tag, clean(each)));
+        translated.values().removeIf(String::isEmpty);
+        var command = new PrivacyCommand.SetTerms(clean(text), url.strip(), correction, translated);
         return Inputs.check(
                         validate(LibraryDetail.TERMS_TEXT, "text", command.text()),
-                        validate(LibraryDetail.TERMS_URL, "url", command.url()))
+                        validate(LibraryDetail.TERMS_URL, "url", command.url()),
+                        validateTranslations(command))
                 .then(valid -> gateway.change(call, command, PlaceDetails.class))
                 .thenApply(result -> result.map(TermsOfUse::of));
+    }
+
+    private static String clean(String text) {
+        return text.replace("\r\n", "\n").strip();
+    }
+
+    private static Optional<Failure> validateTranslations(PrivacyCommand.SetTerms command) {
+        if (command.text().isEmpty() && !command.translations().isEmpty()) {
+            return Optional.of(Inputs.bad("text", "text is needed for readers whose language has no translation"));
+        }
+        String stored = new TermsOfUse(0, "", "", command.translations())
+                .change()
+                .library()
+                .getOrDefault(LibraryDetail.TERMS_TRANSLATIONS, "");
+        return command.translations().entrySet().stream()
+                .flatMap(each -> validateTag("translations", each.getKey())
+                        .or(() -> validate(LibraryDetail.TERMS_TEXT, "translations." + each.getKey(), each.getValue()))
+                        .stream())
+                .findFirst()
+                .or(() -> validate(LibraryDetail.TERMS_TRANSLATIONS, "translations", stored));
+    }
+
+    private static Optional<Failure> validateTag(String field, String tag) {
+        return LanguageTags.standard(tag).equals(Optional.of(tag))
+                ? Optional.empty()
+                : Optional.of(Inputs.bad(field, "the language of a translation " + LanguageTags.RULE));
     }
 
     private static Optional<Failure> validate(LibraryDetail detail, String field, String value) {
@@ -42,7 +77,8 @@ public final class Terms {
                         Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, problem.replace(detail.field(), field)));
     }
 
-    CompletableFuture<Result<User>> accept(Call call, int version) {
-        return gateway.change(call, new PrivacyCommand.AcceptTerms(version), User.class);
+    CompletableFuture<Result<User>> accept(Call call, int version, String language) {
+        return Inputs.check(language.isEmpty() ? Optional.empty() : validateTag("language", language))
+                .then(valid -> gateway.change(call, new PrivacyCommand.AcceptTerms(version, language), User.class));
     }
 }

@@ -27,13 +27,21 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
     public void setTerms(SetTermsRequest request, StreamObserver<TermsOfUse> to) {
         Replies.send(
                 to,
-                incoming -> terms.set(incoming.call(""), request.getText(), request.getUrl(), request.getCorrection()),
+                incoming -> terms.set(
+                        incoming.call(""),
+                        request.getText(),
+                        request.getUrl(),
+                        request.getCorrection(),
+                        request.getTranslationsMap()),
                 TermsApi::message);
     }
 
     @Override
     public void acceptTerms(AcceptTermsRequest request, StreamObserver<User> to) {
-        Replies.send(to, incoming -> terms.accept(incoming.call(""), request.getVersion()), AccountApi::user);
+        Replies.send(
+                to,
+                incoming -> terms.accept(incoming.call(""), request.getVersion(), request.getLanguage()),
+                AccountApi::user);
     }
 
     private static TermsOfUse message(dlsms.core.seat.TermsOfUse terms) {
@@ -41,6 +49,7 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
                 .setVersion(terms.isRequired() ? terms.version() : 0)
                 .setText(terms.text())
                 .setUrl(terms.url())
+                .putAllTranslations(terms.translations())
                 .build();
     }
 }

@@ -73,13 +73,14 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     @Override
     public void updateMessageSettings(UpdateMessageSettingsRequest request, StreamObserver<MessageSettings> to) {
         Optional<String> language = Optional.of(request.getLanguage()).filter(any -> request.hasLanguage());
+        Optional<String> pageLanguage = Optional.of(request.getPageLanguage()).filter(any -> request.hasPageLanguage());
         Replies.send(
                 to,
                 incoming -> choices(request.getChoicesList())
                         .then(choices -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
-                                user -> settings.choose(incoming.call(""), user, language, choices))),
+                                user -> settings.choose(incoming.call(""), user, language, pageLanguage, choices))),
                 this::message);
     }
 

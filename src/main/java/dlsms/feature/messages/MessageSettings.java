@@ -13,6 +13,7 @@ import dlsms.core.seat.value.TypedText;
 import dlsms.core.seat.value.UserId;
 import dlsms.integration.auth.EmailCodes;
 import dlsms.integration.auth.ResetCodes;
+import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -47,8 +48,8 @@ public final class MessageSettings {
     /** Returns the sender of codes for forgotten passwords, or empty if the library sends no emails. */
     public Optional<BiConsumer<User, String>> resetCodeSender() {
         String minutes = Long.toString(ResetCodes.LIFETIME.toMinutes());
-        return mails.map(sender -> (user, code) ->
-                sender.sendToOwner(user, "reset", Map.of("code", code, "id", user.studentId(), "minutes", minutes)));
+        return mails.map(sender -> (user, code) -> sender.sendToOwner(
+                user, "reset", Map.of("code", code, "id", user.studentId(), "minutes", minutes, "count", minutes)));
     }
 
     /**
@@ -59,13 +60,29 @@ public final class MessageSettings {
      */
     public CompletableFuture<Result<User>> choose(
             Call call, UserId user, Optional<String> language, Map<MessageChoices.Group, Set<MessageChannel>> choices) {
+        return choose(call, user, language, Optional.empty(), choices);
+    }
+
+    /** @param pageLanguage the language in which the user sees the pages; empty to leave it unchanged */
+    CompletableFuture<Result<User>> choose(
+            Call call,
+            UserId user,
+            Optional<String> language,
+            Optional<String> pageLanguage,
+            Map<MessageChoices.Group, Set<MessageChannel>> choices) {
         var texts = new TreeMap<ProfileField, String>();
         language.ifPresent(text -> texts.put(ProfileField.LANGUAGE, text));
         if (!choices.isEmpty()) {
             texts.put(ProfileField.MESSAGES, MessageChoices.text(choices));
         }
-        return Inputs.check(Inputs.mayAskFor(call, user), Inputs.texts(texts))
-                .then(valid -> gateway.change(call, new SeatCommand.ChooseMessages(user, texts), User.class));
+        Optional<String> tag =
+                pageLanguage.flatMap(typed -> typed.isEmpty() ? pageLanguage : LanguageTags.standard(typed));
+        Optional<Failure> noTag = pageLanguage.isPresent() && tag.isEmpty()
+                ? Optional.of(Inputs.bad("page_language", "page_language " + LanguageTags.RULE))
+                : Optional.empty();
+        var command = new SeatCommand.ChooseMessages(user, texts, false, tag);
+        return Inputs.check(Inputs.mayAskFor(call, user), Inputs.texts(texts), noTag)
+                .then(valid -> gateway.change(call, command, User.class));
     }
 
     /** Resumes sending emails to the user's address after a bounce. */

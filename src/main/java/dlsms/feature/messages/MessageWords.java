@@ -1,7 +1,6 @@
 package dlsms.feature.messages;
 
 import com.ibm.icu.text.DateFormat;
-import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.User;
 import dlsms.integration.language.Language;
 import dlsms.integration.language.Translations;
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
 record MessageWords(Language language, boolean isAboutRoom) {
 
     static MessageWords of(Translations translations, User reader) {
-        return new MessageWords(translations.choose(reader.standing().profile().get(ProfileField.LANGUAGE)), false);
+        return new MessageWords(translations.choose(reader.standing().profile().messageLanguage()), false);
     }
 
     MessageWords aboutRoom(boolean isRoom) {

@@ -4,6 +4,7 @@ import dlsms.core.seat.AccountSecurity;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.DrawPriority;
 import dlsms.core.seat.LoanLimits;
+import dlsms.core.seat.Profile;
 import dlsms.core.seat.ProfileField;
 import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.state.AccountReview;
@@ -54,8 +55,7 @@ final class DataCategoryMessages {
 
     private void addAccounts() {
         String fields = Stream.of(ProfileField.values())
-                .filter(field -> held.anybody(
-                        user -> !user.standing().profile().get(field).isEmpty()))
+                .filter(field -> held.anybody(user -> isSet(user.standing().profile(), field)))
                 .map(field -> ", " + title(field))
                 .collect(Collectors.joining());
         boolean notesUse = held.keeping().unusedMonths() > 0
@@ -95,6 +95,10 @@ final class DataCategoryMessages {
                     "the sign-in",
                     WITH_ACCOUNT + ", or until staff remove the link");
         }
+    }
+
+    private static boolean isSet(Profile profile, ProfileField field) {
+        return !(field == ProfileField.LANGUAGE ? profile.messageLanguage() : profile.get(field)).isEmpty();
     }
 
     private static String title(ProfileField field) {

@@ -78,7 +78,7 @@ public final class PersonalCalendars {
     /**
      * Returns the calendar file at an address.
      *
-     * @param language the language of its texts, such as {@code de}; unsupported languages fall back to English
+     * @param language the language of its texts, such as {@code de}; the default language if it is not available
      */
     public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
         Language texts = gateway.translations().choose(language);
@@ -93,7 +93,9 @@ public final class PersonalCalendars {
                         places.all(call).thenApply(known -> known.map(details -> file(coming, details, texts)))));
     }
 
-    private record Agenda(CalendarIds ids, List<Reservations.Detail> stays) {}
+    private record Agenda(CalendarIds ids, List<Entry> stays) {}
+
+    private record Entry(Reservations.Detail detail, Instant modified) {}
 
     private CompletableFuture<Result<Agenda>> coming(Call call, UserId user) {
         Instant now = gateway.now();
@@ -104,15 +106,25 @@ public final class PersonalCalendars {
                         result,
                         (state, own) -> new Agenda(
                                 CalendarIds.in(state),
-                                Stream.concat(own.stream(), meetings(state, user, now))
+                                Stream.concat(
+                                                own.stream().map(Reservations.Detail::reservation),
+                                                meetings(state, user, now))
+                                        .map(stay -> entry(state, stay))
                                         .toList())));
     }
 
-    private static Stream<Reservations.Detail> meetings(SeatState state, UserId guest, Instant now) {
+    /** Reads the reservation again, so that an older version never gets the time of a newer one. */
+    private Entry entry(SeatState state, Reservation earlier) {
+        Reservation current = state.reservation(earlier.id()).orElse(earlier);
+        return new Entry(
+                Reservations.detail(state, current),
+                gateway.machine().calendarChanges().of(current));
+    }
+
+    private static Stream<Reservation> meetings(SeatState state, UserId guest, Instant now) {
         return state.parties()
                 .confirmedBy(guest)
-                .filter(room -> room.slot().end().isAfter(now))
-                .map(room -> Reservations.detail(state, room));
+                .filter(room -> room.slot().end().isAfter(now));
     }
 
     private boolean isOf(User user, String address) {
@@ -129,31 +141,30 @@ public final class PersonalCalendars {
     }
 
     private byte[] file(Agenda coming, Map<Scope, PlaceDetails> places, Language texts) {
-        Instant now = gateway.now();
         return CalendarFile.write(
                 say(texts, "calendar", Map.of()),
-                now,
+                gateway.now(),
                 coming.stays().stream()
-                        .map(each -> event(each, coming.ids(), places, texts, now))
+                        .map(each -> event(each, coming.ids(), places, texts))
                         .toList());
     }
 
-    private CalendarFile.Event event(
-            Reservations.Detail detail, CalendarIds ids, Map<Scope, PlaceDetails> places, Language texts, Instant now) {
-        Reservation reservation = detail.reservation();
-        Seat seat = detail.seat();
+    private CalendarFile.Event event(Entry entry, CalendarIds ids, Map<Scope, PlaceDetails> places, Language texts) {
+        Reservation reservation = entry.detail().reservation();
+        Seat seat = entry.detail().seat();
 
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 ids.of(reservation),
-                CalendarFile.revision(origin.created(), now),
+                CalendarFile.revision(origin.created(), entry.modified()),
                 reservation.slot().start(),
                 reservation.slot().end(),
                 title(texts, seat.shown(), seat.isRoom(), name(places, Scope.of(seat), texts), reservation.isPending()),
                 name(places, new Scope(seat.branch(), ""), texts),
                 reservation.isPending(),
                 link(site, reservation),
-                titleLanguage(texts));
+                titleLanguage(texts),
+                Optional.of(entry.modified()));
     }
 
     /** Returns the title of a stay in a calendar. */

@@ -10,6 +10,7 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.state.SeatSchedule;
 import dlsms.core.seat.state.SeatState;
 import dlsms.core.seat.value.Slot;
+import dlsms.core.statemachine.CalendarChanges;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.integration.language.Language;
 import dlsms.integration.sheet.CalendarFile;
@@ -49,9 +50,9 @@ public final class RoomCalendars {
     }
 
     /** @param host the host's name, if the calendar may show it */
-    private record Entry(Reservation reservation, Optional<String> host) {}
+    private record Entry(Reservation reservation, Optional<String> host, Instant modified) {}
 
-    /** @param language the language of the texts, such as {@code de}; unsupported languages fall back to English */
+    /** @param language the language of the texts, such as {@code de}; the default language if it is not available */
     public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
         String key = address.endsWith(SUFFIX) ? address.substring(0, address.length() - SUFFIX.length()) : "";
         Language texts = gateway.translations().choose(language);
@@ -68,10 +69,13 @@ public final class RoomCalendars {
                         state.schedule(device.room()).map(room -> feed(state, room, device.kind(), texts, now)));
     }
 
-    private static Feed feed(SeatState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
+    private Feed feed(SeatState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
         boolean hasNames = kind == DeviceKeys.Kind.CALENDAR_WITH_NAMES;
+        CalendarChanges changes = gateway.machine().calendarChanges();
         List<Entry> entries = room.after(now.minus(PAST), ROOM_CALENDAR_RESERVATIONS_MAX).stream()
-                .map(each -> new Entry(each, hasNames ? host(state, each) : Optional.empty()))
+                .map(each -> hasNames
+                        ? new Entry(each, host(state, each), changes.withHost(each))
+                        : new Entry(each, Optional.empty(), changes.of(each)))
                 .toList();
         var branch = new Scope(room.seat().branch(), "");
         PlaceDetails place = state.places().details().get(branch).orElse(PlaceDetails.none(0, branch));
@@ -80,7 +84,8 @@ public final class RoomCalendars {
                 room.seat().isRoom() ? "seat_room" : "seat",
                 Map.of("seat", room.seat().shown()));
         String name = label + " · " + place.shown(texts.tag());
-        return new Feed(CalendarIds.in(state).installation(), room.seat(), name, entries, texts, now);
+        return new Feed(
+                CalendarIds.in(state).installation(), room.seat(), name, changes.of(room.seat()), entries, texts, now);
     }
 
     /** Returns the host's name until the reservation is over, so that no feed outlasts the retention of names. */
@@ -96,7 +101,14 @@ public final class RoomCalendars {
     }
 
     /** The content of a calendar, copied from the state so that another thread can write the file. */
-    private record Feed(String installation, Seat room, String name, List<Entry> entries, Language texts, Instant now) {
+    private record Feed(
+            String installation,
+            Seat room,
+            String name,
+            Instant renamed,
+            List<Entry> entries,
+            Language texts,
+            Instant now) {
 
         byte[] file() {
             List<CalendarFile.Event> events = new ArrayList<>();
@@ -117,18 +129,21 @@ public final class RoomCalendars {
             String title = entry.host().orElseGet(() -> say(texts, "room-reserved", Map.of()));
             return event(
                     reservation.number() + "/" + reservation.created(),
-                    CalendarFile.revision(reservation.created(), now),
+                    CalendarFile.revision(reservation.created(), entry.modified()),
+                    entry.modified(),
                     reservation.slot(),
                     reservation.isPending() ? say(texts, "tentative", Map.of("title", title)) : title,
                     reservation.isPending());
         }
 
         private CalendarFile.Event blocked(String text, Slot slot) {
-            return event(text + "/" + slot.start() + "/" + slot.end(), 0, slot, say(texts, text, Map.of()), false);
+            return event(
+                    text + "/" + slot.start() + "/" + slot.end(), 0, renamed, slot, say(texts, text, Map.of()), false);
         }
 
         /** The UID differs from the one in the host's calendar, so that an app with both feeds doesn't merge them. */
-        private CalendarFile.Event event(String id, int revision, Slot slot, String title, boolean isTentative) {
+        private CalendarFile.Event event(
+                String id, int revision, Instant modified, Slot slot, String title, boolean isTentative) {
             String unique = installation + "/room/" + room.number() + "/" + id;
             return new CalendarFile.Event(
                     UUID.nameUUIDFromBytes(unique.getBytes(StandardCharsets.UTF_8))
@@ -140,7 +155,8 @@ public final class RoomCalendars {
                     name,
                     isTentative,
                     "",
-                    PersonalCalendars.titleLanguage(texts));
+                    PersonalCalendars.titleLanguage(texts),
+                    Optional.of(modified));
         }
     }
 }

@@ -66,7 +66,8 @@ public final class Places {
         return Inputs.check(
                         change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
-                        validate(change.library()))
+                        validate(change.library()),
+                        validateLanguage(change.library().getOrDefault(LibraryDetail.DEFAULT_LANGUAGE, "")))
                 .then(valid ->
                         gateway.change(call, new SeatCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
     }
@@ -76,6 +77,14 @@ public final class Places {
                 .flatMap(each -> each.getKey().problem(each.getValue()).stream().map(text -> (Failure)
                         Failure.Invalid.of(Failure.Flaw.BAD_VALUE, each.getKey().field(), text)))
                 .findFirst();
+    }
+
+    private Optional<Failure> validateLanguage(String tag) {
+        List<String> available = List.copyOf(gateway.translations().names().keySet());
+        return tag.isEmpty() || available.contains(tag)
+                ? Optional.empty()
+                : Optional.of(Inputs.bad(
+                        "default_language", "default_language must be one of " + String.join(", ", available)));
     }
 
     private static Optional<Failure> validateNames(Map<String, String> names) {

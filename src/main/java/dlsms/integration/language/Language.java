@@ -28,12 +28,16 @@ public final class Language {
         this.tag = tag;
         this.texts = Collections.unmodifiableMap(texts);
         this.inEnglish = inEnglish;
-        texts.values()
-                .forEach(text -> text.forms().forEach((key, wording) -> {
-                    String[] parts = key.split(":", 2);
-                    sections.computeIfAbsent(parts[0], any -> new LinkedHashMap<>())
-                            .put(parts[1], wording);
-                }));
+        for (Text text : texts.values()) {
+            var forms = new LinkedHashMap<>(text.forms());
+            if (text.isPlural()) {
+                forms.putIfAbsent(text.key() + "_other", text.general()); // the pages fall back to this form
+            }
+            forms.forEach((key, wording) -> {
+                String[] parts = key.split(":", 2);
+                sections.computeIfAbsent(parts[0], any -> new LinkedHashMap<>()).put(parts[1], wording);
+            });
+        }
         sections.replaceAll((name, section) -> Collections.unmodifiableMap(section));
     }
 

@@ -43,9 +43,9 @@ public record Text(String key, Map<String, String> forms) {
         return end > 0 && PLURAL_FORMS.contains(key.substring(end + 1)) ? key.substring(0, end) : key;
     }
 
-    /** Returns the only form, or the plural form {@code other}. */
+    /** Returns the only form, or the plural form {@code other}, or {@code many} in languages that need no other. */
     public String general() {
-        return forms.getOrDefault(key + "_other", forms.getOrDefault(key, ""));
+        return forms.getOrDefault(key + "_other", forms.getOrDefault(key + "_many", forms.getOrDefault(key, "")));
     }
 
     /** Returns the wording for a full key, or else the general form. */
@@ -64,7 +64,7 @@ public record Text(String key, Map<String, String> forms) {
     }
 
     boolean isPlural() {
-        return forms.containsKey(key + "_other");
+        return forms.containsKey(key + "_other") || forms.containsKey(key + "_many");
     }
 
     boolean hasWords() {

@@ -16,7 +16,7 @@ public final class TextCheck {
     private static final int TEXT_CHARS_MAX = 2_000;
     private static final int NAME_CHARS_MAX = 50;
 
-    /** Plural forms that only larger numbers need, such as the French form for millions, are optional. */
+    /** Plural forms that only fractions or larger numbers need, such as the French form for millions, are optional. */
     private static final int USUAL_COUNT_MAX = 200;
 
     private static final String PARAGRAPH = "email:paragraph";
@@ -68,22 +68,15 @@ public final class TextCheck {
             return Optional.of(text.key() + " has no plural forms");
         }
         PluralRules rules = Text.pluralRules(tag);
-        List<String> missing = Stream.concat(
-                        IntStream.rangeClosed(0, USUAL_COUNT_MAX).mapToObj(count -> rules.select(count)),
-                        Stream.of("other"))
+        List<String> missing = IntStream.rangeClosed(0, USUAL_COUNT_MAX)
+                .mapToObj(count -> "_" + rules.select(count))
                 .distinct()
-                .map(form -> "_" + form)
                 .filter(suffix -> !given.contains(text.key() + suffix))
                 .toList();
-        // A form that is left over from a copy of the English file does no harm.
+        // Further forms do no harm. They come from a copy of the English file, or from a tool with older rules.
         return unless(
-                        missing.isEmpty(),
-                        text.key() + " lacks plural forms that " + tag + " needs: " + String.join(", ", missing))
-                .or(() -> given.stream()
-                        .filter(key -> !english.keysIn(tag).contains(key)
-                                && !english.forms().containsKey(key))
-                        .findFirst()
-                        .map(key -> key + " is not a plural form of " + tag));
+                missing.isEmpty(),
+                text.key() + " lacks plural forms that " + tag + " needs: " + String.join(", ", missing));
     }
 
     private static Optional<String> wordingProblem(String wording, Text english) {

@@ -1,8 +1,8 @@
 package dlsms.integration.language;
 
+import com.ibm.icu.util.LocaleMatcher;
 import com.ibm.icu.util.ULocale;
 import dlsms.engine.hash.Sha256;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,24 +27,34 @@ public final class Translations {
     /** Longer tags are ignored, because the cost of matching one grows with the square of its length. */
     private static final int TAG_CHARS_MAX = 100;
 
+    private static final Pattern WANTED = Pattern.compile("(?i)(?!und\\b)[a-z]{2,3}(-[a-z0-9-]+)?");
+
     /** Defers reading the files until the first use. */
     private static final class Bundled {
         static final Map<String, Map<String, Text>> FILES = LanguageFiles.bundled();
-        static final Translations ALL = new Translations(Map.of());
+        static final Translations ALL = new Translations(Map.of(), "");
     }
 
     private final Map<String, Map<String, Text>> own = new TreeMap<>();
     private final NavigableMap<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Language> merged = new ConcurrentHashMap<>();
 
+    private final LocaleMatcher matcher;
+    private final String defaultLanguage;
     private final String ownTextsHash;
 
-    private Translations(Map<String, Map<String, String>> entries) {
+    private Translations(Map<String, Map<String, String>> entries, String wantedDefault) {
         var sorted = new TreeMap<String, Map<String, String>>();
         entries.forEach((tag, texts) -> sorted.put(tag, new TreeMap<>(texts)));
-        ownTextsHash = Sha256.hex(sorted.toString());
+        ownTextsHash = Sha256.hex(sorted + wantedDefault);
         entries.forEach((tag, texts) -> own.put(tag, Text.group(texts)));
         Stream.concat(Bundled.FILES.keySet().stream(), own.keySet().stream()).forEach(tag -> names.put(tag, name(tag)));
+        matcher = LocaleMatcher.builder()
+                .setSupportedULocales(
+                        names.keySet().stream().map(ULocale::forLanguageTag).toList())
+                .setNoDefaultLocale()
+                .build();
+        defaultLanguage = match(wantedDefault).orElse(ENGLISH);
     }
 
     public static Translations bundled() {
@@ -53,7 +63,12 @@ public final class Translations {
 
     /** Adds the library's own texts, by language tag and full key. Texts that fail {@link TextCheck} are ignored. */
     public static Translations with(Map<String, Map<String, String>> own) {
-        return own.isEmpty() ? bundled() : new Translations(own);
+        return with(own, "");
+    }
+
+    /** @param defaultLanguage the language for readers whose own is unknown or unavailable; empty for English */
+    public static Translations with(Map<String, Map<String, String>> own, String defaultLanguage) {
+        return own.isEmpty() && defaultLanguage.isEmpty() ? bundled() : new Translations(own, defaultLanguage);
     }
 
     /** Returns the bundled English texts, which define the keys and their placeholders. */
@@ -71,7 +86,7 @@ public final class Translations {
         return Collections.unmodifiableMap(own.getOrDefault(tag, Map.of()));
     }
 
-    /** Returns a hash that is the same on all nodes, and changes with the library's own texts. */
+    /** Returns a hash that is the same on all nodes, and changes with the library's own texts and default language. */
     public String ownTextsHash() {
         return ownTextsHash;
     }
@@ -92,13 +107,9 @@ public final class Translations {
                 .map(ULocale.forLanguageTag(tag)::getDisplayLanguage);
     }
 
-    /** Returns the first preferred language that is available, or English. */
+    /** Returns the available language that suits the preferred ones best, or else the default language. */
     public Language choose(String... preferred) {
-        return language(Stream.of(preferred)
-                .filter(wanted -> wanted.length() <= TAG_CHARS_MAX)
-                .flatMap(wanted -> match(wanted).stream())
-                .findFirst()
-                .orElse(ENGLISH));
+        return language(match(preferred).orElse(defaultLanguage));
     }
 
     /** Returns a language as it would be without the library's own file for it. The language need not exist. */
@@ -113,21 +124,30 @@ public final class Translations {
         return TextCheck.descriptionProblems(tag, file, names);
     }
 
-    /** Finds the closest language: {@code de} for {@code de-AT}, {@code zh-Hant} for {@code zh-TW}, and so on. */
-    private Optional<String> match(String wanted) {
-        var candidates = new ArrayList<>(LanguageTags.withBases(wanted));
-        if (candidates.isEmpty()) {
-            return Optional.empty();
+    /** Finds the closest language: {@code de} for {@code de-AT}, {@code zh-TW} for {@code zh-HK}, and so on. */
+    private Optional<String> match(String... preferred) {
+        List<String> wanted = Stream.of(preferred)
+                .filter(tag ->
+                        tag.length() <= TAG_CHARS_MAX && WANTED.matcher(tag).matches())
+                .toList();
+        if (!wanted.isEmpty() && names.containsKey(wanted.getFirst())) {
+            return Optional.of(names.ceilingKey(wanted.getFirst())); // ICU takes zh and zh-CN for the same
         }
-        String base = candidates.getLast();
-        Set<String> variants = names.subMap(base + "-", base + ".").keySet();
-        if (!variants.isEmpty() && candidates.size() > 1 && LanguageTags.isValid(wanted)) {
-            String script =
-                    ULocale.addLikelySubtags(ULocale.forLanguageTag(wanted)).getScript();
-            candidates.add(candidates.size() - 1, base + "-" + script);
-        }
-        candidates.addAll(variants);
-        return candidates.stream().filter(names::containsKey).findFirst().map(names::ceilingKey);
+        // ICU never offers another script, but it is closer than another language.
+        List<ULocale> locales = wanted.stream()
+                .flatMap(tag -> Stream.concat(Stream.of(tag), variants(tag)))
+                .map(ULocale::forLanguageTag)
+                .toList();
+        int index = matcher.getBestMatchResult(locales).getSupportedIndex();
+        return index < 0
+                ? Optional.empty()
+                : names.keySet().stream().skip(index).findFirst();
+    }
+
+    /** Returns the available tags that have the same base language. */
+    private Stream<String> variants(String tag) {
+        String base = tag.split("-", 2)[0];
+        return names.subMap(base, base + ".").keySet().stream();
     }
 
     private String name(String tag) {

@@ -32,6 +32,7 @@ import dlsms.core.seat.SeatFeature;
 import dlsms.core.seat.SeatQuantity;
 import dlsms.core.seat.SeatText;
 import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.TermsOfUse;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 import dlsms.core.seat.value.Proof;
@@ -82,7 +83,16 @@ final class RecordColumns {
                             "second_factor",
                             user -> user.security().secondFactor().map(any -> true))
                     .auditedOnlyIfSet(),
-            new Column<User>("keys", RecordColumns::keys).auditedOnlyIfSet()));
+            new Column<User>("keys", RecordColumns::keys).auditedOnlyIfSet(),
+            new Column<User>(
+                            "page_language",
+                            user -> Optional.of(user.standing().profile().pageLanguage())
+                                    .filter(tag -> !tag.isEmpty()))
+                    .auditedOnlyIfSet(),
+            new Column<User>(
+                            "terms_language",
+                            user -> user.standing().access().terms().flatMap(TermsOfUse.Acceptance::translation))
+                    .auditedOnlyIfSet()));
 
     static final List<Column<Seat>> SEATS = withDetails(List.of(
             text("branch", Seat::branch),
@@ -259,7 +269,19 @@ final class RecordColumns {
                                         .filter(any -> place.isAudited())
                                         .map(Cells::text))
                         .auditedOnlyIf(PlaceDetails::isAudited));
-        return Stream.concat(columns.stream(), details).toList();
+        Stream<Column<PlaceDetails>> languages = Stream.of(
+                new Column<PlaceDetails>(
+                                "default_language",
+                                place -> Optional.ofNullable(place.library().get(LibraryDetail.DEFAULT_LANGUAGE)))
+                        .auditedOnlyIfSet(),
+                new Column<PlaceDetails>(
+                                "terms_translations",
+                                place -> TermsOfUse.of(place).translations().entrySet().stream()
+                                        .map(each -> each.getKey() + ": " + each.getValue())
+                                        .reduce((one, other) -> one + "\n\n" + other))
+                        .auditedOnlyIfSet());
+        return Stream.concat(columns.stream(), Stream.concat(details, languages))
+                .toList();
     }
 
     private static <R extends StateRecord> Column<R> picture(Function<R, Picture> of) {

@@ -62,7 +62,8 @@ export function history(allocation) {
       <ol class="steps">${steps.map((/** @type {Step} */ { at, what, isAhead }) => html`
         <li class=${isAhead ? 'ahead' : ''}><small>${moment(at, allocation.time_zone)}</small>${what}</li>`)}</ol>
       ${allocation.mismatch_count
-    ? html`<p>${tell('history.mismatches', { count: figure(allocation.mismatch_count) })}</p>` : nothing}
+    ? html`<p>${tell('history.mismatches', { count: figure(allocation.mismatch_count),
+    quantity: allocation.mismatch_count })}</p>` : nothing}
       <small>${tell('history.zone', { zone: allocation.time_zone })}</small>
     </section>`;
 }
@@ -81,7 +82,7 @@ function listSteps(allocation) {
     return cancelled ? [] : [{ at: applyBy(allocation), what: tell('history.will-freeze'), isAhead: true }];
   }
   const late = isFrozenAfter(allocation, terms.substitute) ? 'history.frozen-too-late' : 'history.frozen-late';
-  const what = html`${tell('history.frozen', { count: figure(count) })}${copyable(hash, 'sha256')}
+  const what = html`${tell('history.frozen', { count: figure(count), quantity: count })}${copyable(hash, 'sha256')}
     ${isFrozenAfter(allocation, terms.number) ? html`<p class="warning">${tell(late)}</p>` : nothing}`;
   return [{ at, what }];
 }

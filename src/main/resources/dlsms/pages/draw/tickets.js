@@ -63,7 +63,8 @@ export class Tickets {
     ? html` · ${reasonOf(leaving.reason)}` : nothing}</p>` : nothing}
       <p>${rank ? tell('ticket.rank', { rank: figure(rank), all: figure(record.tickets.length) }) : nothing}
         ${tell('ticket.weighs', { weight: ticket.weight })}
-        ${this.isRunning && !ticket.place_id && !leaving ? tell('ticket.ahead', { count: figure(ahead) }) : nothing}</p>
+        ${this.isRunning && !ticket.place_id && !leaving
+    ? tell('ticket.ahead', { count: figure(ahead), quantity: ahead }) : nothing}</p>
       ${ticket.kept_after.map((round) => html`<p>${tell('ticket.kept', { round })}</p>`)}
       ${leaving?.after_round ? html`<p>${tell('ticket.left-after', { round: leaving.after_round })}</p>` : nothing}
       <h3>${tell('ticket.wishes')}</h3>

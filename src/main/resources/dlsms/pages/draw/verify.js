@@ -78,7 +78,7 @@ function roundsDue({ allocation: { stage, terms }, tickets, rounds }) {
 /** @param {Step} step @param {string[]} all @returns {Finding} */
 function finding(step, all) {
   const more = all.length - differencesMax;
-  const rest = more > 0 ? [tell('differs.more', { count: figure(more) })] : [];
+  const rest = more > 0 ? [tell('differs.more', { count: figure(more), quantity: more })] : [];
   return { step, differences: [...all.slice(0, differencesMax), ...rest] };
 }
 

@@ -1,6 +1,7 @@
 /** The state shared by all staff pages, and the functions that load data and run actions. */
 
 import { ask, Problem } from '../api.js';
+import { rememberLanguage } from '../library.js';
 import { LiveSeats } from '../live.js';
 import { sessionBegins, sessionEnds } from '../session.js';
 import { contextOf, isRoom, nameOf } from '../standing.js';
@@ -280,6 +281,7 @@ export const worksEverywhere = () => may('full') || Boolean(desk.user?.staff_of_
 export async function enter(user) {
   desk.user = user;
   sessionBegins();
+  rememberLanguage(user);
   if (isStaff()) {
     await refreshBranches();
     const last = desk.branches.find((each) => each.id === localStorage.getItem(lastBranch));

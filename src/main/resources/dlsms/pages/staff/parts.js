@@ -89,7 +89,8 @@ export const findPeople = async (text) =>
   (await ask(`/v1/users?page_size=${foundMax}&query=${encodeURIComponent(text)}`)).users;
 
 /** Returns a hint if `findPeople` may have left out matches. @param {unknown[]} people */
-export const moreHint = (people) => (people.length < foundMax ? '' : say('today.found-first', { number: foundMax }));
+export const moreHint = (people) =>
+  (people.length < foundMax ? '' : say('today.found-first', { number: foundMax, count: foundMax }));
 
 /** @param {string} label @param {string} name @param {boolean} [isOn] @param {(event: Event) => void} [changed] */
 export const box = (label, name, isOn, changed) => html`

@@ -1,7 +1,7 @@
 /** The state of the student pages. */
 
 import { Problem } from '../api.js';
-import { floorName } from '../library.js';
+import { floorName, rememberLanguage } from '../library.js';
 import { sessionBegins, sessionEnds } from '../session.js';
 import { contextOf, isRoom, nameOf } from '../standing.js';
 import { date, time } from '../times.js';
@@ -323,6 +323,7 @@ export function endOutage() {
 export function signedInAs(user) {
   page.user = user;
   sessionBegins();
+  rememberLanguage(user);
 }
 
 /** The storage key of the data that is saved for offline use. */

@@ -94,8 +94,9 @@ final class NewerCommands {
                 new PrivacyCommand.SetTerms(
                         step.length() == 0 ? "" : "Terms " + step.length(),
                         step.length() > 12 ? "https://library.example/terms" : "",
-                        step.from() == 1);
-            case ACCEPT_TERMS -> new PrivacyCommand.AcceptTerms(step.length());
+                        step.from() == 1,
+                        new TreeMap<>(step.length() % 5 == 4 ? Map.of("de", "Regeln") : Map.of()));
+            case ACCEPT_TERMS -> new PrivacyCommand.AcceptTerms(step.length(), step.from() == 2 ? "de" : "");
             case END_ACCOUNTS -> new AccountCommand.EndAccounts(List.of(user), 1 + Math.floorMod(step.length(), 3));
             case REVIEW_ACCOUNTS ->
                 new AccountCommand.ReviewAccounts(IntStream.rangeClosed(0, step.length() == 0 ? 200 : 8)

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.http.OnOneNode;
+import dlsms.integration.sheet.ValidCalendar;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -69,6 +70,10 @@ class PeopleOverHttpTest extends OnOneNode {
                         "NAME:Library seats",
                         "SUMMARY:Seat 3 · ",
                         "LOCATION:Main Library");
+
+        ValidCalendar.of(calendar.body());
+        node.one.clock.forward(Duration.ofMinutes(1));
+        assertThat(node.send(node.request(path)).body()).isEqualTo(calendar.body());
 
         // Calendar clients ignore an update unless its sequence number is higher.
         int first = revision(calendar.body());

@@ -6,6 +6,8 @@ import dlsms.http.JsonCalls;
 import dlsms.http.OnOneNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TermsOverHttpTest extends OnOneNode {
@@ -39,5 +41,35 @@ class TermsOverHttpTest extends OnOneNode {
         for (String bad : List.of("{'text':'x" + longest + "'}", "{'text':'a\\bc'}", "{'url':'javascript:go()'}")) {
             assertThat(administrator.outcome(SET, bad)).isEqualTo("BAD_VALUE");
         }
+    }
+
+    @Test
+    void acceptanceRecordsTheTranslationThatWasRead() {
+        JsonCalls staff = JsonCalls.staff(node);
+        JsonCalls ann = JsonCalls.student(node, "ann");
+        staff.ok(SET, "{'text':'Be quiet.','translations':{'de':'Ruhe,\\nbitte.','pt-BR':'Silêncio.','fr':' '}}");
+
+        assertThat(ann.get("/v1/terms").get("translations"))
+                .hasToString("{\"de\":\"Ruhe,\\nbitte.\",\"pt-BR\":\"Silêncio.\"}");
+        assertThat(ann.outcome("POST /v1/terms:accept", "{'version':1,'language':'fr'}"))
+                .isEqualTo("TERMS_CHANGED");
+        ann.ok("POST /v1/terms:accept", "{'version':1,'language':'de'}");
+        assertThat(staff.get("/v1/users/student:ann").get("terms_language").getAsString())
+                .isEqualTo("de");
+        assertThat(staff.ok(SET, "{'text':'No food.'}").toString()).doesNotContain("Ruhe");
+    }
+
+    @Test
+    void badTranslationsAreRefused() {
+        String tooMany = Stream.of("de", "fr", "es", "it", "pl", "zh")
+                .map(tag -> "'" + tag + "':'" + "x".repeat(20_000) + "'")
+                .collect(Collectors.joining(","));
+
+        for (String bad : List.of("'German':'x'", "'de':'a\\u001fb'", "'de':'" + "x".repeat(20_001) + "'", tooMany)) {
+            assertThat(JsonCalls.staff(node).outcome(SET, "{'text':'a','translations':{" + bad + "}}"))
+                    .isEqualTo("BAD_VALUE");
+        }
+        assertThat(JsonCalls.staff(node).outcome(SET, "{'translations':{'de':'x'}}"))
+                .isEqualTo("BAD_VALUE");
     }
 }

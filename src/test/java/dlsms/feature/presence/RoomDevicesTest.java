@@ -10,6 +10,7 @@ import biweekly.component.VEvent;
 import com.google.gson.JsonObject;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
+import dlsms.integration.sheet.ValidCalendar;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -124,6 +125,23 @@ class RoomDevicesTest {
         assertThat(after.getUid()).isEqualTo(before.getUid());
         assertThat(after.getSequence().getValue())
                 .isGreaterThan(before.getSequence().getValue());
+    }
+
+    @Test
+    void calendarIsValidWhileEmptyAndChangesOnlyWithItsReservations() {
+        assertThat(events(plain)).isEmpty();
+        String hers = reserve(ALICE, 0, "");
+        String before = fetch(plain).body();
+        int sequence = events(plain).getFirst().getSequence().getValue();
+
+        forward(1);
+        lane.by(ALICE, hers + ":checkIn", "{}");
+        addRoom("103");
+        assertThat(fetch(plain).body()).isEqualTo(before);
+
+        forward(1);
+        lane.staff(hers + ":checkOut", "{}");
+        assertThat(events(plain).getFirst().getSequence().getValue()).isGreaterThan(sequence);
     }
 
     @Test
@@ -310,6 +328,7 @@ class RoomDevicesTest {
     private List<VEvent> events(String path) {
         var response = fetch(path);
         assertThat(response.headers().firstValue("content-type")).hasValue("text/calendar; charset=utf-8");
+        ValidCalendar.of(response.body());
         return Biweekly.parse(response.body()).first().getEvents();
     }
 

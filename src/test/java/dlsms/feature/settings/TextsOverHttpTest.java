@@ -107,4 +107,29 @@ class TextsOverHttpTest extends OnOneNode {
         assertThat(staff().send(patch, "{'names':{'Welsh':'Prif'}}").body()).contains("must be a language tag");
         assertThat(staff().send(patch, "{'names':['Prif']}").body()).contains("must be a JSON object");
     }
+
+    @Test
+    void polishFileAsWeblateSavesItIsAccepted() {
+        String file = """
+            {"language": {"name": "Polski", "direction": "ltr", "formats": "pl-PL"}, "student":
+             {"span.days_one": "{{count}} dzień", "span.days_few": "{{count}} dni", "span.days_many": "{{count}} dni"}}""";
+
+        assertThat(upload("pl", file)).doesNotContain("BAD_VALUE");
+        assertThat(page("/texts/pl/student.js")).contains("dzień");
+        assertThat(upload("pl", download("pl"))).doesNotContain("BAD_VALUE");
+    }
+
+    @Test
+    void defaultLanguageAppliesWhereTheReadersOwnIsUnavailable() {
+        assertThat(staff().outcome("PATCH /v1/library", "{'default_language':'cy'}"))
+                .isEqualTo("BAD_VALUE");
+        staff().ok("PATCH /v1/library", "{'default_language':'de'}");
+
+        assertThat(node.send(node.request("/").header("Accept-Language", "ja")).body())
+                .contains("lang=\"de\"");
+        assertThat(node.send(node.request("/").header("Accept-Language", "fr")).body())
+                .contains("lang=\"fr\"");
+        staff().ok("PATCH /v1/library", "{'default_language':''}");
+        assertThat(node.send(node.request("/")).body()).contains("lang=\"en\"");
+    }
 }

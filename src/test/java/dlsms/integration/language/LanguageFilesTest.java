@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +106,73 @@ class LanguageFilesTest {
                         .choose(wanted)
                         .tag())
                 .isEqualTo(chosen);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zh-HK, zh-TW",
+        "zh-HK zh en, zh-TW",
+        "zh-Hant, zh-TW",
+        "zh-SG, zh",
+        "no, nb",
+        "no-NO en, nb",
+        "nb-NO, nb",
+        "pt-AO, pt-PT",
+        "pt, pt-BR",
+        "de-AT en, de",
+        "en-GB de, en",
+        "cy de, de",
+        "und, fr",
+        "'', fr",
+        "ja, fr",
+        "*, fr"
+    })
+    void browserLanguagesAreMatchedOrElseTheDefaultIsChosen(String wanted, String chosen) {
+        var translations = Translations.with(
+                Map.of("zh-TW", Map.of(), "nb", Map.of(), "pt-BR", Map.of(), "pt-PT", Map.of()), "fr");
+
+        assertThat(translations.choose(wanted.split(" ")).tag()).isEqualTo(chosen);
+    }
+
+    @Test
+    void anotherScriptIsCloserThanAnotherLanguage() {
+        assertThat(Translations.bundled().choose("zh-TW", "en").tag()).isEqualTo("zh");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pl", "ru", "uk"})
+    void pluralFormsNeedNoFormForFractions(String tag) {
+        Language language = Translations.with(Map.of(
+                        tag,
+                        Map.of(
+                                "student:span.days_one",
+                                "a",
+                                "student:span.days_few",
+                                "b",
+                                "student:span.days_many",
+                                "c")))
+                .choose(tag);
+
+        assertThat(Stream.of("1", "2", "5")
+                        .map(count -> language.say("student", "span.days", Map.of("count", count))
+                                .orElseThrow()))
+                .containsExactly("a", "b", "c");
+        assertThat(language.section("student")).containsEntry("span.days_other", "c");
+    }
+
+    /** Translation tools offer plural forms only where the English text has them. */
+    @Test
+    void everyEnglishTextWithANumberHasPluralForms() {
+        var number =
+                Pattern.compile("\\{\\{count}}|}}-(minute|hour|day)|}} (free |more )?(people|matches|entries|(seat|room"
+                        + "|place|area|second|minute|hour|day|week|month|year|character|digit|guest|user|account|preference|server"
+                        + "|key|row|column|line|text|reservation|ticket|time)s)\\b");
+
+        assertThat(Translations.english().values())
+                .filteredOn(text ->
+                        !text.isPlural() && number.matcher(text.general()).find())
+                .extracting(Text::key)
+                .isEmpty();
     }
 
     @Test

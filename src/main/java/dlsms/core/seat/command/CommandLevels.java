@@ -1,6 +1,7 @@
 package dlsms.core.seat.command;
 
 import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.LibraryDetail;
 import dlsms.core.seat.LocalName;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.PersonalNotice;
@@ -75,6 +76,8 @@ final class CommandLevels {
 
     private static Behaviour needs(SeatCommand.OfFeature command) {
         return switch (command) {
+            case SeatCommand.ChooseMessages choice
+            when choice.pageLanguage().isPresent() -> Behaviour.FALLBACK_LANGUAGES;
             case SeatCommand.ChooseMessages choice when choice.withoutPassword() -> Behaviour.PASSWORD_RESETS;
             case MessagingCommand.SetWebhook(Webhook webhook)
             when webhook.extraKinds().stream().anyMatch(PersonalNotice.Kind::isAboutDisplacedRequest) ->
@@ -94,6 +97,8 @@ final class CommandLevels {
             case PrivacyCommand.EndSession end when end.until().isPresent() -> Behaviour.SESSION_REVOCATION;
             case PrivacyCommand.RenewCalendar _, PrivacyCommand.EndSession _ -> Behaviour.INDIVIDUAL_REVOCATION;
             case PrivacyCommand.NoteExport _ -> Behaviour.AUDITED_EXPORTS;
+            case PrivacyCommand.SetTerms set when !set.translations().isEmpty() -> Behaviour.TRANSLATED_TERMS;
+            case PrivacyCommand.AcceptTerms accept when !accept.language().isEmpty() -> Behaviour.TRANSLATED_TERMS;
             case PrivacyCommand.SetTerms _, PrivacyCommand.AcceptTerms _ -> Behaviour.TERMS_OF_USE;
             case ImportLoans _ -> Behaviour.LOAN_IMPORTS;
             case LendingCommand _ -> Behaviour.LOANS;
@@ -126,6 +131,9 @@ final class CommandLevels {
     }
 
     private static Behaviour needs(SeatCommand.ChangePlace place) {
+        if (place.change().library().containsKey(LibraryDetail.DEFAULT_LANGUAGE)) {
+            return Behaviour.FALLBACK_LANGUAGES;
+        }
         if (!LocalName.others(place.change().localNames()).isEmpty()) {
             return Behaviour.PLACE_NAMES_IN_ANY_LANGUAGE;
         }

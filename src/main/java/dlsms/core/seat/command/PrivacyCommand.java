@@ -2,7 +2,9 @@ package dlsms.core.seat.command;
 
 import dlsms.core.seat.value.UserId;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** A command about who can see a user's data, or about the terms to which users agree. */
 public sealed interface PrivacyCommand extends SeatCommand.OfFeature {
@@ -44,9 +46,25 @@ public sealed interface PrivacyCommand extends SeatCommand.OfFeature {
      * Replaces the terms of use, or removes them if both the text and the URL are empty.
      *
      * @param correction whether existing terms keep their version, so that nobody has to accept them again
+     * @param translations the text in other languages, by language tag; needs level 4
      */
-    record SetTerms(String text, String url, boolean correction) implements PrivacyCommand, SeatCommand.ForStaff {}
+    record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
+            implements PrivacyCommand, SeatCommand.ForStaff {
 
-    /** Records that the actor accepts this version of the terms of use. */
-    record AcceptTerms(int version) implements PrivacyCommand {}
+        public SetTerms(String text, String url, boolean correction) {
+            this(text, url, correction, Collections.emptySortedMap());
+        }
+    }
+
+    /**
+     * Records that the actor accepts this version of the terms of use.
+     *
+     * @param language the tag of the translation that the actor read, which needs level 4; empty for the main text
+     */
+    record AcceptTerms(int version, String language) implements PrivacyCommand {
+
+        public AcceptTerms(int version) {
+            this(version, "");
+        }
+    }
 }

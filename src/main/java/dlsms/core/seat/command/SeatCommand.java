@@ -434,9 +434,15 @@ public sealed interface SeatCommand {
      * @param texts values for the fields in {@link ProfileField#WRITING}. Channel preferences are merged with the
      *     existing ones
      * @param withoutPassword whether the user entered the address without their password; needs level 3
+     * @param pageLanguage the language in which the user sees the pages; needs level 4
      */
-    record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts, boolean withoutPassword)
+    record ChooseMessages(
+            UserId user, SortedMap<ProfileField, String> texts, boolean withoutPassword, Optional<String> pageLanguage)
             implements OwnMessages, OfAccount {
+
+        public ChooseMessages(UserId user, SortedMap<ProfileField, String> texts, boolean withoutPassword) {
+            this(user, texts, withoutPassword, Optional.empty());
+        }
 
         public ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) {
             this(user, texts, false);

@@ -3,6 +3,7 @@ package dlsms.core.seat.state;
 import dlsms.core.seat.BookingRules;
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.DailyDrawRecord;
+import dlsms.core.seat.LibraryDetail;
 import dlsms.core.seat.Loan;
 import dlsms.core.seat.LoanRecord;
 import dlsms.core.seat.NamesEvent;
@@ -247,6 +248,14 @@ public final class SeatState {
 
     public TermsOfUse terms() {
         return places().details().get(Scope.ALL).map(TermsOfUse::of).orElse(TermsOfUse.NONE);
+    }
+
+    /** Returns the tag of the library's default language, or an empty string if staff have chosen none. */
+    public String defaultLanguage() {
+        return places().details()
+                .get(Scope.ALL)
+                .map(details -> details.library().get(LibraryDetail.DEFAULT_LANGUAGE))
+                .orElse("");
     }
 
     public UserTable accounts() {

@@ -176,6 +176,9 @@ final class StateHash {
                 .forEach(identity -> hash.add("identity").add(identity.issuer()).add(identity.subject()));
         standing.subscriptions().forEach(this::add);
         standing.profile().bounced().ifPresent(moment -> hash.add("bounced").add(Micros.of(moment)));
+        if (!standing.profile().pageLanguage().isEmpty()) {
+            hash.add("page language").add(standing.profile().pageLanguage());
+        }
     }
 
     private void add(PushSubscription subscription) {

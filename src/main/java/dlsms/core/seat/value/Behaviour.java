@@ -249,7 +249,11 @@ public enum Behaviour {
     /** The audit log shows the library's terms of use and links. */
     AUDITED_LIBRARY_DETAILS(Level.FOUR),
     /** Areas and seats can have a picture and descriptions. */
-    PICTURES(Level.FOUR);
+    PICTURES(Level.FOUR),
+    /** The library has a default language, and an account records the language in which its user sees the pages. */
+    FALLBACK_LANGUAGES(Level.FOUR),
+    /** The terms of use can have translations, and an acceptance records which one the user read. */
+    TRANSLATED_TERMS(Level.FOUR);
 
     private final Level level;
 

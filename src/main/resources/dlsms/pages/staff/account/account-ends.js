@@ -65,13 +65,16 @@ const missing = () => html`
     <p>${say('ends.missing-how')}</p>
     <div class="row"><button id="compare" @click=${compare}>${say('ends.compare')}</button></div></section>`;
 
+/** @param {number} [used] @param {number} [max] */
+const share = (used, max = 0) => ({ count: figure(used), max: figure(max), quantity: max });
+
 /** @param {AccountEnds} known */
 const room = (known) => html`
   <section class="card"><h2>${say('ends.room')}</h2>
-    <p>${say('ends.expected', { count: figure(known.expected_count) })}</p>
-    <label class="filled">${say('ends.accounts', { count: figure(known.user_count), max: figure(known.users_max) })}
+    <p>${say('ends.expected', { count: figure(known.expected_count), quantity: known.expected_count ?? 0 })}</p>
+    <label class="filled">${say('ends.accounts', share(known.user_count, known.users_max))}
       <progress max=${known.users_max ?? 1} value=${known.user_count ?? 0}></progress></label>
-    <label class="filled">${say('ends.seats', { count: figure(known.seat_count), max: figure(known.seats_max) })}
+    <label class="filled">${say('ends.seats', share(known.seat_count, known.seats_max))}
       <progress max=${known.seats_max ?? 1} value=${known.seat_count ?? 0}></progress></label></section>`;
 
 /** @param {User[]} users @param {string} name */

@@ -199,6 +199,9 @@ function valueInWords(name, value, areaName) {
     area: () => areaName(value),
     features: () => value.split(',').map((/** @type {string} */ each) => optional(`staff.has-${each}`)).join(', '),
     language: () => languageName(value),
+    default_language: () => languageName(value),
+    page_language: () => languageName(value),
+    terms_language: () => languageName(value),
     presence: () => optional(`staff.choice-${value}`),
     ends_at: () => dayAndTime(value),
     paused_until_at: () => dayAndTime(value),
@@ -243,7 +246,8 @@ function fieldsChanged(before, after, said, placeName) {
       if (name === 'week' || name === 'special_days') {
         return daysChanged(before[name], after[name]);
       }
-      const hasOld = before[name] && typeof before[name] !== 'boolean' && name !== 'terms_text';
+      const hasOld = before[name] && typeof before[name] !== 'boolean'
+        && !['terms_text', 'terms_translations'].includes(name);
       const from = hasOld ? `${inWords(name, before)} → ` : '';
       const value = opaque.includes(name) ? say('did.changed') : from + inWords(name, after);
       return title ? [say('did.value', { name: title, value })] : [];

@@ -29,9 +29,9 @@ export function capacityNotice() {
   const known = may('administer') ? capacity.known : undefined;
   return html`
     ${known?.users_nearly_full ? html`<p class="alert full no-print">
-      ${say('ends.users-full', { count: figure(known.user_count), max: figure(known.users_max) })}
+      ${say('ends.users-full', share(known.user_count, known.users_max))}
       ${location.hash === '#accounts' ? nothing
         : html`<a href="#accounts">${say('ends.make-room')}</a>`}</p>` : nothing}
     ${known?.seats_nearly_full ? html`<p class="alert full no-print">
-      ${say('ends.seats-full', { count: figure(known.seat_count), max: figure(known.seats_max) })}</p>` : nothing}`;
+      ${say('ends.seats-full', share(known.seat_count, known.seats_max))}</p>` : nothing}`;
 }

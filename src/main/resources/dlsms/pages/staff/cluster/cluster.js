@@ -67,7 +67,7 @@ export const cluster = {
 function summary(node) {
   const { answering = 0, needed = 0, total = 0, away = [] } = node.voters ?? {};
   const isGood = answering === total;
-  const values = { away: away.join(', '), answering, needed, total };
+  const values = { away: away.join(', '), answering, needed, total, count: answering >= needed ? total : needed };
   return html`
     <ul class="states"><li class="card ${isGood ? '' : 'bad'}"><b aria-hidden="true">${isGood ? '✓' : '!'}</b>
       ${isGood ? count('staff.nodes-answer', total)

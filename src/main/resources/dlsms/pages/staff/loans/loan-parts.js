@@ -123,7 +123,8 @@ export const termFields = (first) => html`
  * @param {Record<string, string>} values
  */
 export const termProblem = ({ first_day: first, last_day: last }) =>
-  (last < first || last >= daysAfter(first, loanDaysMax) ? say('lending.bad-term', { days: loanDaysMax }) : '');
+  (last < first || last >= daysAfter(first, loanDaysMax)
+    ? say('lending.bad-term', { days: loanDaysMax, count: loanDaysMax }) : '');
 
 /** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
 export const reservationsBox = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS'

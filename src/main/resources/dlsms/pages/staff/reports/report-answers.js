@@ -145,7 +145,7 @@ export function stayedAway(report) {
   const columns = [say('report.missed-share'), say('report.missed'), say('report.due')];
   return question('away', say('report.away-answer', {
     count: number(all.no_shows), all: number(all.used + all.no_shows), share: percent(missed(all)),
-    lost: seatHours(all.no_show_minutes),
+    lost: seatHours(all.no_show_minutes), quantity: all.no_shows,
   }), html`
     <dl class="figures">
       ${hasNames ? html`<div><dt>${say('report.away-people')}</dt><dd>${number(report.no_show_people)}</dd></div>

@@ -21,6 +21,9 @@ const kinds = {
   LONG: 'staff.day-long',
   CALLED_OFF: 'staff.day-called-off',
   OPENED: 'staff.day-opened',
+  OTHER_HOURS: 'staff.day-other-hours',
+  PARTIAL: 'staff.day-partial',
+  UNCLEAR: 'staff.day-unclear',
 };
 
 /** @param {{branch: string, area: string}} place @param {() => Promise<void>} done */

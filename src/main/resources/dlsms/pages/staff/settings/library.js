@@ -3,9 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { brand, links, useLibrary } from '../../library.js';
-import { say } from '../../words.js';
+import { languages, say } from '../../words.js';
 import { attempt, desk, show } from '../desk.js';
-import { field, inBase64, value } from '../parts.js';
+import { field, inBase64, select, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
 
 /** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
@@ -53,6 +53,8 @@ const settings = () => html`
       <section class="card columns">
         ${field(say('staff.library-name'), 'name', state.draft.name, { max: 100 })}
         ${field(say('staff.library-contact'), 'contact', state.draft.contact)}
+        ${select(say('field.default_language'), 'default_language',
+    Object.entries(languages).map(([id, text]) => ({ id, text })), state.draft.default_language ?? 'en')}
         <label class="field">${say('staff.logo')}
           <input type="file" name="logo" accept=${pictures} @change=${choose}></label>
         ${state.draft.logo ? html`
@@ -106,6 +108,9 @@ function save(event) {
   event.preventDefault();
   return attempt(async () => {
     const body = Object.fromEntries(Object.entries(state.draft).map(([name, text]) => [name, text.trim()]));
+    if (body.default_language === state.saved.default_language) {
+      delete body.default_language; // the language may have been removed since
+    }
     try {
       state.saved = await ask('/v1/library', { verb: 'PATCH', body });
       state.draft = { ...state.saved };

@@ -74,7 +74,8 @@ const ofLength = (rules) => ({
 /** @param {BookingRules} rules @returns {Sentences} */
 const ofStart = ({ ahead_days_max: days, ...rules }) => (rules.only_for_now
   ? { only_for_now: say(isSittingOnly(rules) ? 'rule.only-sitting-down' : 'rule.only-for-now') } : {
-    start_step_minutes: rules.start_step_minutes && say('rule.step', { minutes: rules.start_step_minutes }),
+    start_step_minutes: rules.start_step_minutes
+      && say('rule.step', { minutes: rules.start_step_minutes, count: rules.start_step_minutes }),
     ahead_days_max: days === 0 ? say('rule.same-day')
       : days && count('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
     daily_draw: rules.daily_draw && days !== undefined && say('rule.daily-draw', { time: rules.ahead_from ?? '00:00' }),

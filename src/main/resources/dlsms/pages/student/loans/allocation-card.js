@@ -162,7 +162,8 @@ const ticketFacts = (allocation, own) => [
   ['ticket', copyable(own.ticket)],
   ['weight', own.status === 'APPLIED' && allocation.terms.weights.length
     ? tell('weight-now', { weight: own.weight }) : own.weight],
-  ['rank', own.rank && tell('rank-of', { rank: figure(own.rank), count: figure(allocation.ticket_count) })],
+  ['rank', own.rank && tell('rank-of', { rank: figure(own.rank), count: figure(allocation.ticket_count),
+    quantity: allocation.ticket_count ?? 0 })],
   ['wishes', html`
     <ol>${own.wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
       ${own.any_other ? html`<li>${tell(own.wishes.length ? 'any-other' : 'any')}</li>` : nothing}</ol>`],

@@ -109,7 +109,7 @@ function toggle(place) {
     draft.wishes.push(place);
     page.said = tell('said-wish', values);
   } else {
-    page.said = tell('full', { max: wishesMax });
+    page.said = tell('full', { max: wishesMax, count: wishesMax });
   }
   show();
 }
@@ -135,7 +135,7 @@ function choosing(out) {
   const [areas, places] = [areasOf(draft.places), found()];
   const shown = places.slice(draft.from, draft.from + shownMax);
   return html`
-    <p>${tell('choose-how', { max: wishesMax })}</p>
+    <p>${tell('choose-how', { max: wishesMax, count: wishesMax })}</p>
     <div class="narrow">
       <label>${tell('search')}
         <input type="search" name="place" autocomplete="off" .value=${draft.search} @input=${narrow('search')}></label>
@@ -196,7 +196,7 @@ function placeButton(place, out) {
 const nextStep = () => html`
   <div class="next-step">
     <p>${draft.wishes.length < wishesMax ? tell('chosen', { count: draft.wishes.length, max: wishesMax })
-    : tell('full', { max: wishesMax })}</p>
+    : tell('full', { max: wishesMax, count: wishesMax })}</p>
     <button class="main" @click=${() => step(true)}>${tell('next')}</button>
   </div>`;
 

@@ -2,7 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { language, say } from '../../words.js';
+import { say } from '../../words.js';
 import { attempt, page, show } from '../page.js';
 import { reader } from '../reads.js';
 
@@ -65,9 +65,6 @@ const confirm = (email, proof) => attempt(async () => {
     });
   mails.unconfirmed = '';
   mails.isChanging = false;
-  if (email && !settingsRead().value?.language) {
-    await change({ language });
-  }
 });
 
 export function messages() {

@@ -2,7 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { language, say } from '../../words.js';
+import { say } from '../../words.js';
 import { switches } from './messages.js';
 import { startWorker } from '../kept.js';
 import { attempt, page, show } from '../page.js';
@@ -10,7 +10,6 @@ import { attempt, page, show } from '../page.js';
 /** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
 const owner = 'dlsms.notified';
 
-const settingsPath = '/v1/users/me/messageSettings';
 const browsersPath = '/v1/users/me/pushSubscriptions';
 
 const phone = {
@@ -99,10 +98,6 @@ const turnOn = () => attempt(async () => {
       return;
     }
     throw error;
-  }
-  const { language: known } = await ask(settingsPath);
-  if (!known) {
-    await ask(settingsPath, { verb: 'PATCH', body: { language } });
   }
   page.said = say('phone.is-on');
 });

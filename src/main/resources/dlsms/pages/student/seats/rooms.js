@@ -48,7 +48,7 @@ export function sizeFilter(seats) {
   return sizes.length ? html`
     <select class="chip size" aria-label=${say('room.size')} @change=${choose}>
       ${[0, ...sizes].map((people) => html`<option value=${people} .selected=${people === wanted}>
-        ${people ? say('room.size-min', { people }) : say('room.any-size')}</option>`)}
+        ${people ? say('room.size-min', { people, count: people }) : say('room.any-size')}</option>`)}
     </select>` : roomsButton();
 }
 

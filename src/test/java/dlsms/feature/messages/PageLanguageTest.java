@@ -1,0 +1,69 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.UserId;
+import dlsms.http.JsonCalls;
+import dlsms.pages.StudentAtPage;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import dlsms.tier.NeedsBrowser;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests which language the messages to a user have after visits to the pages. */
+@NeedsBrowser
+@PageFixture
+class PageLanguageTest {
+
+    private static final String SETTINGS = "PATCH /v1/users/1/messageSettings";
+
+    private StudentAtPage alice;
+    private Browser browser;
+
+    @Test
+    void messagesFollowThePagesUnlessALanguageIsChosen() {
+        JsonCalls staff = JsonCalls.staff(alice.node);
+        staff.ok("PATCH /v1/library", "{'default_language':'es'}");
+        assertThat(messageLanguage()).isEqualTo("es");
+
+        alice.signIn("/#me");
+        assertThat(writesOfVisit("de")).isOne();
+        assertThat(messageLanguage()).isEqualTo("de");
+        assertThat(writesOfVisit("de")).isZero();
+        staff.ok("PATCH /v1/users/1", "{'email':'alice@uni.example','language':''}");
+        assertThat(messageLanguage()).isEqualTo("de");
+
+        staff.ok(SETTINGS, "{'language':'zh'}");
+        assertThat(writesOfVisit("fr")).isZero();
+        assertThat(messageLanguage()).isEqualTo("zh");
+        assertThat(staff.outcome(SETTINGS, "{'page_language':'German'}")).isEqualTo("BAD_VALUE");
+    }
+
+    /** Opens the seat page, which doesn't read the message settings, and counts the requests for them. */
+    private long writesOfVisit(String language) {
+        browser.awaitResponses();
+        browser.run("localStorage.setItem('dlsms.language', arguments[0])", language);
+        alice.open("/icon.svg");
+        alice.open("/");
+        browser.find("html[lang=" + language + "] nav");
+        browser.awaitResponses();
+        return (Long) browser.ask("return performance.getEntriesByType('resource')"
+                + ".filter((each) => each.name.endsWith('/messageSettings')).length");
+    }
+
+    private String messageLanguage() {
+        Gateway gateway = alice.node.one.gateway;
+        Call call = Call.bySystem("", Duration.ofSeconds(20));
+        var user = (Result.Ok<Optional<User>>)
+                gateway.read(call, state -> state.user(new UserId(1))).join();
+        return MessageWords.of(gateway.translations(), user.value().orElseThrow())
+                .language()
+                .tag();
+    }
+}
