@@ -47,11 +47,12 @@ class ProjectionCommandTest {
 
                 try (var connection = postgres.connect();
                         var statement = connection.createStatement()) {
-                    statement.execute("UPDATE projection.seats SET area = 'x' WHERE id = 3");
+                    // Not a seat: the node may yet label the sample seats, which would repair the row.
+                    statement.execute("UPDATE projection.users SET name = 'x' WHERE id = 3");
                 }
                 NodeAtHand.Said different = node.type("projection", "verify");
                 assertThat(different.text())
-                        .contains("seats 3: not as in the state")
+                        .contains("users 3: not as in the state")
                         .contains("DIFFERENT");
                 assertThat(different.code()).isEqualTo(10);
 
