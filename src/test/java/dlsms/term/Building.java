@@ -81,6 +81,11 @@ final class Building {
         });
     }
 
+    boolean hasVisitedSince(UserId user, Instant time) {
+        return entries.containsKey(user)
+                || !exits.getOrDefault(user, Instant.EPOCH).isBefore(time);
+    }
+
     boolean isLeavingNow(UserId user) {
         return service.now().equals(exits.get(user));
     }

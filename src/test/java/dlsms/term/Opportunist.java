@@ -56,6 +56,14 @@ final class Opportunist implements Participant {
                                     && own.slot().start().isBefore(service.now().plus(Duration.ofMinutes(30))))
                     .forEach(own -> send(new SeatCommand.CheckIn(own.id(), proof())));
         }
+        if (!person.friends().isEmpty() && dice.percent(30)) {
+            service.state()
+                    .parties()
+                    .confirmedBy(person.id())
+                    .filter(Reservation::isAway)
+                    .toList()
+                    .forEach(room -> send(new PartyCommand.AnswerInvitation(room.id(), person.id(), false)));
+        }
         if (dice.percent(0.7)) {
             enterDraw(dice);
         }

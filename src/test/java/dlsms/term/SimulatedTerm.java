@@ -116,6 +116,11 @@ final class SimulatedTerm implements Facts {
     }
 
     @Override
+    public boolean hasVisitedSince(UserId user, Instant time) {
+        return building.hasVisitedSince(user, time);
+    }
+
+    @Override
     public boolean isInUse(ReservationId reservation) {
         return building.isInUse(reservation);
     }

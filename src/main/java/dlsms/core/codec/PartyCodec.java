@@ -1,6 +1,7 @@
 package dlsms.core.codec;
 
 import dlsms.core.seat.Guest;
+import dlsms.core.seat.GuestRemoval;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.PartyWish;
 import dlsms.core.seat.command.PartyCommand;
@@ -28,6 +29,11 @@ final class PartyCodec {
         party.present().forEach(member -> record.addPresent(member.value()));
         party.confirmBy().map(Micros::of).ifPresent(record::setConfirmBy);
         party.approveBy().map(Micros::of).ifPresent(record::setApproveBy);
+        party.guestRemoval().ifPresent(removal -> {
+            var stored = record.getGuestRemovalBuilder().setTime(Micros.of(removal.time()));
+            removal.guestPresentUntil().map(Micros::of).ifPresent(stored::setGuestPresentUntil);
+            removal.hostLeft().map(Micros::of).ifPresent(stored::setHostLeft);
+        });
         return record.build();
     }
 
@@ -58,7 +64,15 @@ final class PartyCodec {
                 ValueCodec.optional(record.hasApproveBy(), record.getApproveBy()),
                 record.getApproved(),
                 record.getPresentList().stream().map(UserId::new).toList(),
-                record.getGuestLeftLast());
+                record.getGuestLeftLast(),
+                record.hasGuestRemoval() ? Optional.of(decode(record.getGuestRemoval())) : Optional.empty());
+    }
+
+    private static GuestRemoval decode(dlsms.wire.command.GuestRemoval record) {
+        return new GuestRemoval(
+                Micros.toInstant(record.getTime()),
+                ValueCodec.optional(record.hasGuestPresentUntil(), record.getGuestPresentUntil()),
+                ValueCodec.optional(record.hasHostLeft(), record.getHostLeft()));
     }
 
     static PartyWish wish(dlsms.wire.command.Party record) {

@@ -102,9 +102,15 @@ final class ArrivalRules {
         if (!latest.stream().allMatch(passage::isNewerThan)) {
             boolean counts =
                     passage.entered() && latest.get().isNewerThan(passage) && context.has(Behaviour.UNORDERED_PASSAGES);
-            List<SeatEvent> effects = counts ? enteredEarlier(context, command, latest.get()) : List.of();
+            var done = new DoneSoFar();
+            List<SeatEvent> effects = new ArrayList<>();
+            if (counts) {
+                effects.addAll(enteredEarlier(context, command, latest.get(), done));
+                effects.addAll(RemovedGuests.passed(context, command.user(), passage, List.of(), done));
+            }
             return new Decision(
-                    effects.isEmpty() ? new Outcome.Done() : new Outcome.ReservedSeveral(changed(effects)), effects);
+                    effects.isEmpty() ? new Outcome.Done() : new Outcome.ReservedSeveral(changed(effects)),
+                    List.copyOf(effects));
         }
         User after = user.get().with(standing.with(standing.history().with(passage)));
         var done = new DoneSoFar();
@@ -134,6 +140,7 @@ final class ArrivalRules {
                         .toList();
         events.add(SeatEvent.Changed.updated(Cause.PASSED_GATE, user.get(), after));
         events.addAll(effects);
+        events.addAll(RemovedGuests.passed(context, command.user(), passage, known, done));
         return new Decision(new Outcome.ReservedSeveral(changed(effects)), List.copyOf(events));
     }
 
@@ -141,13 +148,13 @@ final class ArrivalRules {
      * Applies an entry that a gate reports after a later passage. If the user has left since, no seat is restored, and
      * a break runs from that passage.
      */
-    private List<SeatEvent> enteredEarlier(RuleContext context, PresenceCommand.PassGate command, Passage latest) {
+    private List<SeatEvent> enteredEarlier(
+            RuleContext context, PresenceCommand.PassGate command, Passage latest, DoneSoFar done) {
         var arrival = new Arrival(
                 command.user(),
                 Proof.GATE,
                 context.notAfterNow(command.passage().time()),
                 known(context, command));
-        var done = new DoneSoFar();
         if (latest.entered() && latest.branch().equals(command.passage().branch())) {
             // The later entry has already checked in what is open.
             List<Reservation> released = arrival.known().stream()
@@ -345,12 +352,7 @@ final class ArrivalRules {
                 .map(any -> SeatEvent.Changed.updated(
                         Cause.CAME_BACK,
                         away,
-                        arrival.withMember(
-                                context,
-                                Stays.arrivedAt(
-                                        context,
-                                        PartyPresence.cameBack(context, away, arrival.time()),
-                                        arrival.time()))));
+                        arrival.withMember(context, Stays.arrivedAt(context, away.cameBack(), arrival.time()))));
     }
 
     /**

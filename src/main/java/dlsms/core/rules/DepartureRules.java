@@ -63,7 +63,7 @@ final class DepartureRules {
                 .map(deadline -> away(
                         context,
                         away,
-                        PartyPresence.afterLastExit(context, PartyPresence.cameBack(context, away, time), member, time),
+                        PartyPresence.afterLastExit(context, away.cameBack(), member, time),
                         time,
                         deadline));
     }

@@ -90,6 +90,9 @@ final class FollowUps {
                     .ifPresent(this::apply);
         } else if (!before.party().confirmedGuests().equals(after.party().confirmedGuests())) {
             inUse(after)
+                    .flatMap(room -> RemovedGuests.removed(context, before, room))
+                    .ifPresent(this::apply);
+            inUse(after)
                     .flatMap(room -> PartyPresence.membersChanged(context, before, room))
                     .ifPresent(this::apply);
         }

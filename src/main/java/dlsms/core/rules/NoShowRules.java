@@ -48,7 +48,7 @@ final class NoShowRules {
             return false;
         }
         boolean isUnusable = away.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
-        if (isUnusable || away.party().guestLeftLast()) {
+        if (isUnusable || away.party().guestLeftLast() || RemovedGuests.excusesHost(context, away)) {
             return false;
         }
         return context.rules(away).isOn(BookingRule.LATE_RETURN_COUNTS) || leftWithoutCheckingOut(context, away);

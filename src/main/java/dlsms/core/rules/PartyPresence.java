@@ -44,7 +44,7 @@ final class PartyPresence {
         return changed(room, with(context, room, member, isThere));
     }
 
-    private static Optional<SeatEvent> changed(Reservation room, Reservation after) {
+    static Optional<SeatEvent> changed(Reservation room, Reservation after) {
         return after.equals(room)
                 ? Optional.empty()
                 : Optional.of(SeatEvent.Changed.updated(Cause.PARTY_PRESENCE_CHANGED, room, after));
@@ -75,40 +75,17 @@ final class PartyPresence {
                             .anyMatch(member -> !earlier.contains(member) && isThere(context, room, member));
             return hasJoined
                     ? Optional.of(SeatEvent.Changed.updated(Cause.CAME_BACK, room, room.cameBack()))
-                    : guestRemoved(context, before, room);
+                    : Optional.empty();
         }
         if (!hasLeft(context, room, room.user())) {
             return isTracked(context, before) || isUnattended(room)
-                    ? guestRemoved(context, before, room)
+                    ? Optional.empty()
                     : change(context, room, room.user(), true);
         }
         return room.members().containsAll(earlier)
                         || room.members().stream().anyMatch(member -> isThere(context, room, member))
                 ? Optional.empty()
                 : DepartureRules.lastGuestRemoved(context, room);
-    }
-
-    /**
-     * Excuses a host who may have left the room to a guest who is no longer a member. An offline gate may have yet to
-     * report the guest's entry or the host's exit, and by then the guest counts for nothing.
-     */
-    private static Optional<SeatEvent> guestRemoved(RuleContext context, Reservation before, Reservation room) {
-        boolean mayHaveLeftItToGuest = isTracked(context, before)
-                && !room.members().containsAll(before.members())
-                && !context.actor().user().equals(room.user())
-                && passage(context, room.user())
-                        .filter(passage ->
-                                passage.branch().equals(context.seatOf(room).branch()))
-                        .isPresent();
-        return mayHaveLeftItToGuest ? changed(room, room.withGuestLeftLast(true)) : Optional.empty();
-    }
-
-    /** Ends a break. A passage that is reported late may precede a guest's removal, and so keeps that excuse. */
-    static Reservation cameBack(RuleContext context, Reservation away, Instant passage) {
-        boolean keepsExcuse = away.party().guestLeftLast()
-                && !isTracked(context, away)
-                && DepartureRules.isReportedLate(context, passage);
-        return away.cameBack().withGuestLeftLast(keepsExcuse);
     }
 
     /** Returns the event for a room that is reported empty after its host has left it to the guests. */
@@ -154,17 +131,17 @@ final class PartyPresence {
 
     /** Returns the reservation after the exit that begins a break. Only the host can check out, so it matters whose. */
     static Reservation afterLastExit(RuleContext context, Reservation room, UserId member, Instant exit) {
-        boolean mayPrecedeRemoval = room.party().guestLeftLast() && DepartureRules.isReportedLate(context, exit);
         if (!isTracked(context, room)) {
-            return room.withGuestLeftLast(mayPrecedeRemoval);
+            return RemovedGuests.afterHostLeft(room, exit);
         }
         Instant last = emptySince(context, room, exit);
         boolean isHosts = member.equals(room.user()) && last.equals(exit)
                 || lastExit(context, room, List.of(room.user())).equals(Optional.of(last));
-        return with(context, room, member, false).withGuestLeftLast(!isHosts || mayPrecedeRemoval);
+        Reservation empty = with(context, room, member, false).withGuestLeftLast(!isHosts);
+        return isHosts ? RemovedGuests.afterHostLeft(empty, last) : empty;
     }
 
-    private static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
+    static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
         String branch = context.seatOf(room).branch();
         return members.stream()
                 .flatMap(member -> passage(context, member).stream())
@@ -183,8 +160,12 @@ final class PartyPresence {
                 && !room.isCheckedInByGate()
                 && !room.details().noCheckIn()
                 && !hasLeft(context, room, member);
-        return isUnlistedHost
-                || room.party().present().contains(member)
+        return isUnlistedHost || isSeen(context, room, member);
+    }
+
+    /** Returns whether a check-in or a gate shows that the member is there. */
+    static boolean isSeen(RuleContext context, Reservation room, UserId member) {
+        return room.party().present().contains(member)
                 || passage(context, member)
                         .filter(passage ->
                                 passage.showsPresence(context.seatOf(room).branch(), context.now()))
@@ -200,7 +181,7 @@ final class PartyPresence {
                 .isPresent();
     }
 
-    private static Optional<Passage> passage(RuleContext context, UserId member) {
+    static Optional<Passage> passage(RuleContext context, UserId member) {
         return context.state()
                 .user(member)
                 .flatMap(user -> user.standing().history().passage());

@@ -94,8 +94,7 @@ final class PresenceRules {
     private static Decision reported(RuleContext context, Reservation taken) {
         Duration answer = LocalDayRules.awayTime(context, taken, context.now()).orElse(ANSWER_USUAL);
         Reservation asked = taken.withCheckInDeadline(Optional.of(context.now().plus(answer)))
-                .with(taken.details().with(new ReservationDetails.EmptyReport(context.now(), true)))
-                .withGuestLeftLast(taken.isAway() && taken.party().guestLeftLast());
+                .with(taken.details().with(new ReservationDetails.EmptyReport(context.now(), true)));
         return Decision.of(new Outcome.Changed(asked), SeatEvent.Changed.updated(Cause.REPORTED_EMPTY, taken, asked));
     }
 

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
  * @param present the members who have checked in and have not been seen to leave. Kept only while a room with confirmed
  *     guests is in use, from level 4 on
- * @param guestLeftLast whether the current break began with a guest's exit, or may have because a guest has left the
- *     party. From level 4 on
+ * @param guestLeftLast whether the current break began with a guest's exit. From level 4 on
+ * @param guestRemoval present once a confirmed guest has left the party while the room was in use
  */
 public record Party(
         int people,
@@ -28,7 +28,8 @@ public record Party(
         Optional<Instant> approveBy,
         boolean approved,
         List<UserId> present,
-        boolean guestLeftLast) {
+        boolean guestLeftLast,
+        Optional<GuestRemoval> guestRemoval) {
 
     /** One person without guests or approval. Nearly all reservations share this instance. */
     public static final Party NONE = new Party(1, List.of(), 0, Optional.empty(), Optional.empty(), false);
@@ -46,7 +47,7 @@ public record Party(
             Optional<Instant> confirmBy,
             Optional<Instant> approveBy,
             boolean approved) {
-        this(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, List.of(), false);
+        this(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, List.of(), false, Optional.empty());
     }
 
     /** Returns the earlier of the confirmation and approval deadlines, or empty if nothing is pending. */
@@ -115,14 +116,32 @@ public record Party(
     public Party with(int otherPeople, List<Guest> others, Instant deadline) {
         boolean areEnough = others.stream().filter(Guest::hasConfirmed).count() >= confirmationsNeeded;
         Optional<Instant> by = areEnough ? Optional.empty() : confirmBy.or(() -> Optional.of(deadline));
-        return new Party(otherPeople, others, confirmationsNeeded, by, approveBy, approved, present, guestLeftLast);
+        return new Party(
+                otherPeople,
+                others,
+                confirmationsNeeded,
+                by,
+                approveBy,
+                approved,
+                present,
+                guestLeftLast,
+                guestRemoval);
     }
 
     /** Returns a copy without the guest. The pending deadlines are unchanged. */
     public Party without(UserId guest) {
         List<Guest> others =
                 guests.stream().filter(each -> !each.user().equals(guest)).toList();
-        return new Party(people, others, confirmationsNeeded, confirmBy, approveBy, approved, present, guestLeftLast)
+        return new Party(
+                        people,
+                        others,
+                        confirmationsNeeded,
+                        confirmBy,
+                        approveBy,
+                        approved,
+                        present,
+                        guestLeftLast,
+                        guestRemoval)
                 .withPresence(guest, false);
     }
 
@@ -135,11 +154,42 @@ public record Party(
     }
 
     public Party withPresent(List<UserId> members) {
-        return new Party(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, members, guestLeftLast);
+        return new Party(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                approveBy,
+                approved,
+                members,
+                guestLeftLast,
+                guestRemoval);
     }
 
     public Party withGuestLeftLast(boolean isSet) {
-        return new Party(people, guests, confirmationsNeeded, confirmBy, approveBy, approved, present, isSet);
+        return new Party(
+                people, guests, confirmationsNeeded, confirmBy, approveBy, approved, present, isSet, guestRemoval);
+    }
+
+    public Party with(GuestRemoval removal) {
+        return new Party(
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                approveBy,
+                approved,
+                present,
+                guestLeftLast,
+                Optional.of(removal));
+    }
+
+    /** Returns a copy that knows of no break. */
+    Party afterBreak() {
+        return guestRemoval
+                .map(removal -> with(removal.withHostLeft(Optional.empty())))
+                .orElse(this)
+                .withGuestLeftLast(false);
     }
 
     /** Returns a copy in which no pending deadline is before {@code earliest}. */
@@ -153,12 +203,21 @@ public record Party(
                 approveBy.map(postponed),
                 approved,
                 present,
-                guestLeftLast);
+                guestLeftLast,
+                guestRemoval);
     }
 
     public Party withApproval() {
         return new Party(
-                people, guests, confirmationsNeeded, confirmBy, Optional.empty(), true, present, guestLeftLast);
+                people,
+                guests,
+                confirmationsNeeded,
+                confirmBy,
+                Optional.empty(),
+                true,
+                present,
+                guestLeftLast,
+                guestRemoval);
     }
 
     void hashInto(StableHash hash) {
@@ -169,6 +228,7 @@ public record Party(
         if (guestLeftLast) {
             hash.add("guest left last");
         }
+        guestRemoval.ifPresent(removal -> removal.hashInto(hash));
         for (Guest each : guests) {
             hash.add(each.user().value()).add(each.byMail()).add(hashedAnswer(each));
             if (each.revision() > 0) {

@@ -162,10 +162,14 @@ public record Reservation(
 
     /** Returns a copy in which the user has returned from a break or a reported absence. */
     public Reservation cameBack() {
-        Reservation there = withCheckInDeadline(Optional.empty()).withGuestLeftLast(false);
-        return details.report()
-                .map(report -> there.with(there.details.with(new ReservationDetails.EmptyReport(report.time(), false))))
-                .orElse(there);
+        Reservation there = withCheckInDeadline(Optional.empty());
+        ReservationDetails back =
+                party().guestLeftLast() || party().guestRemoval().isPresent()
+                        ? details.with(party().afterBreak())
+                        : details;
+        return there.with(details.report()
+                .map(report -> back.with(new ReservationDetails.EmptyReport(report.time(), false)))
+                .orElse(back));
     }
 
     /**

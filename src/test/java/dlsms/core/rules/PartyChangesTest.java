@@ -103,6 +103,57 @@ class PartyChangesTest {
         campus.waitsUntil("10:15");
         campus.passes(ann, isInOrder, isInOrder ? "09:55" : "10:00");
         campus.passes(ann, !isInOrder, isInOrder ? "10:00" : "09:55");
+        campus.passes(ben, true, "09:57");
+
+        assertReleasedWithoutPenalty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void guestWhoWasNotThereCannotExcuseTheHostByDeclining(boolean cameEarlier) {
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        if (cameEarlier) {
+            passes(ben, true, "08:01");
+            passes(ben, false, "09:00");
+        }
+        passes(ann, false, "10:00");
+        campus.waitsUntil("10:10");
+        accepted(ben.declines(room));
+        passes(ben, true, "10:20");
+        campus.waitsUntil("11:00");
+
+        assertThat(ann.standing().pausedUntil()).isPresent();
+    }
+
+    @Test
+    void hostIsExcusedIfTheGuestsEntryIsReportedAfterBothHaveMovedOn() {
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        passes(ann, false, "10:00");
+        campus.waitsUntil("10:10");
+        accepted(ben.declines(room));
+        passes(ben, false, "10:11");
+        passes(ann, true, "10:40");
+        campus.passes(ben, true, "08:01");
+
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hostIsExcusedIfBothPassagesAreReportedAfterTheRelease(boolean isGuestFirst) {
+        campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
+        accepted(ben.confirms(room));
+        passes(ann, true, "08:00");
+        campus.waitsUntil("10:10");
+        accepted(ben.declines(room));
+        accepted(campus.cem.does(new PresenceCommand.ReportEmpty(ROOM, Optional.of(Proof.CODE))));
+        campus.waitsUntil("10:45");
+        assertThat(ann.standing().pausedUntil()).isPresent();
+
+        campus.passes(isGuestFirst ? ben : ann, isGuestFirst, isGuestFirst ? "08:01" : "10:00");
+        campus.passes(isGuestFirst ? ann : ben, !isGuestFirst, isGuestFirst ? "10:00" : "08:01");
 
         assertReleasedWithoutPenalty();
     }

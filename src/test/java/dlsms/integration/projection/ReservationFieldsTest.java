@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.ReservationCodec;
 import dlsms.core.seat.Guest;
+import dlsms.core.seat.GuestRemoval;
 import dlsms.core.seat.ImportSource;
 import dlsms.core.seat.Party;
 import dlsms.core.seat.Reservation;
@@ -67,7 +68,9 @@ class ReservationFieldsTest {
                             Optional.of(NOW.plusSeconds(60)),
                             false,
                             List.of(new UserId(1)),
-                            true))),
+                            true,
+                            Optional.of(new GuestRemoval(
+                                    NOW, Optional.of(NOW.minusSeconds(1)), Optional.of(NOW.minusSeconds(2))))))),
             Map.entry("room_answer", ReservationDetails.USUAL.withRoomAnswer("Seminar")),
             Map.entry("extensions", ReservationDetails.USUAL.withExtensions(2)),
             Map.entry("no_check_in", ReservationDetails.USUAL.withNoCheckIn(true)),

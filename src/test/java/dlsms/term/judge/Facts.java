@@ -4,6 +4,7 @@ import dlsms.core.seat.Outcome;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.ReservationId;
 import dlsms.core.seat.value.UserId;
+import java.time.Instant;
 
 /** What really happens in the library, which the system doesn't see. */
 public interface Facts {
@@ -13,6 +14,9 @@ public interface Facts {
 
     /** Returns whether the user is in the building of this branch. */
     boolean isInside(UserId user, String branch);
+
+    /** Returns whether the user has been in any building since that time. */
+    boolean hasVisitedSince(UserId user, Instant time);
 
     /** Returns whether somebody sits at a seat on the strength of this reservation. */
     boolean isInUse(ReservationId reservation);

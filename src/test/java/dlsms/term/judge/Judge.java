@@ -27,6 +27,7 @@ public final class Judge {
                 penalties::check,
                 new LossCheck(seen)::check,
                 new LimitCheck(seen)::check,
+                new EvasionCheck(seen)::check,
                 new ChoiceCheck(seen)::check,
                 new WasteCheck(seen)::check,
                 shares::check,

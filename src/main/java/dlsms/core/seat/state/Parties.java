@@ -1,5 +1,6 @@
 package dlsms.core.seat.state;
 
+import dlsms.core.seat.Guest;
 import dlsms.core.seat.Reservation;
 import dlsms.core.seat.value.Micros;
 import dlsms.core.seat.value.UserId;
@@ -47,9 +48,19 @@ public final class Parties {
 
     /** Returns the completed reservations in memory that the user had confirmed as a guest, ordered by id. */
     public Stream<Reservation> attendedBy(UserId guest) {
+        return completed(guest).filter(each -> each.party().isConfirmedBy(guest));
+    }
+
+    /** Returns the open reservations, and the completed ones in memory, that the user has declined as a guest. */
+    public Stream<Reservation> declinedBy(UserId guest) {
+        return Stream.concat(invitationsOf(guest).stream(), completed(guest))
+                .filter(each ->
+                        each.party().guest(guest).filter(Guest::hasDeclined).isPresent());
+    }
+
+    private Stream<Reservation> completed(UserId guest) {
         return completedByGuest.values(guest.value(), guest.value(), Integer.MAX_VALUE).stream()
-                .map(LiveReservation::reservation)
-                .filter(each -> each.party().isConfirmedBy(guest));
+                .map(LiveReservation::reservation);
     }
 
     /** Returns the reservations that await approval, ordered by deadline. */
